@@ -33,7 +33,7 @@ await check('ten members: the whole run and the matrix are seen together in a wi
 await check('a click on an accusation leads to where it was first made, and says how the news came', async () => {
   const page = await open('beliefs');
   await cell(page, 5, 0).click();
-  const told = /^n5 holds n0 for dead since [\d.]+ s\. (n\d) accused it first, at ([\d.]+ s)/.exec(await says(page));
+  const told = /^n5 has considered n0 dead since [\d.]+ s\. (n\d) accused it first, at ([\d.]+ s)/.exec(await says(page));
   demand(told, await says(page));
   demand(await heading(page) === `${told[2]}: ${told[1]} suspects n0`, await heading(page));
   await page.close();
@@ -46,7 +46,7 @@ await check('by keyboard, too: Tab, the arrows, Enter; then the arrows step', as
   const focused = () => page.evaluate(() => document.activeElement.dataset.at);
   demand(await focused() === '0 5', `the focus is at ${await focused()}`);
   for (const key of ['ArrowRight', 'ArrowDown', 'ArrowDown', 'ArrowLeft']) await page.keyboard.press(key);
-  demand(await focused() === '2 5' && /^n2 holds n5 for dead/.test(await says(page)), `${await focused()}: ${await says(page)}`);
+  demand(await focused() === '2 5' && /^n2 has considered n5 dead/.test(await says(page)), `${await focused()}: ${await says(page)}`);
   await page.keyboard.press('Enter');
   const first = await heading(page);
   demand(/suspects n5/.test(first), first);
@@ -87,7 +87,7 @@ await check('thirty members can be stepped through', async () => {
 await check('without scripts there is the picture, its words and the steps', async () => {
   const page = await open('beliefs', { javaScriptEnabled: false });
   const image = page.locator('.ds-picture img');
-  demand((await image.getAttribute('alt')).includes('are held for dead by 5 of 9 others'), 'the alternative text does not say who is held for what');
+  demand((await image.getAttribute('alt')).includes('are considered dead by 5 of 9 others'), 'the alternative text does not say who is held for what');
   demand((await image.boundingBox()).width > 500 && await page.locator('.ds-text li').count() > 50, 'the picture or the steps are missing');
   await page.close();
 });
@@ -95,7 +95,7 @@ await check('what learners write is shown as text and never run', async () => {
   const page = await open('beliefs-hostile');
   demand(await page.evaluate(() => window.hacked) === undefined, 'it ran');
   await page.locator('g.go').first().hover();
-  demand((await says(page)).startsWith('A holds <i>B</i> for dead'), await says(page));
+  demand((await says(page)).startsWith('A has considered <i>B</i> dead'), await says(page));
   await page.close();
 });
 await check('no page had an error or asked for anything from elsewhere', async () => demand(errors.length === 0, errors.join('; ')));

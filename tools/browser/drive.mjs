@@ -166,20 +166,33 @@ async function learner(page, server) {
   });
 }
 
-/** The first lesson is folded after its first guess. */
-async function folded(page, server) {
-  await openNotebook(page, server, `${desk}/0-start-here/00-start-here.ipynb`, 'folded');
-  await check('Shift-Enter on a folded heading keeps the page where it is', async () => {
-    const heading = page.locator('.jp-MarkdownCell:has(.jp-Placeholder, .jp-showHiddenCellsButton) h2').nth(3);
-    await heading.scrollIntoViewIfNeeded({ timeout: 30_000 });
-    await heading.click();
+/** The first lesson is folded after its first guess. Whoever only presses Shift-Enter sees all of it, and each picture that a cell draws. */
+async function read(page, server) {
+  const path = `${desk}/0-start-here/00-start-here.ipynb`;
+  const cells = JSON.parse(readFileSync(join(root, path), 'utf8')).cells;
+  await openNotebook(page, server, path, 'read');
+  await until(async () => (await kernels(server)).some((s) => s.path === path && s.kernel?.execution_state === 'idle'), 60_000, 'the kernel starts');
+  const active = page.locator('.jp-Notebook .jp-Cell.jp-mod-active');
+  const [seen, gone] = [new Set(), []];
+  await check('nothing but Shift-Enter leads through the first lesson, cell by cell', async () => {
+    await page.locator('.jp-Notebook .jp-Cell').first().click();
     await page.keyboard.press('Escape');
-    const place = async () => (await heading.boundingBox())?.y;
-    const before = await place();
-    await page.keyboard.press('Shift+Enter');
-    await page.waitForTimeout(1000);
-    demand(Math.abs((await place()) - before) < 400, `the heading moved from ${before} to ${await place()}`);
+    for (const cell of cells) {
+      const index = Number(await active.getAttribute('data-windowed-list-index'));
+      const isShown = async () => (await active.boundingBox())?.height > 0 && !(await active.evaluate((node) => node.classList.contains('lm-mod-hidden')));
+      if (await until(isShown, 3000, 'the section opens').then(() => true, () => false)) seen.add(index);
+      await page.keyboard.press('Shift+Enter');
+      if (cell.cell_type !== 'code') continue;
+      await until(async () => (await page.locator(`[data-windowed-list-index="${index}"] .jp-InputPrompt`).textContent()) !== '[*]:', 60_000, `cell ${index} ends`);
+      await page.waitForTimeout(300);
+      const picture = page.locator(`[data-windowed-list-index="${index}"] .jp-OutputArea-output`).last();
+      const place = (await picture.count()) ? await picture.boundingBox() : null;
+      if (place && (place.y + Math.min(place.height, 300) < 150 || place.y > 850)) gone.push(index);
+    }
+    demand(seen.size === cells.length, `${cells.length - seen.size} of ${cells.length} cells were never shown, such as ${cells.findIndex((_, i) => !seen.has(i))}`);
   });
+  await check('what a cell shows is in view when it has run', () => demand(gone.length === 0, `not so in cells ${gone.join(', ')}`));
+  await page.screenshot({ path: join(screens, 'read.png') });
 }
 
 async function untrusted(page, server) {
@@ -254,7 +267,7 @@ try {
   browser = await launch();
   const fresh = () => browser.newPage({ viewport: { width: 1280, height: 900 } });
   await learner(await fresh(), server);
-  await folded(await fresh(), server);
+  await read(await fresh(), server);
   await untrusted(await fresh(), server);
   await exported(await fresh());
   await walked(await fresh());

@@ -1,8 +1,10 @@
 """Takes the command line apart and calls the verb's module."""
 
+import difflib
 import errno
 import importlib
 import os
+import re
 import signal
 import sys
 import traceback
@@ -10,7 +12,7 @@ from types import FrameType, ModuleType
 
 from . import environment, jdk, temurin
 from .failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
-from .paths import COMMAND, INSTALLED, LOGS, shown
+from .paths import COMMAND, INSTALLED, LOGS, ROOT, shown
 from .process import JAVA_OPTION_VARIABLES
 from .say import clear, progress, result
 
@@ -50,9 +52,15 @@ INSIDE = "COURSE_INSIDE"
 def help_text() -> str:
     lines = ["Distributed Systems, Live", "", f"  {COMMAND + ' lab':<20}is all you need to begin", ""]
     lines += [f"  {verb:<12} {what}" for verb, (_, what, _) in VERBS.items()]
-    lines += ["  help         this text", "", f"{COMMAND} VERB --help lists a verb's options.",
+    lines += ["  help         this text", "  --version    the course's version", "", f"{COMMAND} VERB --help lists a verb's options.",
               "Exit codes: 0 yes, 1 no, 2 cannot tell, 64 wrong use, 70 our fault, 130 stopped by Ctrl-C."]
     return "\n".join(lines)
+
+
+def version() -> str:
+    """The course's own version is the first in its pom.xml."""
+    found = re.search(r"<version>([^<]+)</version>", (ROOT / "pom.xml").read_text(encoding="utf-8"))
+    return found[1] if found else "of unknown version"
 
 
 def dispatch(arguments: list[str]) -> int:
@@ -62,8 +70,13 @@ def dispatch(arguments: list[str]) -> int:
     verb, *rest = arguments
     if INSTALLED and verb in AUTHORS:
         raise Failure(f"{verb} works on the course itself; git clone its repository, and there ./course {verb} does it.", WRONG_USE)
+    if verb in ("--version", "-V"):
+        result(f"{NAME} {version()}")
+        return YES
     if verb not in VERBS:
-        raise Failure(f"unknown verb {verb!r}; known are {', '.join(VERBS)} and help.", WRONG_USE)
+        near = difflib.get_close_matches(verb, VERBS, 1)
+        meant = f"did you mean {near[0]}?" if near else f"known are {', '.join(VERBS)} and help."
+        raise Failure(f"there is no verb {verb!r}; {meant}", WRONG_USE)
     module_name, _, needs_environment = VERBS[verb]
     asks_for_help = ("--help" in rest or "-h" in rest) and verb != "nbgrader"
     if needs_environment and not asks_for_help and os.environ.get(INSIDE) != environment.python().as_posix():
@@ -112,7 +125,7 @@ def main(arguments: list[str]) -> int:
         return failure.code
     except KeyboardInterrupt:
         clear()
-        progress(f"{NAME}: stopped; nothing is left half-done, run the same command again to go on.")
+        progress(f"{NAME}: stopped. Run the same command again: what was finished is kept, the rest starts over.")
         return INTERRUPTED
     except BrokenPipeError:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

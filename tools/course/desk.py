@@ -114,12 +114,32 @@ def bring(copy: Path, base: Notebook | None, fresh: Notebook, news: News) -> boo
     merged = merge((base or fresh)["cells"], mine["cells"], fresh["cells"])
     result = mine | {"cells": merged.cells, "metadata": mine.get("metadata", {}) | fresh["metadata"], "nbformat": 4, "nbformat_minor": 5}
     if result != mine:
+        trusted = is_trusted(mine)
         write(copy, result)
+        if trusted:
+            trust(result)
         news.updated += 1
     if merged.both:
         both = counted(merged.both, "cell")
         news.merged.append(f"{copy.stem}: {both} changed by you and by the course; both versions stand there, marked")
     return True
+
+
+def is_trusted(notebook: Notebook) -> bool:
+    """Whether Jupyter runs the scripts in its outputs: https://jupyter-server.readthedocs.io/en/latest/operators/security.html."""
+    from nbformat import from_dict
+    from nbformat.sign import NotebookNotary
+    try:
+        return bool(NotebookNotary().check_signature(from_dict(notebook)))
+    except Exception:  # another program's notebook, in a form that the notary does not take
+        return False
+
+
+def trust(notebook: Notebook) -> None:
+    """What was trusted before an update is so after it: its pictures stay live."""
+    from nbformat import from_dict
+    from nbformat.sign import NotebookNotary
+    NotebookNotary().sign(from_dict(notebook))
 
 
 def follow_names(lessons: dict[Path, Path], news: News) -> None:

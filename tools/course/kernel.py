@@ -20,6 +20,7 @@ from .steps import Step, digest, write_atomically
 NAME = "distsys"
 DISPLAY_NAME = "Java 25 (distsys)"
 TRAINING = TOOLS / "training.java"
+EXTENSION = TOOLS / "labextension"  # of JupyterLab
 FLAGS = (
     "-XX:+UseSerialGC",  # least memory; cells are single-threaded anyway
     "-XX:MaxRAMPercentage=40",  # a share, so that 1 GB on Binder and a laptop both do well
@@ -55,7 +56,7 @@ def jars() -> list[Path]:
 def inputs() -> str:
     """All that shapes a start-up cache: the jars, the JDK build and the flags."""
     java = jdk.find()
-    return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__),
+    return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__), EXTENSION.rglob("*.js*"),
                   "\n".join(f"{jar.name} {jar.stat().st_size}" for jar in sorted(library.JARS.glob("*.jar"))),
                   library.JAR, library.WILD_JAR, str(jjava().stat().st_size))
 
@@ -91,6 +92,8 @@ def configure_jupyter() -> None:
              "@jupyterlab/extensionmanager-extension:plugin": {"enabled": False}}
     overrides = environment.prefix() / "share" / "jupyter" / "lab" / "settings" / "overrides.json"
     write_atomically(overrides, json.dumps(quiet, indent=1) + "\n")
+    extension = environment.prefix() / "share" / "jupyter" / "labextensions" / "distsys-course"
+    shutil.copytree(EXTENSION, extension, dirs_exist_ok=True)
 
 
 def copy_jars(home: Path) -> Path:

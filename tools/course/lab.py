@@ -142,12 +142,21 @@ def tidy_desk() -> None:
         progress(line)
 
 
+def codespace(port: int) -> str:
+    """Where a browser sees this port in GitHub Codespaces; empty elsewhere. Jupyter lets no page of another address talk to a kernel. See
+    docs.github.com, "Default environment variables for your codespace"."""
+    name, domain = os.environ.get("CODESPACE_NAME"), os.environ.get("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN")
+    return f"https://{name}-{port}.{domain}" if os.environ.get("CODESPACES") and name and domain else ""
+
+
 @contextmanager
 def server(port: int, page: str, token: str) -> Iterator[subprocess.Popen[bytes]]:
     command = [environment.python(), "-m", "jupyterlab", "--no-browser", f"--ServerApp.port={port}", "--ServerApp.port_retries=0",
                f"--ServerApp.root_dir={TOP}", f"--LabApp.default_url={page}", "--LabApp.custom_css=True"]
     if os.geteuid() == 0:
         command.append("--allow-root")  # containers
+    if origin := codespace(port):
+        command.append(f"--ServerApp.allow_origin={origin}")
     style = Path(os.environ["JUPYTER_CONFIG_DIR"], "custom", "custom.css")
     style.parent.mkdir(parents=True, exist_ok=True)
     style.write_text(FOLDED, encoding="utf-8")

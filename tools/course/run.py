@@ -4,11 +4,15 @@ import json
 import time
 from dataclasses import dataclass
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
 from .paths import COMMAND, NOTEBOOKS, shown
 from .say import clear, progress, result, transient
+
+if TYPE_CHECKING:
+    from nbformat import NotebookNode
 
 
 def parser() -> Parser:
@@ -44,20 +48,40 @@ def find(name: str) -> Path:
     return matches[0]
 
 
-def run_one(file: Path) -> Outcome:
-    import nbformat
+class NotANotebook(Exception):
+    """With the reason."""
 
+
+def read(file: Path) -> "NotebookNode":
+    """Jupyter opens what other programs write, `null` for an empty list among it, and so do we."""
+    import nbformat
+    try:
+        text = json.loads(file.read_text(encoding="utf-8-sig"))
+        if not isinstance(text, dict) or not isinstance(text.get("cells", text.get("worksheets")), list):
+            raise NotANotebook("it has no list of cells")
+        for cell in text.get("cells", []):
+            for name, empty in (("source", ""), ("metadata", {}), *((("outputs", []),) if cell.get("cell_type") == "code" else ())):
+                if cell.get(name) is None:
+                    cell[name] = empty
+        return nbformat.reads(json.dumps(text), as_version=4)
+    except NotANotebook:
+        raise
+    except Exception as problem:  # nbformat meets a wrong form with whatever goes wrong first
+        raise NotANotebook((str(problem) or type(problem).__name__).splitlines()[0]) from None
+
+
+def run_one(file: Path) -> Outcome:
     from .execute import CellFailure, execute
     start, failure, notebook = time.monotonic(), None, None
     clear()
     progress(f"{shown(file)} …")
     try:
-        notebook = nbformat.read(file, as_version=4)
+        notebook = read(file)
         execute(notebook, file.parent, lambda cell, of: transient(f"{file.stem}: cell {cell} of {of}"))
     except CellFailure as problem:
         failure = str(problem)
-    except (nbformat.reader.NotJSONError, nbformat.ValidationError) as problem:
-        failure = f"this is not a notebook ({str(problem).splitlines()[0]})"
+    except NotANotebook as problem:
+        failure = f"this is not a notebook ({problem})"
     return Outcome(file, time.monotonic() - start, len(notebook.cells) if notebook else 0, failure)
 
 

@@ -266,7 +266,7 @@ class Errors(KernelCase):
                          "No cell that has run defines Nowhere. Run the cells above once, as after each restart; or is it a typo?")
         self.assertEqual(self.cell("sealed interface Kin {}\nrecord Son() implements Kin {}").error,
                          "line 1: sealed class must have subclasses; "
-                         "in a notebook they stand inside it: sealed interface Msg { record Hello() implements Msg {} }")
+                         "in a notebook they are declared inside it: sealed interface Msg { record Hello() implements Msg {} }")
         self.assertEqual(self.cell("int three = 3;\nassert three == 4;").error, "AssertionError: this does not hold: three == 4")
 
     def test_no_verdict_on_a_version_before_the_last(self) -> None:

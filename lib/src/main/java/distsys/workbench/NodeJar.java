@@ -3,6 +3,7 @@ package distsys.workbench;
 import distsys.model.CourseCommand;
 import distsys.model.Node;
 import distsys.run.Folders;
+import distsys.run.Imports;
 import distsys.run.maelstrom.Main;
 import distsys.run.wire.Codec;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -29,6 +32,8 @@ import javax.tools.ToolProvider;
 public final class NodeJar {
 
     private static final int NO = 1, WRONG_USE = 64;
+
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+[\\w.\\s]+;");
 
     private NodeJar() {}
 
@@ -83,7 +88,7 @@ public final class NodeJar {
     private static String compile(Path file, String wanted, Path classes) throws IOException {
         String text = Files.readString(file);
         if (file.toString().endsWith(".java") && !Cells.isLesson(text)) {
-            compile(file.getFileName().toString(), text, classes, line -> file.getFileName() + ", line " + line);
+            compileFile(file.getFileName().toString(), text, classes);
             return only(classes, wanted, file);
         }
         Cells cells = Cells.read(file);
@@ -91,6 +96,18 @@ public final class NodeJar {
         String name = wanted.isEmpty() ? cells.nodes().getFirst() : wanted;
         compile(Cells.AROUND + ".java", cells.source(name), classes, cells::origin);
         return only(classes, Cells.AROUND + "$" + name, file);
+    }
+
+    /** A file needs no imports for what a cell may use without any. One that imports everything itself is compiled as it stands. */
+    private static void compileFile(String name, String text, Path classes) {
+        Origin origin = line -> name + ", line " + line;
+        try {
+            compile(name, text, classes, origin);
+        } catch (IllegalArgumentException lacking) {
+            Matcher named = PACKAGE.matcher(text);
+            int head = named.find() ? named.end() : 0;                              // on a line that is there, so that no other one moves
+            compile(name, text.substring(0, head) + String.join(" ", Imports.lines()) + " " + text.substring(head), classes, origin);
+        }
     }
 
     private static IllegalArgumentException choice(List<String> nodes, Path file) {

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -158,9 +157,7 @@ public final class Etcd extends Product {
     @Override void prepare(Store store) throws Missing, IOException {
         program = store.onThePath("etcd");
         if (program == null) throw new Missing("there is no etcd on the PATH (Debian: apt install etcd-server)");
-        Matcher number = NUMBER.matcher(Told.by(List.of(program.toString(), "--version")));
-        if (!number.find()) throw new Missing(program + " is not etcd: it does not tell its version");
-        version = number.group(1);
+        version = Told.version(program, "--version", "etcd", NUMBER);
         data = store.shelf("etcd");
         wires = new Wires(names().size(), CALLER);
         gateways = Wires.free(names().size());

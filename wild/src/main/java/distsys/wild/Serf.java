@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,7 +22,7 @@ public final class Serf extends Product {
      */
     private static final String VERSION = "0.8.2", FILE = "serf_" + VERSION + "_linux_amd64.zip",
             CHECKSUM = "1977efc7ed44749e1ae6a0f9b4efca3024932187d83eb61de00ba19fd8146596";
-    private static final Pattern NUMBER = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+    private static final Pattern NUMBER = Pattern.compile("(\\d+\\.\\d+\\.\\d+)");
 
     private Path program;
     private String version;
@@ -45,9 +44,7 @@ public final class Serf extends Product {
             if (!Store.machine().equals("linux_amd64")) throw new Missing("there is no serf on the PATH");
             program = store.unpacked("serf-" + VERSION, "serf", "https://releases.hashicorp.com/serf/" + VERSION + "/" + FILE, CHECKSUM);
         }
-        Matcher number = NUMBER.matcher(Told.by(List.of(program.toString(), "version")));
-        if (!number.find()) throw new Missing(program + " is not HashiCorp's Serf: it does not tell its version");
-        version = number.group();
+        version = Told.version(program, "version", "HashiCorp's Serf", NUMBER);
         wires = new Wires(names().size());
         questions = Wires.free(names().size());
     }

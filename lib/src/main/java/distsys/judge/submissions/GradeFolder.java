@@ -8,6 +8,7 @@ import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.GradeOrder.Share;
 import distsys.judge.submissions.Marks.Graded;
 import distsys.judge.submissions.Roster.Row;
+import distsys.trace.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class GradeFolder {
     private final List<String> absent, strangers;
     /** What is known without looking into the folder again. */
     private final Map<Task, Result> results = new ConcurrentHashMap<>();
+    private List<String> notes = List.of();
     private int done;
     private long pagesDue = System.nanoTime();
 
@@ -105,7 +107,10 @@ public final class GradeFolder {
                 if (g.result() != null && handIns.isAsked(g.task())) System.out.println(JSON.writeValueAsString(g.result().row()));
             }
         }
-        System.err.println("grade: " + order.out().resolve("gradebook.csv"));
+        for (String note : notes) System.err.println("grade: " + note);
+        long missing = handIns.ungraded().values().stream().filter(why -> !why.equals(HandIns.WRITTEN)).count();
+        System.err.println("grade: " + (missing == 0 ? "" : Plural.of(missing, "file") + " could not be graded; ") + "open "
+                + order.out().resolve("class.html") + " for the class, " + order.out().resolve("gradebook.csv") + " for the marks");
         return all;
     }
 
@@ -126,7 +131,9 @@ public final class GradeFolder {
             Set<String> before = store.names();
             List<Graded> all = look(true);
             Marks marks = marks(all);
-            book(marks).write(new Platforms(marks, order.roster()).tables(sender));
+            var platforms = new Platforms(marks, order.roster());
+            book(marks).write(platforms.tables(sender));
+            notes = platforms.notes();
             if (order.share().equals(Share.ALL) || store.names().equals(before)) return all;
         }
     }
@@ -158,7 +165,7 @@ public final class GradeFolder {
     }
 
     private Gradebook book(Marks marks) {
-        return new Gradebook(order.out(), store, marks)
+        return new Gradebook(order.out(), store, marks).withProblems(handIns.problems())
                 .with("Not graded", handIns.ungraded().entrySet().stream().map(e -> e.getKey() + ": " + e.getValue()).toList())
                 .with("Nothing handed in", absent).with("Not in the list of students", strangers);
     }

@@ -31,18 +31,23 @@ final class Gradebook {
             <body><h1>%s</h1>""";
     /** While the run goes on the page follows it. */
     private static final String AGAIN = "<meta http-equiv='refresh' content='5'>";
-    /** Without it a spreadsheet takes the file for one in the system's old encoding, and garbles names. */
-    private static final String MARK = "\uFEFF";
 
     private final Path out;
     private final Store store;
     private final Marks marks;
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
+    private Map<String, List<String>> problems = Map.of();
 
     Gradebook(Path out, Store store, Marks marks) {
         this.out = out;
         this.store = store;
         this.marks = marks;
+    }
+
+    /** What of a student's was not graded, and why: it stands on the student's page. */
+    Gradebook withProblems(Map<String, List<String>> byStudent) {
+        problems = byStudent;
+        return this;
     }
 
     /** A list for the end of the class's page; an empty one is left out. */
@@ -53,13 +58,14 @@ final class Gradebook {
 
     /** The table, and the page of the class, as far as they go. @param progress empty if that is all */
     void follow(String progress) throws IOException {
-        whole("gradebook.csv", MARK + csv());
+        whole("gradebook.csv", Platforms.MARK + csv());
         whole("class.html", classPage(progress));
     }
 
-    /** Everything. @param forms tables for learning platforms, by the names of their files */
+    /** Everything. A table for a platform that is not written now would have old marks, and goes. @param forms those tables, by their files' names */
     void write(Map<String, String> forms) throws IOException {
-        for (var form : forms.entrySet()) whole(form.getKey(), MARK + form.getValue());
+        for (String old : List.of("canvas.csv", "moodle.csv")) if (!forms.containsKey(old)) Files.deleteIfExists(out.resolve(old));
+        for (var form : forms.entrySet()) whole(form.getKey(), form.getValue());
         Files.createDirectories(out.resolve("students"));
         for (String student : marks.students()) {
             SortedMap<String, Mark> own = marks.of(student);
@@ -80,12 +86,12 @@ final class Gradebook {
         titles.add("total");
         table.add(titles);
         for (String student : marks.students()) {
-            var line = new ArrayList<>(List.of(student));
+            var line = new ArrayList<>(List.of(Platforms.text(student)));
             for (String id : marks.exercises()) line.add(marks.of(student).containsKey(id) ? marks.of(student).get(id).text() : "");
             line.add(marks.total(student));
             table.add(line);
         }
-        return Platforms.text(table);
+        return Platforms.csv(table);
     }
 
     private String page(String student, SortedMap<String, Mark> own) {
@@ -97,6 +103,7 @@ final class Gradebook {
             if (mark.late() > 0) line(out, late(mark) + " " + Marks.text(mark.points()) + " points are left.");
             out.append("</section>");
         });
+        for (String problem : problems.getOrDefault(student, List.of())) line(out, "Not graded: " + problem);
         return out.append("</body></html>").toString();
     }
 

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What there is to grade in a folder of submissions: each exercise of each student, once for each file that hands it in. */
 final class HandIns {
@@ -20,6 +22,7 @@ final class HandIns {
     private final List<Task> tasks = new ArrayList<>();
     private final Map<String, String> ungraded = new TreeMap<>();
     private final Map<String, Set<String>> missing = new TreeMap<>();
+    private final Map<String, List<String>> problems = new TreeMap<>();
 
     /** @param asked the exercises that are wanted now; none for all */
     HandIns(Inbox inbox, List<String> asked) {
@@ -41,8 +44,9 @@ final class HandIns {
         // What cannot be read says nothing; but where all others hand in one exercise, it was for that one.
         if (ids.isEmpty() && !work.problem().isEmpty() && usual.size() == 1) ids.addAll(usual.keySet());
         if (!work.problem().isEmpty() || ids.isEmpty()) {
-            ungraded.put(s.place(), work.problem().isEmpty() ? WRITTEN : work.problem());
-            if (!asked.isEmpty()) ids.retainAll(asked);
+            String why = !work.problem().isEmpty() ? work.problem() : work.files() ? ambiguous(work) : WRITTEN;
+            ungraded.put(s.place(), why);
+            if (!why.equals(WRITTEN)) problems.computeIfAbsent(s.student(), _ -> new ArrayList<>()).add(s.place() + ": " + why);
             missing.computeIfAbsent(s.student(), _ -> new TreeSet<>()).addAll(ids);
             return;
         }
@@ -53,6 +57,17 @@ final class HandIns {
             tasks.add(new Task(s, Exercises.named(id), work.answers().getOrDefault(id, common),
                     files.add(file) ? file : file + "-" + Store.digest(s.place()).substring(0, 8)));
         }
+    }
+
+    /** Why a Java file that says of no exercise that it answers it has no mark. */
+    private static String ambiguous(Work work) {
+        String code = work.cells().stream().map(Work::withoutComments).collect(Collectors.joining("\n"));
+        List<String> possible = Exercises.ids().stream()
+                .filter(id -> Pattern.compile("\\b(?:class|record)\\s+" + Exercises.named(id).answer() + "\\b").matcher(code).find())
+                        .toList();
+        return possible.isEmpty() ? WRITTEN : "it can be an answer to " + String.join(", ", possible.subList(0, possible.size() - 1))
+                + " or "
+                + possible.getLast() + ": put it in a folder with that name, or add --exercise";
     }
 
     /** What its cells check; else what its place names; else, where it is Java that says neither, what is asked for. */
@@ -81,6 +96,11 @@ final class HandIns {
     /** By student, the exercises that were handed in and have no mark because of that. */
     Map<String, Set<String>> missing() {
         return missing;
+    }
+
+    /** By student, what of theirs was not graded, and why. */
+    Map<String, List<String>> problems() {
+        return problems;
     }
 
     Collection<String> students() {

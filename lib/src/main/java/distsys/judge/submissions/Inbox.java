@@ -29,10 +29,13 @@ final class Inbox {
 
     /** What lies beside an answer and is none: the rest of a project, and what a program has made. */
     private static final Set<String> COMPANIONS = Set.of("xml", "class", "jar", "md", "iml", "properties", "gradle", "csv", "json", "png",
-            "log", "lock");
+            "log", "lock", "bak");
 
     /** Below so many folders of archives no more are opened: one may hold itself. */
     private static final int DEEPEST = 8;
+
+    private static final Set<String> DUST = Set.of("__macosx", "target", "desktop.ini", "thumbs.db", "ehthumbs.db", "icon", "@eadir",
+            "__pycache__");
 
     /** nbgrader puts it beside what a student has handed in. */
     private static final String TIME = "timestamp.txt";
@@ -190,9 +193,13 @@ final class Inbox {
         }
     }
 
-    /** Whether a system left it, and no student: what begins with a point is for no one to read. */
+    /**
+     * Whether a system or an editor left it, and no student: what begins with a point, Windows' folder settings and thumbnails, the mark
+     * of a download that WSL makes a file of, macOS's icons, backups, and the locks of office programs.
+     */
     private static boolean isOfNobody(String part) {
-        return part.startsWith(".") || part.equals("__MACOSX") || part.equals("target");
+        return part.startsWith(".") || part.startsWith("~$") || part.endsWith("~") || part.endsWith(":Zone.Identifier")
+                || DUST.contains(part.toLowerCase(Locale.ROOT).strip());
     }
 
     private static String name(Path path) {

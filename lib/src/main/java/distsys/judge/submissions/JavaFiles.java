@@ -145,23 +145,26 @@ final class JavaFiles {
         return type.toString().replaceFirst("(?s)<.*", "").replaceFirst("^.*\\.", "");
     }
 
-    /** Which class answers what: as a test says, else by its name in the lesson, else the only one that can be meant. */
+    /**
+     * Which class answers what: as a test says, else by its name in the lesson, else the only one that can be meant. A class answers one
+     * exercise. Several share a name, such as {@code MyRaft}; then the place must say which one is meant.
+     */
     private Map<String, String> answers(List<Type> types, String assignment) {
         var all = new ArrayList<>(tests);
         all.addAll(sources);
-        var answers = new LinkedHashMap<>(Work.handedIn(all));
-        for (String id : Exercises.ids()) {
-            String usual = Exercises.named(id).answer();
-            if (types.stream().anyMatch(t -> t.name().equals(usual))) answers.putIfAbsent(id, usual);
+        Map<String, String> said = Work.handedIn(all);
+        if (!said.isEmpty()) return said;
+        var answers = new LinkedHashMap<String, String>();
+        List<String> possible = assignment.isEmpty() ? Exercises.ids() : List.of(assignment);
+        for (Type t : types) {
+            List<String> usual = possible.stream().filter(id -> Exercises.named(id).answer().equals(t.name())).toList();
+            if (usual.size() == 1) answers.put(usual.getFirst(), t.name());
         }
-        if (answers.isEmpty()) {
-            List<String> possible = assignment.isEmpty() ? Exercises.ids() : List.of(assignment);
-            var found = new LinkedHashMap<String, String>();
-            for (String id : possible) for (Type t : types) if (isFor(Exercises.named(id), t)) found.put(id, t.name());
-            if (found.size() == 1) answers.putAll(found);
-            else if (!assignment.isEmpty() && types.size() == 1) answers.put(assignment, types.getFirst().name());
-        }
-        return answers;
+        if (!answers.isEmpty()) return answers;
+        var found = new LinkedHashMap<String, String>();
+        for (String id : possible) for (Type t : types) if (isFor(Exercises.named(id), t)) found.put(id, t.name());
+        if (found.size() == 1) return found;
+        return assignment.isEmpty() || types.size() != 1 ? Map.of() : Map.of(assignment, types.getFirst().name());
     }
 
     private static boolean isFor(Exercise exercise, Type type) {

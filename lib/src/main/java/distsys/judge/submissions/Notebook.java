@@ -3,19 +3,28 @@ package distsys.judge.submissions;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.regex.Pattern;
 
 /** Reads the code cells of a notebook that was handed in. */
 final class Notebook {
 
-    /** A picture or a log in an output may be longer than the reader takes by itself. */
+    /**
+     * A picture or a log in an output may be longer than the reader takes by itself. Python's JSON, with which Jupyter writes notebooks, has NaN
+     * and Infinity: https://docs.python.org/3/library/json.html#infinite-and-nan-number-values.
+     */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Work.MOST).build()).build());
+            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Work.MOST).build())
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build());
+
+    /** What git leaves around both versions of a line: "How conflicts are presented", https://git-scm.com/docs/git-merge. */
+    private static final Pattern MERGE = Pattern.compile("(?m)^<{7} .*$(?s:.*?)^={7}$(?s:.*?)^>{7} ");
 
     private Notebook() {}
 
@@ -26,6 +35,10 @@ final class Notebook {
             String text = JavaFiles.text(Files.readAllBytes(file));
             if (text.stripLeading().startsWith("<")) {
                 return Work.broken("The file is a web page, no notebook: was the page saved instead of the file?", false);
+            }
+            if (MERGE.matcher(text).find()) {
+                return Work.broken("The file holds the marks of an unfinished merge, such as <<<<<<<. Resolve the conflicts, and hand it in again.",
+                        false);
             }
             JsonNode root = JSON.readTree(text);
             var all = new ArrayList<JsonNode>();

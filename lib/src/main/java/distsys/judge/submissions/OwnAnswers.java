@@ -43,7 +43,8 @@ record OwnAnswers(String exercise, String name, List<Marked> marked, String prob
 
     /** In a line, for the notes of a result. */
     String note() {
-        return "own run" + (problem.isEmpty() ? ", as “" + name + "”: " + right() + " of " + of() + " answers are right" : ": " + problem);
+        return "own run" + (problem.isEmpty() ? ", as “" + name + "”: " + right() + " of " + of() + " answers are right" : ": "
+                + problem.replaceFirst("\\.$", ""));
     }
 
     /** For a student's page: each question, what was answered, and what became of it. */
@@ -59,14 +60,14 @@ record OwnAnswers(String exercise, String name, List<Marked> marked, String prob
      * @param answer the class, after it was graded and before its process ends
      * @param names  what the instructor's table says of this student, cell by cell, who must have asked under a name that stands there;
      *               empty if any will do
-     * @return null if the notebook asks nothing about this exercise
+     * @return null if the notebook asks nothing about this exercise, or if the questions were left out
      */
     static OwnAnswers of(Exercise exercise, Work work, RemoteSubject<?> answer, Collection<String> names) {
         String code = work.cells().stream().map(Work::withoutComments).collect(Collectors.joining("\n"));
         String name = last(code, "questions\\s*\\(\\s*\"" + exercise.id() + "\"\\s*,\\s*[\\w$.\\s]+\\.\\s*class\\s*,\\s*" + STRING
                 + "\\s*\\)");
         String answers = last(code, "answers\\s*\\(\\s*\"" + exercise.id() + "\"((?:\\s*,\\s*" + VALUE + ")*)\\s*\\)");
-        if (name == null && answers == null) return null;
+        if (name == null && answers == null || name != null && name.isBlank() && isLeftOut(answers)) return null;
         if (name == null || !isName(name, unescaped(name))) return unmarked(exercise, "", "The questions were asked under no name.");
         if (!names.isEmpty() && !isOneOf(name, names)) {
             return unmarked(exercise, name, "The questions were asked as “" + name + "”, and that is not this student's name.");
@@ -79,6 +80,11 @@ record OwnAnswers(String exercise, String name, List<Marked> marked, String prob
         } catch (LearnersFault fault) {
             return unmarked(exercise, name, "There is no run of the class. " + fault.getMessage());
         }
+    }
+
+    /** Whether nobody wrote anything into the cells that ask. */
+    private static boolean isLeftOut(String answers) {
+        return answers == null || each(answers).stream().allMatch(String::isBlank);
     }
 
     private static OwnAnswers unmarked(Exercise exercise, String name, String problem) {

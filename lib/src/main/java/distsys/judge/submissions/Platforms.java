@@ -1,30 +1,42 @@
 package distsys.judge.submissions;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.Marks.Mark;
 import distsys.judge.submissions.Roster.Row;
+import distsys.trace.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The same marks in the forms that learning platforms take back. Where there is no mark, a cell is empty: they leave what they have. */
+/** The same marks in the forms that learning platforms take back. Where there is no mark, they keep what they have. */
 final class Platforms {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    /**
+     * Without it a spreadsheet takes a file for one in the system's old encoding, and garbles names. Canvas would take it for part of a
+     * title.
+     */
+    static final String MARK = "\uFEFF";
     private static final Pattern NUMBERED = Pattern.compile("(.*)_(\\d+)");
     private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
+
+    /** What Canvas writes for a student who need not hand in anything. */
+    private static final String EXCUSED = "EX";
 
     private final Marks marks;
     /** Null if nobody gave one. */
     private final Roster roster;
     private final Map<Row, String> students = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
 
     Platforms(Marks marks, Roster roster) {
         this.marks = marks;
@@ -36,13 +48,18 @@ final class Platforms {
         }
     }
 
+    /** What an instructor should know about these tables, in sentences. Ask for the tables first. */
+    List<String> notes() {
+        return notes;
+    }
+
     /** The tables, by the names of their files. @param sender who has named the files that were handed in */
     Map<String, String> tables(Found.Sender sender) {
-        if (roster != null && roster.kind() == Roster.Kind.CANVAS) return Map.of("canvas.csv", text(canvas()));
-        if (roster != null && roster.kind() == Roster.Kind.MOODLE) return Map.of("moodle.csv", text(moodle()));
+        if (roster != null && roster.kind() == Roster.Kind.CANVAS) return Map.of("canvas.csv", csv(canvas()));
+        if (roster != null && roster.kind() == Roster.Kind.MOODLE) return Map.of("moodle.csv", MARK + csv(moodle()));
         return switch (sender) {
-            case CANVAS, LATE -> Map.of("canvas.csv", text(canvasFromNames()));
-            case MOODLE -> Map.of("moodle.csv", text(moodleFromNames()));
+            case CANVAS, LATE -> Map.of("canvas.csv", csv(canvasFromNames()));
+            case MOODLE -> Map.of("moodle.csv", MARK + csv(moodleFromNames()));
             case NOBODY -> Map.of();
         };
     }
@@ -51,87 +68,129 @@ final class Platforms {
 
     /**
      * The columns that tell who a student is, up to {@code Section}, and one for each exercise. Canvas takes a column for the assignment
-     * that its title names, with its number in brackets, and offers to make one where there is none; see parse_assignments in
-     * lib/gradebook_importer.rb of instructure/canvas-lms.
+     * that its title names, with its number in brackets, and offers to make one where there is none: parse_assignments in
+     * lib/gradebook_importer.rb of instructure/canvas-lms. It compares each cell with the grade it has and takes over what differs
+     * (no_change_to_value? there), an empty cell, too: that deletes a grade, or an excuse. So where there is no mark, the cell of the
+     * export stands.
      */
     private List<List<String>> canvas() {
         int first = roster.column("Section") + 1;
+        var columns = new ArrayList<Integer>();
+        for (String id : marks.exercises()) columns.add(column(id, first));
+        Row worth = roster.possible();
         var titles = new ArrayList<>(roster.titles().subList(0, first));
+        var possible = new ArrayList<String>();
+        for (int i = 0; i < first; i++) possible.add(worth == null ? i == 0 ? "Points Possible" : "" : worth.cell(i));
+        int at = 0;
         for (String id : marks.exercises()) {
-            titles.add(roster.titles().stream().skip(first).filter(title -> Found.exercise(title).equals(id)).findFirst().orElse(id));
+            int column = columns.get(at++);
+            titles.add(column < 0 ? id : roster.titles().get(column));
+            possible.add(column < 0 || worth == null ? Integer.toString(marks.outOf(id)) : worth.cell(column));
+            if (column < 0) notes.add("canvas.csv: the export has no column for " + id + ", so Canvas will offer to create an assignment.");
         }
-        var table = new ArrayList<List<String>>(List.of(titles));
-        table.add(possible(first));
+        var table = new ArrayList<>(List.<List<String>>of(titles, possible));
         for (Row row : roster.rows()) {
             if (!roster.isStudent(row)) continue;
             var line = new ArrayList<String>();
             for (int i = 0; i < first; i++) line.add(row.cell(i));
-            line.addAll(points(students.get(row)));
+            at = 0;
+            for (String id : marks.exercises()) {
+                String known = row.cell(columns.get(at++)), worthHere = possible.get(first + at - 1);
+                Mark mark = students.containsKey(row) ? marks.of(students.get(row)).get(id) : null;
+                boolean hasMark = mark != null && mark.state().isEmpty() && !known.strip().equalsIgnoreCase(EXCUSED);
+                line.add(hasMark ? scaled(mark.points(), marks.outOf(id), worthHere) : known);
+            }
             table.add(line);
         }
         return table;
     }
 
-    /** Canvas finds a student by the number in the second column alone. */
+    /** The export's column for this exercise; -1 if there is none. An assignment is called like the exercise's id or like its title. */
+    private int column(String id, int first) {
+        String title = Exercises.named(id).title();
+        for (int i = first; i < roster.titles().size(); i++) {
+            String column = roster.titles().get(i), name = letters(column.replaceFirst("\\s*\\(\\d+\\)\\s*$", ""));
+            if (Found.exercise(column).equals(id) || name.equals(letters(id)) || name.equals(letters(title))) return i;
+        }
+        return -1;
+    }
+
+    private static String letters(String title) {
+        return title.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+    }
+
+    /**
+     * Canvas finds a student by the number in the second column alone. Which grades it has is not known here, and an empty cell would
+     * delete one: so only those are in the table who have a mark for everything.
+     */
     private List<List<String>> canvasFromNames() {
         var titles = new ArrayList<>(List.of("Student", "ID", "Section"));
         titles.addAll(marks.exercises());
-        var table = new ArrayList<List<String>>(List.of(titles));
-        table.add(possible(3));
+        var possible = new ArrayList<>(List.of("Points Possible", "", ""));
+        for (String id : marks.exercises()) possible.add(Integer.toString(marks.outOf(id)));
+        var table = new ArrayList<>(List.<List<String>>of(titles, possible));
+        int left = 0;
         for (String student : marks.students()) {
             Matcher name = NUMBERED.matcher(student);
             if (!name.matches()) continue;
-            var line = new ArrayList<>(List.of(name.group(1), name.group(2), ""));
-            line.addAll(points(student));
-            table.add(line);
+            var line = new ArrayList<>(List.of(text(name.group(1)), name.group(2), ""));
+            for (String id : marks.exercises()) {
+                Mark mark = marks.of(student).get(id);
+                if (mark != null && mark.state().isEmpty()) line.add(mark.text());
+            }
+            if (line.size() == titles.size()) table.add(line); else left++;
+        }
+        if (left > 0) {
+            notes.add("canvas.csv leaves out " + Plural.of(left, "student")
+                    + " without a mark for each exercise, because an empty cell would delete "
+                    + "a grade in Canvas. With --students and Canvas's export, everybody is in it.");
         }
         return table;
-    }
-
-    private List<String> possible(int columns) {
-        var line = new ArrayList<>(List.of("Points Possible"));
-        while (line.size() < columns) line.add("");
-        for (String id : marks.exercises()) line.add(Integer.toString(marks.outOf(id)));
-        return line;
-    }
-
-    private List<String> points(String student) {
-        return marks.exercises().stream().map(id -> student == null ? null : marks.of(student).get(id))
-                .map(mark -> mark == null || !mark.state().isEmpty() ? "" : mark.text()).toList();
     }
 
     // ------------------------------------------------------------------ Moodle
 
     /**
      * The grading worksheet of one assignment, filled in: the sum of all exercises, on the scale that the worksheet names. See next() in
-     * mod/assign/feedback/offline/importgradeslib.php of moodle/moodle.
+     * mod/assign/feedback/offline/importgradeslib.php of moodle/moodle. Moodle also imports the comments and saves each that differs
+     * (process_import_grades in locallib.php there), so all other cells stay as they are, whatever they begin with.
      */
     private List<List<String>> moodle() {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
+        int outOf = marks.exercises().stream().mapToInt(marks::outOf).sum();
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
             var line = new ArrayList<>(row.cells());
             while (line.size() <= grade) line.add("");
             String total = students.containsKey(row) ? marks.total(students.get(row)) : "";
-            if (!total.isEmpty()) line.set(grade, scaled(total, row.cell(most)));
+            if (!total.isEmpty()) line.set(grade, scaled(Double.parseDouble(total), outOf, row.cell(most)));
             table.add(line);
         }
         return table;
     }
 
-    private String scaled(String total, String most) {
-        int outOf = marks.exercises().stream().mapToInt(marks::outOf).sum();
-        if (!NUMBER.matcher(most).matches() || outOf == 0) return total;
-        return Marks.text(Math.round(Double.parseDouble(total) * Double.parseDouble(most.replace(',', '.')) / outOf * 10) / 10.0);
+    /**
+     * Points on a platform's own scale. @param most the platform's points for the whole; if that is no number, the points stay as they
+     * are
+     */
+    private static String scaled(double points, int outOf, String most) {
+        if (!NUMBER.matcher(most.strip()).matches() || outOf == 0) return Marks.text(points);
+        return Marks.text(Math.round(points * Double.parseDouble(most.strip().replace(',', '.')) / outOf * 10) / 10.0);
     }
 
-    /** Moodle demands these three columns, and takes the number at the end of the first. A bare dash: never graded before. */
+    /**
+     * Moodle demands these three columns, and takes the number at the end of the first. A bare dash: never graded before. Whether the
+     * numbers are those of students or of groups cannot be seen here.
+     */
     private List<List<String>> moodleFromNames() {
         var table = new ArrayList<List<String>>(List.of(List.of("Identifier", "Full name", "Grade", "Last modified (grade)")));
         for (String student : marks.students()) {
             Matcher name = NUMBERED.matcher(student);
-            if (name.matches()) table.add(List.of("Participant " + name.group(2), name.group(1), marks.total(student), "-"));
+            if (name.matches()) table.add(List.of("Participant " + name.group(2), text(name.group(1)), marks.total(student), "-"));
         }
+        notes.add("moodle.csv is made from the names of the files. Do not import it if groups handed in together: their numbers are "
+                + "not the students'. "
+                + "With --students and Moodle's grading worksheet, that is checked.");
         return table;
     }
 
@@ -167,15 +226,19 @@ final class Platforms {
 
     // ------------------------------------------------------------------ CSV
 
-    static String text(List<List<String>> table) {
+    /** A table as it is. What others wrote goes through {@link #text} first, unless a platform compares it with its own. */
+    static String csv(List<? extends List<String>> table) {
         var out = new StringBuilder();
         for (List<String> line : table) out.append(String.join(",", line.stream().map(Platforms::quoted).toList())).append('\n');
         return out.toString();
     }
 
-    /** A name that begins like a formula is not run by a spreadsheet. */
-    static String quoted(String text) {
-        String safe = text.matches("(?s)^[=+@-].+") ? "'" + text : text;
-        return safe.matches("[\\p{L}\\p{N}._ '()-]*") ? safe : '"' + safe.replace("\"", "\"\"") + '"';
+    /** A name that begins like a formula, made safe for a spreadsheet. */
+    static String text(String text) {
+        return text.matches("(?s)^[=+@-].+") ? "'" + text : text;
+    }
+
+    private static String quoted(String text) {
+        return text.matches("[\\p{L}\\p{N}._ '()-]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

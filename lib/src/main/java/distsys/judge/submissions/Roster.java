@@ -57,9 +57,8 @@ final class Roster {
         titles = isTitled ? lines.getFirst().cells() : List.of();
         // Canvas: header? and row_has_student_headers? in lib/gradebook_importer.rb of instructure/canvas-lms.
         // Moodle: init() in mod/assign/feedback/offline/importgradeslib.php of moodle/moodle.
-        kind = titles.size() > 2 && titles.contains("ID") && titles.contains("Section") ? Kind.CANVAS
-                : titles.contains("Identifier") && titles.contains("Grade") && titles.contains("Last modified (grade)") ? Kind.MOODLE
-                : Kind.LIST;
+        kind = column("ID") >= 0 && column("Section") >= 0 ? Kind.CANVAS
+                : column("Identifier") >= 0 && column("Grade") >= 0 && column("Last modified (grade)") >= 0 ? Kind.MOODLE : Kind.LIST;
         rows = lines.subList(isTitled ? 1 : 0, lines.size());
         rows.stream().filter(this::isStudent).forEach(this::index);
     }
@@ -109,8 +108,15 @@ final class Roster {
         return rows;
     }
 
+    /** Where the column with this title is, in capital or small letters: translations of a platform differ in them. -1 if there is none. */
     int column(String title) {
-        return titles.indexOf(title);
+        for (int i = 0; i < titles.size(); i++) if (plain(titles.get(i)).equals(plain(title))) return i;
+        return -1;
+    }
+
+    /** Canvas's line that says how many points each assignment is worth; null if there is none. */
+    Row possible() {
+        return rows.stream().filter(row -> row.cell(0).contains("Points Possible")).findFirst().orElse(null);
     }
 
     /**
@@ -119,9 +125,28 @@ final class Roster {
      */
     Row row(String student) {
         Matcher numbered = NUMBERED.matcher(student);
+        if (numbered.matches() && kind == Kind.MOODLE) {
+            Row found = index.get("#" + numbered.group(2));
+            return found == null || isCalled(found, numbered.group(1)) ? found : null;
+        }
         List<String> keys = numbered.matches() ? List.of("#" + numbered.group(2), plain(student), plain(numbered.group(1)))
                 : List.of(plain(student));
         return keys.stream().map(index::get).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /**
+     * Whether the number that Moodle has put behind this name is the student's. For a group's submission it is the number of the group,
+     * which may be some other student's: get_student_prefix in mod/assign/classes/downloader.php of moodle/moodle. A worksheet without
+     * names, or with hidden ones, has numbers only.
+     */
+    private boolean isCalled(Row row, String name) {
+        String known = letters(row.cell(column("Full name"))), given = letters(name);
+        return known.isEmpty() || given.startsWith("participant") || known.startsWith(given) || given.startsWith(known);
+    }
+
+    /** Moodle leaves some characters out of a file's name. */
+    private static String letters(String name) {
+        return plain(name).replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
     private void index(Row row) {
@@ -140,7 +165,7 @@ final class Roster {
     /** What a student is called who has handed in nothing. */
     String name(Row row) {
         return switch (kind) {
-            case CANVAS -> row.cell(0);
+            case CANVAS -> column("FirstName") < 0 ? row.cell(0) : row.cell(column("LastName")) + ", " + row.cell(column("FirstName"));
             case MOODLE -> row.cell(column("Full name")).isBlank() ? row.cell(column("Identifier")) : row.cell(column("Full name"));
             case LIST -> row.cells().stream().filter(cell -> !cell.isBlank()).findFirst().orElse("").strip();
         };

@@ -65,7 +65,7 @@ class ClassOfPlatformsTest {
             assertTrue(page.contains("The file is empty.") && page.contains("<h2>Nothing handed in</h2>"), platform);
             assertFalse(page.contains("refresh"), "the run is over");
             if (platform.equals("canvas")) {
-                List<String> lines = Files.readString(out.resolve("canvas.csv")).substring(1).lines().limit(4).toList();
+                List<String> lines = Files.readString(out.resolve("canvas.csv")).lines().limit(4).toList();
                 assertEquals("""
                         Student,ID,SIS Login ID,Section,00-first-cell (77)
                         Points Possible,,,,1

@@ -52,7 +52,7 @@ class GradeFolderTest {
         t.put("ten-gigabytes", e(0, "more memory than there is", IMPORTS, clock("", "var all = new java.util.ArrayList<long[]>(); for (int i = 0; i < 1250; i++) all.add(new long[1 << 20]); return ++time;", RECEIVE), GRADE));
         t.put("exits", e(0, "System.exit", IMPORTS, clock("", "System.exit(0); return 1;", RECEIVE), GRADE));
         t.put("thread", e(0, "starts a thread", IMPORTS, clock("LamportClock() { new Thread(() -> { while (true) { } }).start(); }", TICK, RECEIVE), GRADE));
-        t.put("static-state", e(7, "is static: all nodes and all runs share it", IMPORTS, clock("static long all;", "return ++all;", "return ++all;"), GRADE));
+        t.put("static-state", e(3, "is static: all nodes and all runs share it", IMPORTS, clock("static long all;", "return ++all;", "return ++all;"), GRADE));
         t.put("sleeps", e(0, "tick() sleeps (Thread.sleep)", IMPORTS, clock("", "try { Thread.sleep(Long.MAX_VALUE); } catch (InterruptedException e) { } return ++time;", RECEIVE), GRADE));
         t.put("sleeps-for-ever", e(0, "took more than 10,000,000 steps", IMPORTS, clock("", "while (true) { try { TimeUnit.SECONDS.sleep(1); } catch (Throwable t) { } }", RECEIVE), GRADE));
         t.put("other-result", e(0, "tick must return long, yours returns Set<Long>", IMPORTS, clock("", TICK, RECEIVE).replace("public long tick()", "public Set<Long> tick()"), GRADE));

@@ -1,0 +1,122 @@
+package distsys.judge.submissions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.judge.grade.Exercises;
+import distsys.judge.grade.Verdict;
+import distsys.judge.submissions.Found.Sender;
+import distsys.judge.submissions.Marks.Graded;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A platform's table comes back with our marks, and nothing else in it changes:")
+class PlatformsTest {
+
+    private static final String CLOCK = "15-lamport-clock", VOTE = "44-vote";
+
+    private final List<Graded> graded = new ArrayList<>();
+    private Map<String, Set<String>> unread = Map.of();
+
+    /** Half of the points, or all. */
+    private PlatformsTest with(String student, String exercise, boolean all) {
+        var work = new Work(List.of(), Map.of(), "", false);
+        var task = new Task(new Submission(student, exercise, student, Instant.EPOCH, work), Exercises.named(exercise), "X", student
+                + exercise);
+        graded.add(new Graded(task, new Result("", "", student, exercise, "", all ? Verdict.PASS : Verdict.FAIL, all ? 10 : 5, 10, "",
+                List.of(),
+                List.of(), List.of(), "")));
+        return this;
+    }
+
+    private Platforms platforms(String roster) {
+        return new Platforms(new Marks(graded, unread, List.of(), Deadlines.NONE), roster.isEmpty() ? null : Roster.of(roster));
+    }
+
+    private String table(String roster, Sender sender) {
+        return platforms(roster).tables(sender).values().iterator().next();
+    }
+
+    @Test @DisplayName("Canvas: a grade without a new mark stays, and so does an excuse; points are on the assignment's scale")
+    void canvas() {
+        unread = Map.of("roebob_12", Set.of(CLOCK));
+        with("doejane_11", CLOCK, true).with("poecyd_13", CLOCK, true).with("loe_14", CLOCK, false);
+        assertEquals("""
+                Student,ID,SIS Login ID,Section,15 the Lamport clock (772)
+                Points Possible,,,,100.00
+                "Doe, Jane",11,jane,Lab 1,100
+                "Roe, Bob",12,bob,Lab 1,95.00
+                "Poe, Cyd",13,cyd,Lab 1,EX
+                "=Loe",14,loe,Lab 1,50
+                "Moe, Dan",15,dan,Lab 1,88.00
+                """, table("""
+                Student,ID,SIS Login ID,Section,15 the Lamport clock (772),Midterm (9),Current Score
+                ,,,,Manual Posting,,
+                    Points Possible,,,,100.00,10.00,(read only)
+                "Doe, Jane",11,jane,Lab 1,,7.00,
+                "Roe, Bob",12,bob,Lab 1,95.00,7.00,
+                "Poe, Cyd",13,cyd,Lab 1,EX,7.00,
+                =Loe,14,loe,Lab 1,10.00,7.00,
+                "Moe, Dan",15,dan,Lab 1,88.00,7.00,
+                """, Sender.CANVAS));
+    }
+
+    @Test @DisplayName("Canvas: first and last names in columns of their own, no byte-order mark, and a word about new assignments")
+    void canvasNames() {
+        with("doejane_11", CLOCK, true).with("doejane_11", VOTE, false);
+        Platforms platforms = platforms("""
+                LastName,FirstName,ID,Section,44-vote (8)
+                Points Possible,,,,10
+                Doe,Jane,11,Lab 1,
+                """);
+        assertEquals("""
+                LastName,FirstName,ID,Section,15-lamport-clock,44-vote (8)
+                Points Possible,,,,10,10
+                Doe,Jane,11,Lab 1,10,5
+                """, platforms.tables(Sender.NOBODY).get("canvas.csv"));
+        assertEquals(List.of("canvas.csv: the export has no column for 15-lamport-clock, so Canvas will offer to create an assignment."),
+                platforms.notes());
+        assertEquals(List.of("Doe, Jane"), Roster.of("LastName,FirstName,ID,Section\nDoe,Jane,11,Lab 1\n").absent(List.of()));
+    }
+
+    @Test @DisplayName("Canvas, without its export: nobody is in the table whose grade an empty cell would delete")
+    void canvasFromNames() {
+        with("doejane_11", CLOCK, true).with("doejane_11", VOTE, true).with("roebob_12", CLOCK, true);
+        Platforms platforms = platforms("");
+        assertEquals("""
+                Student,ID,Section,15-lamport-clock,44-vote
+                Points Possible,,,10,10
+                doejane,11,,10,10
+                """, platforms.tables(Sender.CANVAS).get("canvas.csv"));
+        assertTrue(platforms.notes().getFirst().startsWith("canvas.csv leaves out 1 student "), platforms.notes()::toString);
+    }
+
+    @Test @DisplayName("Moodle: comments stay as they are, whatever they begin with, and capital letters in titles do not matter")
+    void moodle() {
+        with("Jane Doe_11", CLOCK, true);
+        assertEquals("\uFEFF" + """
+                Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments
+                Participant 11,Jane Doe,20,20.00,-,"- well named variables, but long"
+                Participant 12,Bob Roe,14.00,20.00,-,"=) nice try"
+                """, table("""
+                Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments
+                Participant 11,Jane Doe,,20.00,-,"- well named variables, but long"
+                Participant 12,Bob Roe,14.00,20.00,-,=) nice try
+                """, Sender.MOODLE));
+    }
+
+    @Test @DisplayName("Moodle: a group's number is no student's")
+    void moodleGroups() {
+        with("Team A_12", CLOCK, true);
+        Roster roster = Roster.of("Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 12,Bob Roe,50,100,-\n"
+                + "Participant 13,Ann O'Neil-Poe,,100,-\n");
+        assertEquals(List.of("Team A_12"), roster.strangers(List.of("Team A_12", "Bob Roe_12", "Ann ONeilPoe_13", "Participant_13")));
+        assertTrue(table("Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 12,Bob Roe,50,100,-\n", Sender.MOODLE)
+                .contains("Participant 12,Bob Roe,50,100,-"));
+    }
+}

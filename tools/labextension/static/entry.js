@@ -1,0 +1,59 @@
+// A prebuilt extension of JupyterLab, as small as its loader allows: https://jupyterlab.readthedocs.io/en/stable/extension/extension_dev.html,
+// "Prebuilt Extensions". JupyterLab calls init with the packages that it shares, and get for the plugin. So nothing has to be bundled.
+(() => {
+  const name = 'distsys-course';
+  let packages;
+
+  async function shared(wanted) {
+    const versions = Object.values(packages[wanted]);
+    return (await versions.at(-1).get())();
+  }
+
+  /** Shift-Enter on a folded heading selects the first cell below it, which is hidden: so its heading opens, and one inside of that, if need be. */
+  function openFolds(tracker, actions) {
+    tracker.activeCellChanged.connect((_, cell) => {
+      const notebook = tracker.currentWidget?.content;
+      for (let opened = -1; notebook && cell?.isHidden; ) {
+        let heading = notebook.widgets.indexOf(cell) - 1;
+        while (heading >= 0 && notebook.widgets[heading].isHidden) heading--;
+        if (heading <= opened) return; // hidden for another reason
+        actions.setHeadingCollapse(notebook.widgets[heading], false, notebook);
+        opened = heading;
+      }
+    });
+  }
+
+  /** Shift-Enter scrolls to the next cell before the picture of this one is there; then the picture may end up above the page. */
+  function keepInView(actions) {
+    actions.executed.connect((_, { notebook, cell }) => {
+      const next = notebook.widgets.indexOf(cell) + 1;
+      if (notebook.activeCellIndex !== next) return; // the reader is somewhere else
+      requestAnimationFrame(() => {
+        const output = cell.node.querySelector('.jp-Cell-outputArea');
+        if (!output) return;
+        const [page, seen] = [notebook.node.getBoundingClientRect(), output.getBoundingClientRect()];
+        if (seen.height > 0 && (seen.top < page.top || seen.bottom > page.bottom)) {
+          output.scrollIntoView({ block: seen.height > page.height ? 'start' : 'nearest' });
+        }
+      });
+    });
+  }
+
+  globalThis._JUPYTERLAB ??= {};
+  globalThis._JUPYTERLAB[name] = {
+    init: (scope) => {
+      packages = scope;
+    },
+    get: async () => {
+      const { INotebookTracker, NotebookActions } = await shared('@jupyterlab/notebook');
+      const plugin = {
+        id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
+        activate: (_, tracker) => {
+          openFolds(tracker, NotebookActions);
+          keepInView(NotebookActions);
+        },
+      };
+      return () => ({ default: plugin, __esModule: true });
+    },
+  };
+})();
