@@ -60,9 +60,10 @@ def plan_fresh() -> Plan:
     return Plan(test_classes(), 0, set(topics()))
 
 
-def plan_scenarios(word: str) -> Plan:
-    """Only the topic's scenarios, which write what happens into their files instead of comparing it."""
-    return Plan([name for name in test_classes() if reach.topic(name) == word and name.endswith("/ScenariosTest")], rewrite=True)
+def plan_rewrite(word: str) -> Plan:
+    """Only the topic's tests that write what happens into files, its scenarios and how its mutants behave, instead of comparing it."""
+    return Plan([name for name in test_classes() if reach.topic(name) == word and name.endswith(("/ScenariosTest", "GradersTest"))],
+                rewrite=True)
 
 
 def plan_topic(word: str) -> Plan:

@@ -180,7 +180,7 @@ def parser() -> Parser:
     parser.add_argument("topics", nargs="*", metavar="TOPIC",
                         help="only this: a package of distsys.algo or distsys.exercise, such as clock, with the lessons that use it")
     parser.add_argument("--all", action="store_true", help="what CI runs: besides, the browser, and in turn what has not changed")
-    parser.add_argument("--rewrite", action="store_true", help="with a topic: only write what happens now into its scenarios")
+    parser.add_argument("--rewrite", action="store_true", help="with a topic: write into its files what happens now: its scenarios, and how its mutants behave")
     parser.add_argument("--fresh", action="store_true", help="with --all: everything, whatever was proven before")
     return parser
 
@@ -198,7 +198,7 @@ def of_topics(tally: Tally, words: list[str], rewrite: bool) -> None:
     if unknown := [word for word in words if word not in known]:
         raise Failure(f"test: there is no topic {unknown[0]}; there is {', '.join(known)}.", WRONG_USE)
     for word in words:
-        run_library_tests(tally, library_tests.plan_scenarios(word) if rewrite else library_tests.plan_topic(word))
+        run_library_tests(tally, library_tests.plan_rewrite(word) if rewrite else library_tests.plan_topic(word))
     if rewrite:
         return
     lesson_tests(tally, {lesson: False for lesson in lessons.all_lessons() if any(uses(lesson, word) for word in words)})

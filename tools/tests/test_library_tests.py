@@ -21,14 +21,14 @@ class Remembering(unittest.TestCase):
             patch.start()
             self.addCleanup(patch.stop)
 
-    def test_rewriting_runs_the_scenarios_only_and_says_so(self) -> None:
+    def test_rewriting_runs_only_what_writes_files_and_says_so(self) -> None:
         scenarios = "distsys/algo/clock/ScenariosTest"
         with (mock.patch.object(library_tests, "test_classes", return_value=[CLOCK, scenarios, CHART]),
               mock.patch.object(library_tests, "CHOSEN", Path(library_tests.PASSED.parent, "tests.txt")),
               mock.patch.object(library_tests, "REPORTS", library_tests.PASSED.parent),
               mock.patch.object(library_tests.maven, "run") as maven):
-            library_tests.run(library_tests.plan_scenarios("clock"))
-            self.assertEqual(f"{scenarios}.java\n", library_tests.CHOSEN.read_text())
+            library_tests.run(library_tests.plan_rewrite("clock"))
+            self.assertEqual(f"{CLOCK}.java\n{scenarios}.java\n", library_tests.CHOSEN.read_text())
         self.assertIn("-Ddistsys.rewrite=true", maven.call_args.args[0])
 
     def test_what_fails_is_forgotten_though_nothing_has_changed(self) -> None:

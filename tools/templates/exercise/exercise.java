@@ -2,39 +2,23 @@ package distsys.exercise.@TOPIC@;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.judge.grade.Asks;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Write a node that greets every other one: this example works, and each line of it is to be replaced. */
+@Asks(id = "@ID@", title = "@NUMBER@ · @TITLE@", type = Node.class, answer = "@CLASS@",
+        explanation = "Why it works, and what to try next.")
 public final class @CLASS@Exercise implements Exercise {
 
-    @Override public String id() {
-        return "@ID@";
-    }
-
-    @Override public String title() {
-        return "@NUMBER@ · @TITLE@";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "@CLASS@";
-    }
-
-    @Override public String explanation() {
-        return "Why it works, and what to try next.";
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 1, hints = {"broadcast(…) sends to every other node."})
+    @Property(kind = Kind.LIVENESS, points = 1, rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne"))
     @DisplayName("Every node greets every other node")
     void greets(Trials<Node<?>> trials) {
         trials.each(trial -> {

@@ -11,7 +11,7 @@ final class @CLASS@Mutants {
 
     private @CLASS@Mutants() {}
 
-    @Mutant(value = "greets one", fails = "greets")
+    @Mutant(value = "greets one", fails = "greets", hints = "broadcast(…) sends to every other node.")
     static final class GreetsOne extends Node<String> {
         @Override protected void start() {
             if (size() > 1) send(anyPeer(), "hello");

@@ -9,26 +9,28 @@ final class Predictions {
 
     private Predictions() {}
 
-    /** A question about to be answered by an experiment. */
-    record Prediction(String question, List<String> options, String guess) implements Shown {
+    /** A question about to be answered by an experiment. @param isSecond whether another guess came later, and does not count */
+    record Prediction(String question, List<String> options, String guess, boolean isSecond) implements Shown {
 
         @Override public String text() {
             if (!options.contains(guess) && !guess.isEmpty()) return "\"" + guess + "\" is none of the answers: " + String.join("  ·  ", options);
             if (guess.isEmpty()) return question + "\n  " + String.join("  ·  ", options) + "\nPut your guess between the quotes and run this cell again.";
-            return question + "\nLocked: " + guess + ". Now run on.";
+            return question + "\nLocked: " + guess + "." + (isSecond ? " The first guess counts." : "") + " Now run the next cell.";
         }
     }
 
     /** The first guess counts, unless the lesson has new answers since and it is none of them. */
     static Shown lock(Progress progress, String question, String guess, List<String> options) {
-        String earlier = progress.guess(question);
-        if (options.contains(earlier)) return new Prediction(question, options, earlier);
-        if (options.contains(guess)) progress.guessed(question, guess);
-        return new Prediction(question, options, guess);
+        Reworded kept = Reworded.of(question);
+        String earlier = kept.present(progress.guess(kept.question()));
+        if (options.contains(earlier)) return new Prediction(question, options, earlier, !guess.isEmpty() && !guess.equals(earlier));
+        if (options.contains(guess)) progress.guessed(kept.question(), kept.first(guess));
+        return new Prediction(question, options, guess, false);
     }
 
     static String tell(Progress progress, String question, String answer) {
-        String guess = progress.guess(question);
+        Reworded kept = Reworded.of(question);
+        String guess = kept.present(progress.guess(kept.question()));
         if (guess.isEmpty()) return "The answer: " + answer + ".";
         return guess.equals(answer) ? "You said " + guess + ", and that is right." : "You said " + guess + ". The answer: " + answer + ".";
     }

@@ -101,7 +101,7 @@ public final class Run<N extends Node<?>> implements Shown {
      * @throws IllegalArgumentException if that event is no message
      */
     public Run<N> losing(long number) {
-        if (again == null) throw new IllegalStateException("only a simulated run can be had again with one message lost: cluster(…).run(…)");
+        if (again == null) throw new IllegalStateException("only a simulated run can be repeated with one message lost: cluster(…).run(…)");
         Event e = trace().event(number);
         if (e.kind() != Kind.SEND && e.kind() != Kind.DELIVER && e.kind() != Kind.DROP) {
             throw new IllegalArgumentException("#" + number + " is no message: " + e.kind().name().toLowerCase(Locale.ROOT));

@@ -101,7 +101,7 @@ final class TraceFile {
             case InvalidPathException bad -> "this is no file name here: " + bad.getReason();
             case NoSuchFileException none when what.equals("read") -> "there is no such file in " + folder;
             case NoSuchFileException none -> "there is no folder " + folder + "; make it first";
-            case AccessDeniedException denied -> (what.equals("read") ? "it may not be read" : "the folder " + folder + " may not be written to; choose another one");
+            case AccessDeniedException denied -> (what.equals("read") ? "it may not be read" : "the folder " + folder + " may not be written to; choose another");
             case MalformedInputException binary -> "it is no text in UTF-8";
             default -> full(e) ? "the disk is full; make room and save again" : e.getMessage();
         };

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Fixtures.Chatter;
 import distsys.judge.progress.Progress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -85,11 +86,23 @@ class LabTest {
     @Test @DisplayName("on a learner's desk a guess is still locked after a restart, unless the answers to choose from have changed")
     void predictionsLast(@TempDir Path desk) {
         Predictions.lock(Progress.at(desk), "how many?", "two", List.of("one", "two"));
-        assertEquals("how many?\nLocked: two. Now run on.", Predictions.lock(Progress.at(desk), "how many?", "one", List.of("one", "two")).text());
+        assertEquals("how many?\nLocked: two. The first guess counts. Now run the next cell.", Predictions.lock(Progress.at(desk), "how many?", "one", List.of("one", "two")).text());
         assertEquals("You said two, and that is right.", Predictions.tell(Progress.at(desk), "how many?", "two"));
         assertTrue(Predictions.lock(Progress.at(desk), "how many?", "", List.of("three", "four")).text().contains("Put your guess"));
         Predictions.lock(Progress.at(desk), "how many?", "four", List.of("three", "four"));
         assertEquals("You said four. The answer: three.", Predictions.tell(Progress.at(desk), "how many?", "three"));
+    }
+
+    @Test @DisplayName("a guess that was saved under an earlier wording of its question still counts")
+    void reworded(@TempDir Path desk) throws Exception {
+        Files.writeString(desk.resolve("progress.json"), """
+                {"version": 1, "lessons": {"56-dynamo-and-cassandra": {"guesses": {
+                 "Which makes more versions of a cart: servers that cannot be reached, or people who change one cart at the same time?": "people"}}}}
+                """);
+        String now = "What creates more versions of a cart: unreachable servers, or clients that change one cart at the same time?";
+        String locked = Predictions.lock(Progress.at(desk), now, "", List.of("servers", "clients", "about the same")).text();
+        assertTrue(locked.contains("Locked: clients."), locked);
+        assertEquals("You said clients, and that is right.", Predictions.tell(Progress.at(desk), now, "clients"));
     }
 
     @Test @DisplayName("a lesson newer than the library says what to do; an older one runs")

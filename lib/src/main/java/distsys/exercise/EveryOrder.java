@@ -35,7 +35,8 @@ public final class EveryOrder {
 
         /** For the sentence of a violation. */
         public String words() {
-            return "Of " + processes + " processes, after " + steps + " steps, in an order that chance did not draw.";
+            return "The check tries every order of events of " + processes + " processes. This one breaks the rule after " + steps
+                    + " steps.";
         }
     }
 

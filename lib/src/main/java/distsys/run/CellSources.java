@@ -47,7 +47,7 @@ public final class CellSources {
     /** What to do about an error that only cells have; empty for all others. A notebook compiles one class after another. */
     public static String remedy(String diagnosis) {
         return diagnosis.contains("sealed class must have subclasses")
-                ? "; in a notebook they stand inside it: sealed interface Msg { record Hello() implements Msg {} }" : "";
+                ? "; in a notebook they are declared inside it: sealed interface Msg { record Hello() implements Msg {} }" : "";
     }
 
     /** The text with a space for each string, character and comment, so that every name in it is one of the program. */

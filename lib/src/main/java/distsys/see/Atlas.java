@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A map of promises: places joined by ways, "whoever keeps the upper one keeps the lower one", and on each place whether it is kept,
+ * A map of promises: places joined by ways, "a system that keeps the upper one keeps the lower one", and on each place whether it is kept,
  * broken, or open. Choosing a broken place shows the evidence; on a page without scripts all evidence stands below the map.
  */
 public final class Atlas implements Shown {

@@ -237,9 +237,9 @@ public final class Beliefs implements Shown, Cloneable {
         if (title != null) return title;
         long now = standings.stream().filter(s -> s.last().by(Status.DEAD) > 0 && !s.isDownAtEnd(trace.end())).count();
         long ever = standings.stream().filter(Standing::isWronged).count();
-        if (now > 0) return "In the end " + (now == 1 ? "a member that runs is" : now + " members that run are") + " held for dead";
-        if (ever == 0) return "Nobody was held for dead who ran";
-        String held = " held for dead while running; in the end ";
+        if (now > 0) return "In the end " + (now == 1 ? "a member that runs is" : now + " members that run are") + " considered dead";
+        if (ever == 0) return "No running member was considered dead";
+        String held = " considered dead while running; in the end ";
         return ever == 1 ? "A member was" + held + "it is not" : ever + " members were" + held + "none is";
     }
 
@@ -261,8 +261,8 @@ public final class Beliefs implements Shown, Cloneable {
         var same = new LinkedHashMap<String, List<NodeId>>();
         for (NodeId m : shown) same.computeIfAbsent(Rumour.counts(standing(m).last().by()), _ -> new ArrayList<>()).add(m);
         same.forEach((held, members) -> {
-            String by = held.isEmpty() ? "for alive by all" : held + " of " + (size() - 1) + " others";
-            out.append("In the end ").append(Rumour.list(members)).append(members.size() == 1 ? " is" : " are").append(" held ")
+            String by = held.isEmpty() ? "alive by all" : held + " of " + (size() - 1) + " others";
+            out.append("In the end ").append(Rumour.list(members)).append(members.size() == 1 ? " is" : " are").append(" considered ")
                     .append(by).append(". ");
         });
         return out.toString().strip();

@@ -198,7 +198,7 @@ final class BeliefsFigure {
     // ------------------------------------------------------------------ the signs
 
     private int legend(int top) {
-        int x = key(key(MARGIN, top, "dead", "held for dead"), top, "suspect", "held for suspect");
+        int x = key(key(MARGIN, top, "dead", "considered dead"), top, "suspect", "suspected");
         if (members.stream().anyMatch(m -> of.standing(m).most(Status.LEFT) > 0)) x = key(x, top, "left", "gone");
         canvas.circle("dot", x + 5, top - 5, 3);
         x = words(x + 14, top, "somebody accuses");

@@ -41,12 +41,12 @@ final class BeliefsPage {
             accused.add(first == null ? "never" : rumour.moment(first.event().time()) + " by " + first.who().name());
             dead.add(Integer.toString(s.most(Status.DEAD)));
             String held = Rumour.counts(s.last().by());
-            now.add(held.isEmpty() ? "for alive by all" : held);
+            now.add(held.isEmpty() ? "alive by all" : held);
         }
         var columns = List.of(new Tables.Written("member", false, members), new Tables.Written("first accused", false, accused),
-                new Tables.Written("most who held it for dead", true, dead), new Tables.Written("held in the end", false, now));
+                new Tables.Written("most that considered it dead", true, dead), new Tables.Written("considered in the end", false, now));
         return "<details style=\"margin-top:8px\"><summary style=\"cursor:pointer\">" + Plural.of(of.members().size(), "member")
                 + " as a table</summary>"
-                + Tables.rows("standing of each member", columns) + "</details>";
+                + Tables.rows("what is believed of each member", columns) + "</details>";
     }
 }

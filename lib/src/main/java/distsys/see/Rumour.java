@@ -63,10 +63,10 @@ final class Rumour {
             return who + " hears from " + source.name() + " that " + (itself ? "it" : whom) + (many ? " are " : " is ") + state(c.now());
         }
         return switch (c.now()) {
-            case ALIVE -> who + " takes " + whom + " for alive again";
+            case ALIVE -> who + " considers " + whom + " alive again";
             case SUSPECT -> who + " suspects " + whom;
             case DEAD -> who + " declares " + whom + " dead";
-            case LEFT -> who + " takes " + whom + " for gone";
+            case LEFT -> who + " considers " + whom + " gone";
         };
     }
 
@@ -74,9 +74,11 @@ final class Rumour {
         return s == Status.LEFT ? "gone" : s.word();
     }
 
-    /** What a belief rests on: {@code n3 holds n7 for dead since 14.2 s. n1 accused it first, at 9.1 s; the news came n1 → n5 → n3.} */
+    /**
+     * What a belief rests on: {@code n3 has considered n7 dead since 14.2 s. n1 accused it first, at 9.1 s; the news came n1 → n5 → n3.}
+     */
     String whole(Change c) {
-        String holds = c.who().name() + " holds " + (c.isOwn() ? "itself" : c.about().name()) + " for " + state(c.now()) + " since "
+        String holds = c.who().name() + " has considered " + (c.isOwn() ? "itself" : c.about().name()) + " " + state(c.now()) + " since "
                 + moment(c.event().time());
         Change first = c.origin();
         if (first == c) return holds + (c.now() == Status.ALIVE ? "." : ", and was the first to say so.");
@@ -89,16 +91,16 @@ final class Rumour {
     }
 
     private static String began(Change first) {
-        if (first.now() == Status.ALIVE) return first.isOwn() ? "refuted it" : "took it for alive again";
+        if (first.now() == Status.ALIVE) return first.isOwn() ? "refuted it" : "considered it alive again";
         if (first.isOwn()) return "said so itself";
         return first.now() == Status.SUSPECT ? "accused it first" : "said so first";
     }
 
-    /** How many of the others hold a member for what: {@code for dead by 5, for suspect by 1}; empty if all hold it for alive. */
+    /** How many of the others consider a member what: {@code dead by 5, suspect by 1}; empty if all consider it alive. */
     static String counts(Map<Status, Integer> held) {
         var parts = new StringJoiner(", ");
         for (Status s : List.of(Status.DEAD, Status.SUSPECT, Status.LEFT)) {
-            if (held.getOrDefault(s, 0) > 0) parts.add("for " + state(s) + " by " + held.get(s));
+            if (held.getOrDefault(s, 0) > 0) parts.add(state(s) + " by " + held.get(s));
         }
         return parts.toString();
     }

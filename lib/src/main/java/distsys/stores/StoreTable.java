@@ -37,7 +37,7 @@ public final class StoreTable {
         for (Model m : TRANSACTIONS) heads.add(m.title().toLowerCase(Locale.ROOT));
         Grid table = Grid.of(wanted.length + " stores, and what their clients saw", "three regions, 10 ms apart; " + SEEDS.size()
                 + " runs of each, in which region 1 is cut "
-                + "off for 400 ms: how many of its client's questions are answered then? ✓ no run breaks it; ✗ so many do, and a click "
+                + "off for 400 ms: how many of its client's questions are answered then? ✓ no run breaks it; ✗ this many do, and a click "
                 + "shows the first. Times are with the regions in one place, and 20 ms apart").heads("store, lesson", heads);
         List<List<Cell>> rows = Arrays.stream(wanted).parallel().map(StoreTable::row).toList();
         for (int i = 0; i < wanted.length; i++) table = table.row(wanted[i].title() + ", " + wanted[i].lesson(), rows.get(i));

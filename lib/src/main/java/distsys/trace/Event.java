@@ -25,6 +25,11 @@ public record Event(long seq, long time, NodeId node, Kind kind, long cause, Nod
         return end < 0 ? payload : payload.substring(0, end);
     }
 
+    /** The message's type and fields, read from its text. */
+    public MessageText message() {
+        return MessageText.of(payload);
+    }
+
     /** True for an event that a message travelled to or from. */
     public boolean isMessage() {
         return from != null && to != null;

@@ -54,7 +54,7 @@ public final class Answers {
     }
 
     /** A wrong answer and the property that must find it out. */
-    record Wrong(Class<?> code, String mistake, String fails) {
+    record Wrong(Class<?> code, String mistake, String fails, List<String> hints) {
         @Override public String toString() {
             return code.getSimpleName();
         }
@@ -76,6 +76,10 @@ public final class Answers {
     static List<Wrong> wrong(Exercise exercise) {
         return Stream.of(holder(exercise).getDeclaredClasses()).filter(c -> c.isAnnotationPresent(Mutant.class))
                 .sorted(Comparator.comparing(Class::getSimpleName))
-                .map(c -> new Wrong(c, c.getAnnotation(Mutant.class).value(), c.getAnnotation(Mutant.class).fails())).toList();
+                .map(c -> wrong(c, c.getAnnotation(Mutant.class))).toList();
+    }
+
+    private static Wrong wrong(Class<?> code, Mutant mutant) {
+        return new Wrong(code, mutant.value(), mutant.fails(), List.of(mutant.hints()));
     }
 }

@@ -39,6 +39,9 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class GradersTest {
 
+    /** Whether the files are written that {@link Behaviour} tells of; the other tests are left out then. */
+    private static final boolean REWRITE = Boolean.getBoolean("distsys.rewrite");
+
     /** By exercise, what {@code target/mutants/TOPIC.md} says. */
     private final Map<String, StringBuilder> report = new TreeMap<>();
 
@@ -60,38 +63,32 @@ public abstract class GradersTest {
     }
 
     private void matrix(Exercise exercise) {
+        if (REWRITE) Behaviour.write(exercise);
         Report right = Grader.grade(exercise, Answers.right(exercise.id()), exercise.visible());
         assertEquals(Verdict.PASS, right.verdict(), right::text);
         List<String> properties = right.findings().stream().map(Finding::key).toList();
         StringBuilder table = report(exercise).append("| mutant | its mistake | ").append(String.join(" | ", properties))
                 .append(" | points |\n|---|---|").append("---|".repeat(properties.size() + 1)).append('\n');
-        var found = new int[2];
         var killing = new TreeSet<String>();
         var wrong = new ArrayList<Runnable>();
         for (Wrong mutant : Answers.wrong(exercise)) {
             Report visible = Grader.grade(exercise, mutant.code(), exercise.visible());
-            // A slip that matters on one run in a hundred is left to the check that counts.
-            boolean late = visible.findings().stream().noneMatch(f -> f.key().equals(mutant.fails()) && f.verdict() == Verdict.FAIL);
-            Report last = late ? Grader.grade(exercise, mutant.code(), exercise.submission()) : visible;
             table.append("| ").append(mutant).append(" | ").append(mutant.mistake()).append(" |");
-            for (Finding f : last.findings()) {
+            for (Finding f : visible.findings()) {
                 boolean intended = f.key().equals(mutant.fails());
                 if (intended && f.verdict() == Verdict.FAIL) killing.add(f.key());
                 String cell = f.verdict() == Verdict.PASS ? "·" : (intended ? "**✗** " : "✗ ") + f.failed() + "/" + f.runs();
                 table.append(' ').append(cell).append(" |");
             }
-            found[late ? 1 : 0]++;
-            table.append(' ').append(last.points()).append("/").append(last.outOf()).append(" |\n");
+            table.append(' ').append(visible.points()).append("/").append(visible.outOf()).append(" |\n");
             wrong.add(() -> {
-                assertEquals(Verdict.FAIL, last.verdict(), () -> mutant + "\n" + last.text());
-                Finding intended = last.findings().stream().filter(f -> f.key().equals(mutant.fails())).findFirst().orElseThrow();
-                assertEquals(Verdict.FAIL, intended.verdict(), () -> mutant + " is meant to fail for " + mutant.fails() + "\n"
-                        + last.text());
+                assertTrue(Behaviour.finds(visible, mutant), () -> mutant + " is not found by " + mutant.fails()
+                        + " in the visible check; ./course test TOPIC --rewrite looks for a run that exposes it\n" + visible.text());
+                Behaviour.hasItsHints(exercise, mutant, visible);
                 assertNotEquals(List.of(), differing(right, visible), () -> mutant + " makes the same traces as the reference");
             });
         }
         assertAll(wrong.stream().map(w -> w::run));
-        assertTrue(found[0] >= 9 * found[1], () -> found[1] + " mutants pass the visible check: it shows too little");
         assertEquals(new TreeSet<>(properties), killing, "a check that kills nothing is deleted");
     }
 
@@ -107,7 +104,7 @@ public abstract class GradersTest {
 
     @TestFactory @DisplayName("the reference answer passes many seeds, and those show all they should")
     Stream<DynamicTest> references() {
-        return each(exercise -> {
+        return REWRITE ? Stream.of() : each(exercise -> {
             int runs = exercise.submission().runs() == 1 ? 1 : Answers.holder(exercise).getAnnotation(Mutants.class).seeds();
             Report passed = Grader.grade(exercise, Answers.right(exercise.id()), exercise.submission().withRuns(runs));
             assertEquals(Verdict.PASS, passed.verdict(), passed::text);
@@ -126,7 +123,8 @@ public abstract class GradersTest {
     @Thorough @TestFactory @DisplayName("the reference answer with one instruction changed is found out, or is listed with a reason why "
             + "not")
     Stream<DynamicTest> mechanicalMutants() {
-        return each(this::mechanical).filter(test -> Answers.holder(Exercises.named(test.getDisplayName())).getAnnotation(Mutants.class)
+        return REWRITE ? Stream.of() : each(this::mechanical).filter(test -> Answers.holder(Exercises.named(test.getDisplayName()))
+                .getAnnotation(Mutants.class)
                 .mechanical());
     }
 
@@ -178,8 +176,8 @@ public abstract class GradersTest {
         var out = new StringBuilder("# ").append(test.getDisplayName()).append("""
 
 
-                ✗ n/m: the property fails on n of m runs of the visible check (m = 400: of the submission check, because the visible one \
-                passes); **✗**: the property that is meant to find it out; ·: it holds.
+                ✗ n/m: the property fails on n of m runs of the visible check; **✗**: the property that is meant to find it out; \
+                ·: it holds.
                 """);
         report.forEach((id, text) -> out.append("\n## ").append(id).append("\n\n").append(text));
         Path folder = Files.createDirectories(Path.of("target", "mutants"));

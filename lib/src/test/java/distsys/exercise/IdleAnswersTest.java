@@ -61,8 +61,10 @@ class IdleAnswersTest {
     @Test @DisplayName("It is told so in a sentence, and no hint speaks of a run on which nothing is to be seen")
     void words() throws ClassNotFoundException {
         Report report = graded("15-lock", "NoLock");
-        assertEquals("Nothing happened that could be judged: on none of 40 runs did a process of yours enter.", report.failure().detail());
-        assertEquals(40, report.failure().failed());
+        int runs = report.failure().runs();
+        assertEquals("Nothing happened that could be judged: on none of " + runs + " runs did a process of yours enter.",
+                report.failure().detail());
+        assertEquals(runs, report.failure().failed());
         assertEquals(List.of(), report.hints());
     }
 
@@ -167,7 +169,7 @@ class IdleAnswersTest {
         }
     }
 
-    /** Waits for five seconds: never wrong, and too late. */
+    /** Waits for a minute: never wrong, and too late. */
     static class Patient implements Detector {
         private long heard;
 
@@ -178,7 +180,7 @@ class IdleAnswersTest {
         }
 
         @Override public boolean suspects(Clocks now) {
-            return now.steady() - heard > 5_000;
+            return now.steady() - heard > 60_000;
         }
     }
 

@@ -15,4 +15,10 @@ public @interface Mutant {
 
     /** The property that must fail; others may fail too. */
     String fails();
+
+    /**
+     * For a learner whose answer behaves like this one: from a nudge to nearly the answer, shown one at a time. Mutants between which no run can
+     * tell have the same hints.
+     */
+    String[] hints() default {};
 }

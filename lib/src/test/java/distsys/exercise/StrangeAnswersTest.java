@@ -57,7 +57,7 @@ class StrangeAnswersTest {
     @ParameterizedTest @DisplayName("values that are no numbers, or none at all") @ValueSource(classes =
             {ReadsAHole.class, ReadsNull.class})
     void holes(Class<?> answer) {
-        fails(graded("06-steadfast", answer), "A value is lost.", "Value 1 was called safe");
+        fails(graded("06-steadfast", answer), "A value is lost.", "Value 1 was acknowledged");
     }
 
     @Test @DisplayName("a line that is null")

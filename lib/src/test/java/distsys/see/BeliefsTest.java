@@ -50,11 +50,11 @@ class BeliefsTest {
         private final Run<BeliefsPages.Neighbour> run = BeliefsPages.cut(10);
         private final Beliefs beliefs = run.beliefs();
 
-        @Test @DisplayName("says in title and text who is held for dead in the end")
+        @Test @DisplayName("says in title and text who is considered dead in the end")
         void title() {
-            assertEquals("In the end 10 members that run are held for dead", beliefs.title());
+            assertEquals("In the end 10 members that run are considered dead", beliefs.title());
             assertTrue(beliefs.text().contains("From 10 s to 70 s the network cuts n0 n1 n2 n3 n4 from n5 n6 n7 n8 n9. "), beliefs.text());
-            assertTrue(beliefs.text().contains("are held for dead by 5 of 9 others."), beliefs.text());
+            assertTrue(beliefs.text().contains("are considered dead by 5 of 9 others."), beliefs.text());
         }
 
         @Test @DisplayName("shows the beliefs of the end, or those after the event that is selected")
@@ -99,7 +99,8 @@ class BeliefsTest {
             var rumour = new Rumour(run.trace());
             Change heard = new Opinions(run.trace(), "beliefs").changes.stream().filter(c -> c.isHeard() && c.reason().isHeard())
                     .findFirst().orElseThrow();
-            String form = "n. holds n. for suspect since [\\d.]+ s\\. n. accused it first, at [\\d.]+ s; the news came n. → n. → n.\\.";
+            String form = "n. has considered n. suspect since [\\d.]+ s\\. n. accused it first, at [\\d.]+ s; the news came n. → n. → "
+                    + "n.\\.";
             assertTrue(rumour.whole(heard).matches(form), rumour.whole(heard));
         }
 
@@ -125,7 +126,7 @@ class BeliefsTest {
     void crash() throws Exception {
         Run<?> run = BeliefsPages.crash();
         Beliefs beliefs = run.beliefs();
-        assertEquals("4 members were held for dead while running; in the end none is", beliefs.title());
+        assertEquals("4 members were considered dead while running; in the end none is", beliefs.title());
         assertEquals(1, beliefs.standing(run.trace().nodes().get(4)).downs().size());
         assertTrue(SpaceTimeTest.elements(svg(beliefs.at(seconds(10))), "text", "offname").getFirst().getTextContent()
                 .startsWith("✗ down"));
@@ -143,7 +144,7 @@ class BeliefsTest {
     @Test @DisplayName("of a run in which nobody accuses anybody is still a picture")
     void quiet() {
         Beliefs beliefs = cluster(3, BeliefsPages.Neighbour::new).run(seconds(3)).beliefs();
-        assertEquals("Nobody was held for dead who ran", beliefs.title());
+        assertEquals("No running member was considered dead", beliefs.title());
         assertTrue(beliefs.png().length > 0 && beliefs.html().contains("<img alt="));
     }
 
@@ -196,6 +197,6 @@ class BeliefsTest {
                 4L, Map.of("held", "{a: ALIVE}"));
         var trace = new Trace(Map.of(), List.of(a, b, c), events, held, 0, 5);
         Change last = new Opinions(trace, "held").changes.getLast();
-        assertEquals("c holds a for alive since 5 ns.", new Rumour(trace).whole(last));
+        assertEquals("c has considered a alive since 5 ns.", new Rumour(trace).whole(last));
     }
 }

@@ -22,8 +22,6 @@ final class Power {
 
     private int left = NEVER;
     private boolean off;
-    /** Records written to files; whoever counts sets it to 0. */
-    int written;
 
     void failsAfter(int operations) {
         left = operations;
@@ -44,7 +42,6 @@ final class Power {
             @Override public void write(String key, Object value) {
                 use();
                 disk.write(key, value);
-                if (value instanceof Version) written++;
             }
 
             @Override public void delete(String key) {

@@ -5,6 +5,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A server of one tablet, but for how it stores (§5.3, §5.4): that is its subclass's matter. The methods are called one after the other,
@@ -88,10 +89,9 @@ public abstract class Tablet extends Node<Object> {
                     send(from, new Found(key, newest == null ? null : newest.value()));
                 }
                 case Compact(boolean all) -> {
-                    power.written = 0;
                     if (all) major();
                     else minor();
-                    log((all ? "major" : "minor") + " compaction: " + power.written + " written, " + stored() + " on disk");
+                    log((all ? "major" : "minor") + " compaction: " + stored());
                     send(from, new Done());
                 }
                 case PowerFails(int operations) -> power.failsAfter(operations);
@@ -102,9 +102,10 @@ public abstract class Tablet extends Node<Object> {
         }
     }
 
-    /** How many records all its files have. */
-    private int stored() {
+    /** How many records all its files have, and how many files that is. */
+    private String stored() {
         DiskFiles files = disk().files();
-        return files.names().stream().mapToInt(files::length).sum();
+        int[] lengths = files.names().stream().mapToInt(files::length).filter(length -> length > 0).toArray();
+        return "versions on disk: " + IntStream.of(lengths).sum() + ", files: " + lengths.length;
     }
 }

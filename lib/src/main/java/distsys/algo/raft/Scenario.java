@@ -166,7 +166,7 @@ public final class Scenario {
 
     private void prepare(Runnable change) {
         needServers();
-        need(stage == null, "this must stand before the first thing that happens");
+        need(stage == null, "this must come before the first thing that happens");
         change.run();
     }
 
@@ -190,7 +190,8 @@ public final class Scenario {
                 yield options.withServers(Integer.parseInt(number));
             }
             default -> throw new IllegalArgumentException("there is no such option; there are preVote, checkQuorum, conflictHints, noOp, "
-                    + "singleServerChanges, snapshotEvery NUMBER, and servers NUMBER: so many of them at first, the others being spare");
+                    + "singleServerChanges, snapshotEvery NUMBER, and servers NUMBER: this many of them at first, and the others are "
+                            + "spare");
         };
     }
 

@@ -12,7 +12,7 @@ public interface Balance {
      *
      * @param owner  by shard who has it now; 0 if nobody has
      * @param groups those that are there now, in any order
-     * @return the same for the new division; 0 only if there is no group
+     * @return the same for the new configuration; 0 only if there is no group
      */
     List<Integer> assign(List<Integer> owner, Set<Integer> groups);
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Which group has which shard.
  *
- * @param number 1 more than that of the division before
+ * @param number 1 more than that of the configuration before
  * @param owner  by shard the number of its group, from 1 on; 0 if nobody has it
  */
 public record Config(int number, List<Integer> owner) {

@@ -33,7 +33,7 @@ public final class Controller extends Node<Object> {
         this.changes = List.copyOf(changes);
     }
 
-    /** All divisions so far, from that before the first group on. */
+    /** All configurations so far, from that before the first group on. */
     public List<Config> configs() {
         return List.copyOf(configs);
     }

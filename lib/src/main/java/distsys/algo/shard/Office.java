@@ -17,10 +17,10 @@ final class Office {
     /** A client's request, as the servers agree on it. */
     record Wanted(NodeId client, int number, Call what) {}
 
-    /** There is a division with this number. The controller says so all the time, and so keeps the groups going. */
+    /** There is a configuration with this number. The controller says so all the time, and so keeps the groups going. */
     record Latest(int number) {}
 
-    /** Which division has this number? */
+    /** Which configuration has this number? */
     record Which(int number) {}
 
     /** A parcel has arrived. */
@@ -77,7 +77,7 @@ final class Office {
                 for (NodeId server : layout.servers(p.from(), members)) send.accept(server, new Taken(p.config(), p.shard()));
             }
             case Taken(int number, int shard) -> shards.delivered(number, shard);
-            default -> { }                                                  // a division that came twice
+            default -> { }                                                  // a configuration that came twice
         }
     }
 

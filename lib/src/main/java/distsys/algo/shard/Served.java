@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A group has answered a request for a key of this shard, under the division with this number. */
+/** A group has answered a request for a key of this shard, under the configuration with this number. */
 public record Served(Duration at, int shard, int group, int config) {
 
     /**
-     * The first answer that came when another group had answered for the shard already, under this division or a later one. Null if there
-     * is none.
+     * The first answer that came when another group had answered for the shard already, under this configuration or a later one. Null if
+     * there is none.
      */
     public static Served tooLate(List<Served> all) {
         Map<Integer, Served> last = new HashMap<>();                        // looked up, never iterated

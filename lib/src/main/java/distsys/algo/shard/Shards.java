@@ -11,7 +11,7 @@ import java.util.List;
  */
 public interface Shards {
 
-    /** The next division of the shards. It comes only when {@link #isSettled} is true. */
+    /** The next configuration. It comes only when {@link #isSettled} is true. */
     void configure(Config next);
 
     /**
@@ -31,9 +31,9 @@ public interface Shards {
      */
     boolean receive(Parcel parcel);
 
-    /** The other group has this shard, which the division with this number has moved. The news may be late, or come twice. */
+    /** The other group has this shard, which the configuration with this number has moved. The news may be late, or come twice. */
     void delivered(int config, int shard);
 
-    /** Whether all that had to move has moved, so that the next division may come. */
+    /** Whether all that had to move has moved, so that the next configuration may come. */
     boolean isSettled();
 }

@@ -6,7 +6,7 @@
  * may be done twice, and nothing may stay behind.
  *
  * <table><caption>Cast</caption>
- * <tr><td>{@link distsys.algo.shard.Config}</td><td>which group has which shard, and the how manieth division that is</td></tr>
+ * <tr><td>{@link distsys.algo.shard.Config}</td><td>which group has which shard, and how many configurations there were before</td></tr>
  * <tr><td>{@link distsys.algo.shard.Controller}</td><td>says who comes and goes; a {@link distsys.algo.shard.Balance} divides</td></tr>
  * <tr><td>{@link distsys.algo.shard.Shards}</td><td>what a group does with what its servers have agreed on: yours to write</td></tr>
  * <tr><td>{@link distsys.algo.shard.Group}</td><td>a server of a group, which agrees by Raft; {@link distsys.algo.shard.Solo} is a group of

@@ -13,8 +13,10 @@ import java.util.TreeMap;
  */
 public abstract class Branch extends Node<Object> {
 
+    /** Asks the branch that gets it for a snapshot. The first branch sends it to itself; others may be sent it by anybody. */
+    public record Begin() {}
+
     private record Pay() {}
-    private record Begin() {}
     private record Transfer(int crowns) {}
     private record Marker() {}
 

@@ -14,7 +14,8 @@
  * <p>Paper: K. M. Chandy and L. Lamport, "Distributed snapshots: determining global states of distributed systems", ACM TOCS 3(1),
  * 1985: the algorithm, and that it ends, section 3; what the picture means, section 4. Notebook: {@code 16-snapshots}.
  *
- * <p>Simplified: one snapshot a run, started by node 0, and nobody gathers it: the judge reads it from the nodes. Channels must be
- * FIFO and lose nothing, as in the paper; the law and its failure without FIFO: {@code distsys.laws.SnapshotLawsTest}.
+ * <p>Simplified: one snapshot per run, started by node 0 (others may be asked, too), and nobody gathers it: the judge reads it from the
+ * nodes. Channels must be FIFO and lose nothing, as in the paper; the law and its failure without FIFO:
+ * {@code distsys.laws.SnapshotLawsTest}.
  */
 package distsys.algo.snapshot;

@@ -43,8 +43,8 @@ final class Customer {
         }
     }
 
-    /** What a step takes, a crash and a new start included. */
-    private static final Duration STEP = Duration.ofMillis(10);
+    /** From one request to the next. An answer, a crash and a restart take a few milliseconds. */
+    private static final Duration STEP = Duration.ofSeconds(1);
     private static final int TABLET = 0, CLIENT = 1, NEVER = -1;
     /** A compaction of three keys in a few files takes about so many. */
     private static final int OPERATIONS = 14;
@@ -103,10 +103,16 @@ final class Customer {
 
     private Customer(Trial<Tablet> trial, World world) {
         plan(trial, world);
+        Draws draws = trial.draws(100L + world.ordinal());
         var faults = new ArrayList<Fault>();
         for (int i = 0; i < steps.size(); i++) {
             Duration begins = STEP.multipliedBy(i + 1L);
-            if (steps.get(i).crashes()) faults.add(new Fault.Crash(begins.plusMillis(6), begins.plusMillis(7), TABLET));
+            if (!steps.get(i).crashes()) continue;
+            faults.add(new Fault.Crash(begins.plusMillis(6), begins.plusMillis(7), TABLET));
+            // Now and then the power fails again while the server recovers, before one of its first two syncs.
+            if (draws.chance(0.5)) {
+                faults.add(new Fault.CrashInside(begins.plusNanos(6_500_000), begins.plusMillis(8), TABLET, draws.nextInt(2)));
+            }
         }
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(2));
         List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Client(steps));
@@ -123,9 +129,10 @@ final class Customer {
     private void plan(Trial<Tablet> trial, World world) {
         Draws draws = trial.draws(world.ordinal());
         int keys = 1 + draws.nextInt(3), number = 0;
+        boolean piles = draws.chance(0.2);                                  // minor compactions only: a long run has more than nine files
         for (int i = 0; i < 4 * trial.length(); i++) {
             String key = key(draws.nextInt(keys));
-            int kind = draws.nextInt(world.compacts ? 14 : 10);
+            int kind = piles && world.compacts && i % 2 > 0 ? 10 : draws.nextInt(world.compacts ? piles ? 10 : 14 : 10);
             Object request = kind < 4 ? new Write(key, "v" + ++number) : kind < 6 ? new Write(key, null) : kind < 10 && !halfway(world)
                     ? new Read(key) : new Compact(kind > 11);
             boolean compacts = request instanceof Compact, crashes = world.crashes && draws.chance(compacts ? 0.6 : 0.2);

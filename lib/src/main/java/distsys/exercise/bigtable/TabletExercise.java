@@ -9,14 +9,17 @@ import distsys.algo.bigtable.Tablet.Read;
 import distsys.algo.bigtable.Tablet.Write;
 import distsys.exercise.bigtable.Customer.Step;
 import distsys.exercise.bigtable.Customer.World;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
 import distsys.trace.LogLine;
+import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -33,76 +36,48 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Chang and others, "Bigtable", 2006, §5.3 and §5.4.
  */
+@Asks(id = "23-tablet", title = "23 · the files of a tablet", type = Tablet.class, answer = "MyTablet",
+        explanation = "Nothing is deleted before what replaces it is synced, so a crash leaves too much, never too little. Too much "
+                + "does no harm as long as the newest version is still there: so a tombstone goes last. What is left open: a sync for "
+                + "each write is slow, so real servers sync many writes together; and the data is on a single disk.",
+        visible = @Runs(seeds = 60, length = 8, nodes = 1), submission = @Runs(seeds = 400, length = 12, nodes = 1))
 public final class TabletExercise implements Exercise {
 
     private static final String NO_READ = "was a read answered";
-    private static final Pattern COMPACTED = Pattern.compile("(minor|major) compaction: (\\d{1,9}) written, (\\d{1,9}) on disk");
-
-    @Override public String id() {
-        return "23-tablet";
-    }
-
-    @Override public String title() {
-        return "23 · the files of a tablet";
-    }
-
-    @Override public Class<?> type() {
-        return Tablet.class;
-    }
-
-    @Override public String answer() {
-        return "MyTablet";
-    }
-
-    @Override public String explanation() {
-        return "Nothing is deleted before what replaces it is synced, so a crash leaves too much, never too little. Too much does no "
-                + "harm as long as the newest version is among it: a tombstone goes last. What is left open: a sync for each write is "
-                + "slow, and real servers sync many writes at once; and this server's disk is the only one.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 8, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 1);
-    }
+    private static final Pattern COMPACTED = Pattern.compile("(?:minor|major) compaction: versions on disk: (\\d{1,9}), files: (\\d{1,9})");
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "A key may be written several times, and deleted. Which version does a read want?",
-            "read(…) gives the newest version of this key; if that is a deletion, it may give the deletion or null."})
-    @DisplayName("A read gives what was written last, and nothing after a deletion")
+    @Property(kind = Kind.SAFETY, points = 1, rules =
+            @Rule(value = "read returns the newest version of the key, or null if there is none", mutant = "First"))
+    @DisplayName("A read returns what was written last, and nothing after a deletion")
     void newest(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).each(trial -> reads(trial, World.CALM));
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A key's versions may be in memory and in several files. Which of them counts?",
-            "A key is deleted, and an older file still has a value for it. What tells a read that it is gone? Look at version.time()."})
-    @DisplayName("Compactions change no answer")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A minor compaction puts everything that is in memory into a file, even deletions", mutant = "NoTombstones"),
+            @Rule(value = "A major compaction keeps the newest version of each key that has a value", mutant = "OldestWins")})
+    @DisplayName("Compactions do not change what a read returns")
     void compacted(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).each(trial -> reads(trial, World.COMPACTIONS));
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "After a crash memory is empty. What does recover() have to read?",
-            "write(…) has returned, so the client is told. Was the disk synced by then?",
-            "The power fails before a sync: the file may be longer than before, and read(file) gives null in that place."})
-    @DisplayName("What a client was told is so after a crash, too")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "When write returns, the version is safe", mutant = "NeverSyncs"),
+            @Rule(value = "What was not synced may be there, record by record", mutant = "NoHoles"),
+            @Rule(value = "The power may fail even while the server recovers", mutant = "RewritesLog")})
+    @DisplayName("A write that was acknowledged survives a crash")
     void survives(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).each(trial -> reads(trial, World.CRASHES));
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "The power may fail between any two operations on files. For each pair: what is on the disk, and is it enough?",
-            "Sync the new file before you delete anything. A half-written file may have holes.",
-            "Files are deleted one by one. If the one with a tombstone is gone and an older one is still there, what does a read give? "
-                    + "So the oldest goes first, and the log last. Names are sorted as text: 10 comes before 9."})
-    @DisplayName("Nor does a crash in the middle of a compaction change any answer")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The power may fail in the middle of a minor compaction", mutant = "EmptiesFirst"),
+            @Rule(value = "The power may fail in the middle of a major compaction", mutant = "NewestGoesFirst")})
+    @DisplayName("A crash in the middle of a compaction does not change what a read returns")
     void halfway(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).each(trial -> reads(trial, World.ALL));
     }
@@ -153,12 +128,12 @@ public final class TabletExercise implements Exercise {
 
     /** What was done to the key last, before this read, and the last crash since then. */
     private static String history(Customer run, String key, Step read) {
-        String text = "Nobody has written it.", crash = "";
+        String text = "No client has written it.", crash = "";
         for (Step step : run.steps) {
             if (step == read) break;
             if (step.request instanceof Write(String written, String value) && written.equals(key)) {
                 text = (value == null ? "It was deleted" : value + " was written") + " at " + Times.text(step.sent.time())
-                        + (Customer.done(step) ? ", and the client was told so." : ", and the client had no answer.");
+                        + (Customer.done(step) ? ", and this was acknowledged." : ", and this was not acknowledged.");
                 crash = "";
             }
             if (step.crashes()) crash = crash(step);
@@ -173,19 +148,19 @@ public final class TabletExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "After a minor compaction the log is empty: its versions are in a file of their own. Older files stay as they are.",
-            "After a major one there is one file. Who needs a tombstone if nothing older is left?"})
-    @DisplayName("A minor compaction writes what is in memory, and the log is empty; after a major one only what can be read is left")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "After a minor compaction the log is empty", mutant = "KeepsLog"),
+            @Rule(value = "Older files stay as they are", mutant = "AlwaysMajor"),
+            @Rule(value = "A major compaction leaves one file, without deletions", mutant = "KeepsTombstones")})
+    @DisplayName("A minor compaction adds a file and empties the log; a major one leaves one file, and only what can be read")
     void small(Trials<Tablet> trials) {
         trials.ifNever("was anything compacted").each(trial -> {
             var run = Customer.of(trial, World.COMPACTIONS);
             var live = new TreeSet<String>();
-            var fresh = new TreeSet<String>();                              // keys that were written since the last compaction
-            int stored = 0;
+            int writes = 0, stored = 0, files = 0;                          // since the last compaction, and right after it
             for (Step step : run.steps) {
                 if (step.request instanceof Write(String key, String value)) {
-                    fresh.add(key);
+                    writes++;
                     if (value == null) live.remove(key);
                     else live.add(key);
                 }
@@ -194,20 +169,27 @@ public final class TabletExercise implements Exercise {
                 Matcher said = COMPACTED.matcher(line == null ? "" : LogLine.of(line).text());
                 if (!said.matches()) continue;
                 trial.acted();
-                int written = Integer.parseInt(said.group(2)), now = Integer.parseInt(said.group(3));
-                int mayWrite = all ? live.size() : fresh.size(), mayHave = all ? live.size() : stored + fresh.size();
-                if (written > mayWrite || now > mayHave) {
-                    String what = (all ? "major" : "minor") + " compaction at " + Times.text(line.time());
-                    throw broken(written > mayWrite ? "A compaction writes too much." : "The disk fills up.", "The " + what + " wrote "
-                            + written + " versions, and then the files had " + now + ". "
-                            + (all ? live.size() + " keys have a value." : fresh.size() + " keys were written since the last one, and the "
-                            + "files before that had " + stored + " versions."))
-                            .expected("at most " + mayWrite + " written, " + mayHave + " on disk",
-                            written + " written, " + now + " on disk")
+                int now = Integer.parseInt(said.group(1)), filesNow = Integer.parseInt(said.group(2));
+                String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " there were "
+                        + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + ". ";
+                if (all && (now > live.size() || filesNow > 1)) {
+                    throw broken("A major compaction leaves too much.", when + Plural.of(live.size(), "key") + " had a value.")
+                            .expected("at most " + Plural.of(live.size(), "version") + " in one file", now + " in " + filesNow)
                             .upTo(run.trace, line);
                 }
+                if (!all && now > stored + writes) {
+                    throw broken("The log is not empty.", when + "After the compaction before it there had been " + stored + ", and "
+                            + Plural.of(writes, "write") + " followed.")
+                            .expected("at most " + (stored + writes), now).upTo(run.trace, line);
+                }
+                if (!all && writes > 0 && filesNow <= files) {
+                    throw broken("A minor compaction adds no file.", when + "After the compaction before it there had been "
+                            + Plural.of(files, "file") + ", and " + Plural.of(writes, "write") + " followed.")
+                            .expected("at least " + Plural.of(files + 1, "file"), filesNow).upTo(run.trace, line);
+                }
                 stored = now;
-                fresh.clear();
+                files = filesNow;
+                writes = 0;
             }
         });
     }

@@ -6,21 +6,26 @@ import distsys.algo.broadcast.Courier;
 import distsys.algo.broadcast.ExitTest;
 import distsys.algo.broadcast.Incident;
 import distsys.algo.broadcast.Spread;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.judge.workload.InTheSimulator;
 import distsys.judge.workload.Options;
 import distsys.trace.Event;
+import distsys.trace.MessageText;
+import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -29,125 +34,121 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What is right is run or read off here, too; no report says it, since it can be found.
  */
+@Asks(id = "06-exit", title = "06 · the exit test", type = ExitTest.class, answer = "MyExitTest",
+        explanation = "A service can carry its load, pass the challenge it was written for, and still lose what it promised to keep. It "
+                + "takes the right fault at the right time to see that, and a trace to explain it. Two written parts remain, the root "
+                + "cause and the defence; the page is yours to keep.",
+        visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 public final class ExitExercise implements Exercise {
-
-    @Override public String id() {
-        return "06-exit";
-    }
-
-    @Override public String title() {
-        return "06 · the exit test";
-    }
-
-    @Override public Class<?> type() {
-        return ExitTest.class;
-    }
-
-    @Override public String answer() {
-        return "MyExitTest";
-    }
-
-    @Override public String explanation() {
-        return "A service can carry its load, pass the challenge it was written for, and still lose what it promised to keep: it takes "
-                + "the right fault at the right time to see it, and a trace to say why. Two written parts remain, the root cause and "
-                + "the defence; the page is yours to keep.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(1, 1, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1, 1, 1);
-    }
 
     /** The nodes of the incident; two clients come after them. */
     private static final int NODES = 4;
     /** Numbers are given to two decimals. */
     private static final double TWO_DECIMALS = 0.0051;
 
-    /** Which configuration serves which need; {@code BroadcastFaultsTest} measures that it does, and that no other one does. */
-    static final Map<String, String> BEST = new TreeMap<>(Map.of("chat", "F", "sensors", "D"));
+    /** Which configuration serves which need, and which ones meet its demands; {@code BroadcastFaultsTest} measures that they do. */
+    static final Map<String, String> BEST = new TreeMap<>(Map.of("chat", "F", "sensors", "D")),
+            ENOUGH = Map.of("chat", "AEF", "sensors", "ABCDEF");
+    private static final String LETTERS = "ABCDEF";
     static final String CAUSE = "one-settles-all";
+    private static final List<String> CAUSES = List.of("acknowledgement-lost", "acknowledged-on-send", CAUSE, "no-retry", "not-passed-on");
 
     @Order(1)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "The line \"messages\" of the result says it, to two decimals.",
-            "5 nodes, 20 requests a second, 20 s, latency 50 ms, seed 6, and no nemesis."})
+    @Property(kind = Kind.BUDGET, points = 2,
+            rules = @Rule(value = "The number of messages that one request costs in the load test", mutant = "AllMessages"))
     @DisplayName("Load test: how many messages a request costs")
     void loadTest(Trials<ExitTest> trials) {
-        judge(trials, "That is another number.", test -> Math.abs(test.messagesARequest()
-                - load().number("net", "servers", "msgs-per-op")) < TWO_DECIMALS,
-                test -> String.format(Locale.ROOT, "%.2f messages a request is not what the load test of Courier gives.",
-                        test.messagesARequest()));
-    }
-
-    @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The same load, with .nemesis(seconds(5), \"partition\"). The sentence beside \"valid\" says how many.",
-            "With an interval of ten seconds the load ends when the network heals, and nothing is lost. What is different with five?"})
-    @DisplayName("Logical test: how many values are lost when partitions come and go under load")
-    void logicalTest(Trials<ExitTest> trials) {
-        judge(trials, "That is another number.", test -> test.valuesLost() == (int) partitioned().number("workload", "lost-count"),
-                test -> test.valuesLost() + " values is not what the logical test of Courier gives.");
-    }
-
-    @Order(3)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Go to the last event and read what each node has seen.",
-            "One value is on two nodes and not on the two others."})
-    @DisplayName("Incident: which value does not come through")
-    void lostValue(Trials<ExitTest> trials) {
-        judge(trials, "That value arrives.", test -> test.lostValue() == lost(), test -> "In the end every node has " + test.lostValue()
-                + ", or nobody ever told it.");
-    }
-
-    @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A lost message is no accident in a protocol that sends again. When did it stop sending again?",
-            "Look at the field owed of the node that has the value and borders on those that do not. At which event does the value "
-            + "vanish from it?",
-            "The number is that of the arrival after which owed is empty: not of the message's sending, nor of the alarm that is "
-            + "cancelled then."})
-    @DisplayName("Incident: after which event does nobody try any more")
-    void fatalEvent(Trials<ExitTest> trials) {
-        judge(trials, "There was hope after that event, or none before it.", test -> test.fatalEvent() == fatal(Incident.trace(), lost()),
-                test -> "Event #" + test.fatalEvent() + " is not the one.");
-    }
-
-    @Order(5)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Compare what the fatal message says with what is forgotten when it arrives."})
-    @DisplayName("Incident: what is wrong with the program")
-    void cause(Trials<ExitTest> trials) {
-        judge(trials, "Something else is wrong.", test -> CAUSE.equals(test.cause()), test -> "\"" + test.cause()
-                + "\" does not explain the fatal event. Is it one of the five choices, spelled as there?");
-    }
-
-    @Order(6)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "Strike out every row that breaks a demand, in whichever of the two tables. Then take the smallest number of what is to be "
-            + "saved.",
-            "\"In the median\" and \"at the slowest\" are two columns."})
-    @DisplayName("Configurations: which one serves which need")
-    void configuration(Trials<ExitTest> trials) {
-        trials.each(trial -> {
-            ExitTest test = trial.make();
-            BEST.forEach((need, best) -> {
-                String chosen = test.configuration(need);
-                if (!best.equalsIgnoreCase(chosen)) {
-                    throw broken("Another one serves better.", "For the " + need + " you chose \"" + chosen
-                            + "\": it breaks a demand, or a cheaper one keeps them all.");
-                }
-            });
+        judge(trials, test -> {
+            double given = test.messagesARequest();
+            var load = load();
+            if (Math.abs(given - load.number("net", "servers", "msgs-per-op")) < TWO_DECIMALS) return null;
+            boolean all = Math.abs(given - load.number("net", "all", "msgs-per-op")) < 2 * TWO_DECIMALS;
+            return broken(all ? "That number includes the clients' messages." : "The load test gives another number.",
+                    String.format(Locale.ROOT, "You say %.2f messages per request.", given));
         });
     }
 
-    private static void judge(Trials<ExitTest> trials, String headline, Predicate<ExitTest> right,
-            java.util.function.Function<ExitTest, String> detail) {
+    @Order(2)
+    @Property(kind = Kind.SAFETY, points = 2,
+            rules = @Rule(value = "The number of values that are lost with a partition in every other five-second interval",
+                    mutant = "LongInterval"))
+    @DisplayName("Logical test: how many values are lost when partitions come and go under load")
+    void logicalTest(Trials<ExitTest> trials) {
+        judge(trials, test -> {
+            int given = test.valuesLost();
+            if (given == (int) partitioned().number("workload", "lost-count")) return null;
+            return given == 0 ? broken("Values are lost.", "You say 0, but with these partitions Courier does lose values.")
+                    : broken("The logical test gives another number.", "You say " + Plural.of(given, "value") + ".");
+        });
+    }
+
+    @Order(3)
+    @Property(kind = Kind.SAFETY, points = 1,
+            rules = @Rule(value = "The value that is still not everywhere at the end", mutant = "LateValue"))
+    @DisplayName("Incident: which value does not reach every node")
+    void lostValue(Trials<ExitTest> trials) {
+        judge(trials, test -> {
+            int given = test.lostValue();
+            Spread spread = Spread.of(Incident.trace(), NODES);
+            if (spread.lost().contains(given)) return null;
+            return spread.values().contains(given) ? broken("That value arrives.", "At the end every node has " + given + ".")
+                    : broken("There is no such value.", "No client has sent " + given + ".");
+        });
+    }
+
+    @Order(4)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The event after which no node tries to send the value any more", mutant = "LastDrop"),
+            @Rule(value = "It is the arrival of a message, not what the node does in response", mutant = "Effect")})
+    @DisplayName("Incident: after which event does no node try any more")
+    void fatalEvent(Trials<ExitTest> trials) {
+        judge(trials, test -> {
+            long given = test.fatalEvent(), fatal = fatal(Incident.trace(), lost());
+            if (given == fatal) return null;
+            if (!Incident.trace().has(given)) return broken("There is no such event.", "The trace has no event #" + given + ".");
+            return given < fatal ? broken("That is too early.", "After event #" + given + " a node would still have sent the value.")
+                    : broken("That is too late.", "When event #" + given + " happened, no node was trying any more.");
+        });
+    }
+
+    @Order(5)
+    @Property(kind = Kind.SAFETY, points = 1,
+            rules = @Rule(value = "What is wrong with the program, by its name", mutant = "LostAcknowledgement"))
+    @DisplayName("Incident: what is wrong with the program")
+    void cause(Trials<ExitTest> trials) {
+        judge(trials, test -> {
+            String given = String.valueOf(test.cause());
+            if (CAUSE.equals(given)) return null;
+            return CAUSES.contains(given) ? broken("Something else is wrong.", "\"" + given + "\" does not explain the fatal event.")
+                    : broken("That is none of the five names.", "You say \"" + given + "\"; the names are "
+                    + String.join(", ", CAUSES) + ".");
+        });
+    }
+
+    @Order(6)
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "It meets both demands, on a healthy day and after a cut", mutant = "Cheapest"),
+            @Rule(value = "Among those that do, it needs the fewest messages", mutant = "Fastest")})
+    @DisplayName("Configurations: which one suits which application")
+    void configuration(Trials<ExitTest> trials) {
+        judge(trials, test -> {
+            for (String need : BEST.keySet()) {
+                String given = String.valueOf(test.configuration(need)).strip().toUpperCase(Locale.ROOT);
+                if (given.equals(BEST.get(need))) continue;
+                String choice = "For \"" + need + "\" you chose \"" + given + "\".";
+                if (given.length() != 1 || !LETTERS.contains(given)) return broken("There is no such configuration.", choice);
+                return ENOUGH.get(need).contains(given) ? broken("Another configuration for " + need + " needs fewer messages.", choice)
+                        : broken("That configuration is too slow for " + need + ".", choice);
+            }
+            return null;
+        });
+    }
+
+    /** @param wrong gives null for a right answer */
+    private static void judge(Trials<ExitTest> trials, Function<ExitTest, Violation> wrong) {
         trials.each(trial -> {
-            ExitTest test = trial.make();
-            if (!right.test(test)) throw broken(headline, detail.apply(test));
+            Violation found = wrong.apply(trial.make());
+            if (found != null) throw found;
         });
     }
 
@@ -176,7 +177,8 @@ public final class ExitExercise implements Exercise {
             String debts = trace.changes().getOrDefault(e.seq(), Map.of()).get("owed");
             if (e.seq() == 0 || debts == null || mentions(debts, name)) continue;
             String before = trace.state(e.node(), e.seq() - 1).getOrDefault("owed", "");
-            boolean paid = mentions(e.payload(), name);
+            MessageText message = e.message();
+            boolean paid = message.has("messages") && message.list("messages").contains(name);
             if (mentions(before, name) && !paid) fatal = e.seq();
         }
         return fatal;

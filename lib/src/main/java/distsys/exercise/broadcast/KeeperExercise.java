@@ -4,13 +4,14 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.exercise.broadcast.Keeping.Answered;
 import distsys.exercise.broadcast.Keeping.World;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
-import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.HashSet;
@@ -23,43 +24,17 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What is asked of one node that stores values for others.
  */
+@Asks(id = "04-keeper", title = "04 · the node that keeps its word", type = Node.class, answer = "Keeper",
+        explanation = "A set makes a repeated request harmless, a copy makes a response final, and the order write, sync, respond makes it "
+                + "true. Each sync costs time: a node that collects several values, syncs once and then acknowledges them all is right, "
+                + "too (group commit). Still open: a disk that breaks, and a second node.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {1, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {1, 2, 3}))
 public final class KeeperExercise implements Exercise {
 
-    @Override public String id() {
-        return "04-keeper";
-    }
-
-    @Override public String title() {
-        return "04 · the node that keeps its word";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "Keeper";
-    }
-
-    @Override public String explanation() {
-        return "A set makes a repeated request harmless, a copy makes an answer final, and the order write, sync, answer makes it "
-                + "true. Each sync costs time: a node that gathers several values, syncs once and then answers them all is right, too "
-                + "(group commit). What is left open here: a disk that breaks, and a second node.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 1, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 1, 2, 3);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A client that got no answer asks again. How often does your node then hold the value?",
-            "Which collection holds each value once, however often it is added?"})
-    @DisplayName("A value that is told twice is read once")
+    @Property(kind = Kind.SAFETY, points = 2,
+            rules = @Rule(value = "A value that is sent twice appears only once in a read", mutant = "KeepsList"))
+    @DisplayName("A value that is sent twice appears only once in a read")
     void onceEach(Trials<Node<?>> trials) {
         trials.ifNever("did your node tell a client a value").each(trial -> {
             var run = Keeping.of(trial, World.CALM);
@@ -70,7 +45,7 @@ public final class KeeperExercise implements Exercise {
                 for (int value : a.values()) {
                     if (seen.add(value)) continue;
                     throw broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
-                            + " hears the answer " + a.values() + ", in which " + value + " stands twice.")
+                            + " gets the response " + a.values() + ", which contains " + value + " twice.")
                             .expected("each value once", value + " twice").upTo(run.trace(), a.heard());
                 }
             }
@@ -78,10 +53,12 @@ public final class KeeperExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Every request wants an answer: Topology, Broadcast and Read, each with the number of the request as inReplyTo.",
-            "A read shows all values that were ever acknowledged, not only the latest, and nothing else."})
-    @DisplayName("Every request is answered, and a read shows all that was acknowledged before it, and nothing that nobody told")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Each response carries the number of its request", mutant = "OwnNumbers"),
+            @Rule(value = "A value that is sent twice is acknowledged twice", mutant = "SilentWhenKnown"),
+            @Rule(value = "A read returns every acknowledged value", mutant = "ShowsNews"),
+            @Rule(value = "A read returns only values that a client has sent", mutant = "KeepsNumbers")})
+    @DisplayName("Every request is answered, and a read returns every value acknowledged before it, and only values that a client has sent")
     void readsAll(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var run = Keeping.of(trial, World.CALM);
@@ -89,8 +66,8 @@ public final class KeeperExercise implements Exercise {
                 Set<Integer> sent = run.sentBefore(a.heard().seq());
                 for (int value : a.values()) {
                     if (sent.contains(value)) continue;
-                    throw broken("A value is read that nobody told.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
-                            + " hears the answer " + a.values() + "; nobody has sent " + value + ".")
+                    throw broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
+                            + a.heard().node() + " gets the response " + a.values() + "; no client has sent " + value + ".")
                             .expected("values that were sent", value).upTo(run.trace(), a.heard());
                 }
             }
@@ -98,22 +75,21 @@ public final class KeeperExercise implements Exercise {
             Event waits = run.unanswered();
             if (waits == null) return;
             throw broken("A request is not answered.", waits.node() + " sent " + waits.payload() + " at " + Times.text(waits.time())
-                    + " and hears nothing, though no message is lost.")
-                    .expected("an answer with its number", "none").upTo(run.trace(), waits);
+                    + " and gets no response with that number, although no message is lost.")
+                    .expected("a response with its number", "none").upTo(run.trace(), waits);
         });
     }
 
     private static distsys.judge.grade.Violation missing(Keeping run, Answered a, int value, Event safe) {
         return broken("A value is gone.", value + " was acknowledged to " + safe.node() + " at " + Times.text(safe.time())
-                + "; a read asked for after that is answered " + a.values() + " (heard at " + Times.text(a.heard().time()) + ").")
+                + ". A later read returns " + a.values() + " (at " + Times.text(a.heard().time()) + ").")
                 .expected(value + " among the values", a.values()).upTo(run.trace(), safe, a.heard());
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "What is in ReadOk: the values, or the collection in which your node goes on storing?",
-            "An answer on its way must not change any more: send List.copyOf(…)."})
-    @DisplayName("An answer, once given, does not change")
+    @Property(kind = Kind.SAFETY, points = 2,
+            rules = @Rule(value = "A response does not change after it has been sent", mutant = "LiveReference"))
+    @DisplayName("A response does not change after it has been sent")
     void answersStand(Trials<Node<?>> trials) {
         trials.ifNever("did your node tell a client a value").each(trial -> {
             var run = Keeping.of(trial, World.CALM);
@@ -121,24 +97,24 @@ public final class KeeperExercise implements Exercise {
             for (Answered a : run.answers()) {
                 if (!a.values().isEmpty()) trial.acted();
                 Event sent = run.trace().event(a.heard().cause());
-                String heard = Canon.text(a.values());
-                if (sent.payload().contains("messages=" + heard + ")")) continue;
-                String said = sent.payload().substring(sent.payload().indexOf("messages=") + 9, sent.payload().length() - 1);
-                throw broken("An answer has changed on its way.", "At " + Times.text(sent.time()) + " your node answers " + said + "; at "
-                        + Times.text(a.heard().time()) + " " + a.heard().node() + " hears " + heard
-                        + ": the list in the message is the one your node still writes into.").expected(said, heard)
+                String said = sent.message().text("messages");
+                if (said.equals(a.text())) continue;
+                throw broken("A response has changed on its way.", "At " + Times.text(sent.time()) + " your node sends " + said + "; at "
+                        + Times.text(a.heard().time()) + " " + a.heard().node() + " gets " + a.text()
+                        + ". The list in the message is the one your node still writes to.").expected(said, a.text())
                         .upTo(run.trace(), sent, a.heard());
             }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "After a crash all fields are as in a new object. Where can a value wait for the restart?",
-            "disk().write(…) alone is not enough: until disk().sync() a crash may lose it. And who reads it back?",
-            "BroadcastOk says that the value is safe. Write, sync, answer: in this order. If your node knows the value already, is it on "
-            + "the disk yet?"})
-    @DisplayName("What was acknowledged is there after every crash")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A value is on the disk, not only in a field", mutant = "InMemory"),
+            @Rule(value = "A write is followed by a sync", mutant = "NeverSyncs"),
+            @Rule(value = "Only then is the value acknowledged", mutant = "AnswersFirst"),
+            @Rule(value = "That also holds for a value that is sent again", mutant = "TakesWaitingForSafe"),
+            @Rule(value = "It survives every crash, not only the first", mutant = "CountsFromZero")})
+    @DisplayName("Acknowledged values survive every crash")
     void survives(Trials<Node<?>> trials) {
         trials.ifNever("did your node acknowledge a value and later answer a read").each(trial -> {
             var run = Keeping.of(trial, World.CRASHES);

@@ -15,6 +15,7 @@ import distsys.run.Fault;
 import distsys.run.Halt;
 import distsys.run.Outcome;
 import distsys.run.Settings;
+import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -32,7 +33,7 @@ final class Keeping {
 
     /** What else happens in a run. */
     enum World {
-        /** Messages come twice; clients say some things twice. */ CALM,
+        /** Messages come twice; clients say some things twice, or all of them the same at about the same time. */ CALM,
         /** The node crashes and comes back, up to three times. */ CRASHES,
         /** The same in the middle of a handler, and all clients tell the same values at about the same time. */ CRASHES_INSIDE
     }
@@ -43,12 +44,13 @@ final class Keeping {
      * @param heard  when the client heard it
      * @param asked  the number of the event at which it asked
      * @param values as they were when the client heard them
+     * @param text   the same as a trace shows them
      */
-    record Answered(Event heard, long asked, List<Integer> values) {}
+    record Answered(Event heard, long asked, List<Integer> values, String text) {}
 
     private static final Duration GAP = Duration.ofMillis(25), PATIENCE = Duration.ofMillis(120), END = Duration.ofMillis(600);
 
-    /** After so many requests without an answer a client gives up: no crash lasts so long. */
+    /** After so many requests without an answer a client gives up: no crash lasts so long. Where nothing crashes, one must do. */
     private static final int TRIES = 5;
     private static final String TOPOLOGY = "topology";
 
@@ -61,6 +63,8 @@ final class Keeping {
     /** Does one thing after another, each until it is answered. Requests after a time-out are new requests for the same. */
     private static final class Client extends Node<Object> {
 
+        /** A copy of an answer to a read. */
+        private record Copy(int number, List<Integer> values, String text) {}
         private record Next(int step) {}
         private record Again(int step) {}
 
@@ -69,13 +73,16 @@ final class Keeping {
         private final Map<Integer, Integer> values = new HashMap<>();
         private final List<Object> plan;
         private final Duration gap, patience;
+        private final int most;
         private int step = -1, number, tries;
         private boolean waiting;
 
         /**
          * @param plan what to do: an {@code Integer} is a value to broadcast, {@link #TOPOLOGY} tells who is there, anything else is a read
+         * @param most how often to ask for the same thing
          */
-        Client(List<Object> plan, Duration gap, Duration patience) {
+        Client(List<Object> plan, Duration gap, Duration patience, int most) {
+            this.most = most;
             this.plan = plan;
             this.gap = gap;
             this.patience = patience;
@@ -93,10 +100,10 @@ final class Keeping {
                     ask();
                 }
                 case Again(int which) -> {
-                    if (waiting && which == step && ++tries < TRIES) ask();
+                    if (waiting && which == step && ++tries < most) ask();
                 }
                 default -> {
-                    heard.add(msg instanceof ReadOk ok ? new ReadOk(ok.inReplyTo(), numbers(ok.messages())) : msg);
+                    heard.add(msg instanceof ReadOk(int to, var values) ? new Copy(to, numbers(values), Canon.text(values)) : msg);
                     if (waiting && isAnswer(msg)) {
                         waiting = false;
                         cancel(new Again(step));
@@ -138,18 +145,18 @@ final class Keeping {
     }
 
     private Keeping(Trial<Node<?>> trial, World world) {
-        boolean together = world == World.CRASHES_INSIDE;
-        Draws draws = trial.draws(together ? 2 : 1);
+        boolean together = world == World.CRASHES_INSIDE || world == World.CALM && trial.size() > 1 && trial.draws(3).chance(0.5);
+        Draws draws = trial.draws(world == World.CRASHES_INSIDE ? 2 : 1);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
         for (int i = 0; i < trial.size(); i++) {
             int client = i;
-            List<Object> plan = together ? samePlan(trial.length()) : plan(client, trial.length(), draws);
+            List<Object> plan = together ? samePlan(client, trial.length()) : plan(client, trial.length(), draws);
             Duration gap = together ? GAP : GAP.plusMillis(draws.nextInt(20));
             // If all asked again at the same time, a value that was lost would be back before anybody reads.
             Duration patience = together ? PATIENCE.multipliedBy(1 + client) : PATIENCE;
             nodes.add(() -> {
-                var made = new Client(plan, gap, patience);
+                var made = new Client(plan, gap, patience, world == World.CALM ? 1 : TRIES);
                 clients.add(made);
                 return made;
             });
@@ -170,7 +177,7 @@ final class Keeping {
         var plan = new ArrayList<Object>();
         if (client == 0) plan.add(TOPOLOGY);
         for (int i = 0; i < length; i++) {
-            int value = 100 * (client + 1) + i;
+            int value = value(client, i);
             plan.add(value);
             if (draws.chance(0.3)) plan.add(value);
             if (draws.chance(0.5)) plan.add("read");
@@ -180,10 +187,22 @@ final class Keeping {
     }
 
     /** The same values for every client, and a read after each. */
-    private static List<Object> samePlan(int length) {
+    private static List<Object> samePlan(int client, int length) {
         var plan = new ArrayList<Object>();
-        for (int i = 0; i < length; i++) plan.addAll(List.of(100 + i, "read"));
+        if (client == 0) plan.add(TOPOLOGY);
+        for (int i = 0; i < length; i++) plan.addAll(List.of(value(0, i), "read"));
         return plan;
+    }
+
+    /** Small and large, negative, and 0. */
+    private static int value(int client, int i) {
+        int plain = 100 * (client + 1) + i;
+        return switch (i % 4) {
+            case 0 -> plain;
+            case 1 -> client + 10 * (i / 4);
+            case 2 -> -plain;
+            default -> Integer.MAX_VALUE - plain;
+        };
     }
 
     private static Settings settings(Trial<Node<?>> trial, World world, Draws draws) {
@@ -214,18 +233,15 @@ final class Keeping {
             if (heard instanceof BroadcastOk(int number) && client.values.containsKey(number)) {
                 safe.putIfAbsent(client.values.get(number), e);
             }
-            if (heard instanceof ReadOk(int number, List<Integer> values)) {
-                answers.add(new Answered(e, asked.getOrDefault(List.of(e.node(), number), Long.MAX_VALUE), values));
+            if (heard instanceof Client.Copy(int number, List<Integer> values, String text)) {
+                answers.add(new Answered(e, asked.getOrDefault(List.of(e.node(), number), Long.MAX_VALUE), values, text));
             }
         }
     }
 
     /** The {@code msgId} of a client's request. */
     private static int number(Event sent) {
-        String p = sent.payload();
-        int from = p.indexOf("msgId=") + 6, to = from;
-        while (to < p.length() && Character.isDigit(p.charAt(to))) to++;
-        return Integer.parseInt(p.substring(from, to));
+        return (int) sent.message().number("msgId");
     }
 
     Trace trace() {

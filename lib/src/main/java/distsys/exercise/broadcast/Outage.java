@@ -16,13 +16,16 @@ import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Nodes under test on an overlay, a client that tells them values and in the end asks what they have, and what goes wrong meanwhile. */
 final class Outage {
@@ -33,6 +36,8 @@ final class Outage {
         /** Messages get lost and doubled, and for a while one side hears nothing of the other; then all is whole. */ LOSSY,
         /** A cut between two sides, and nothing else: half a second, or twelve. */ CUT,
         /** One node is gone for ever. */ GONE,
+        /** One node has been gone for some seconds when another one is cut off for half a second. */ CUT_BESIDE_GONE,
+        /** Nothing, among as many nodes as chance will have it, up to 25, and for longer. */ FEW,
         /** Nothing, among more nodes than any lesson has, and for longer. */ MANY
     }
 
@@ -48,12 +53,15 @@ final class Outage {
     private static final Duration SOON = Duration.ofMillis(1_500), LATER = Duration.ofSeconds(5);
     /** In the world where one is gone: when it goes, and when the run ends. */
     static final Duration GOES = Duration.ofSeconds(1), END = Duration.ofSeconds(60);
+    /** In the world with both: when one goes, and when another one is cut off. By then, waits for the first have reached their longest. */
+    private static final Duration EARLY = Duration.ofMillis(50), SECOND_CUT = Duration.ofSeconds(4);
+    /** How many values come one after another, and how soon: sooner than any first wait, and almost until the repair must be done. */
+    private static final int STREAM = 10;
+    private static final Duration EACH = Duration.ofMillis(200);
 
-    /** In the world of many nodes: by then all must be silent, for nothing is told after the first second. */
+    /** In the worlds of few and many nodes: by then all must be silent, for nothing is told after the first second. */
     static final Duration SILENT = Duration.ofSeconds(12);
     private static final int FEWEST = 26, MOST = 45, VALUES = 3;
-    /** So many of them may tell each other everything, and acknowledge it. */
-    private static final long EVENTS = 60_000;
 
     private final World world;
     private final Overlay overlay;
@@ -61,27 +69,44 @@ final class Outage {
     private final List<Telling> tellings = new ArrayList<>();
     private final Duration cutFor;
     private final int gone;
+    /** In half of the cuts the node with the most neighbours is alone and hears all values: it owes each to all of them at once. */
+    private final boolean cutsBusiest;
+    /** In half of those, if they are short, it hears new ones all the time, during the repair, too. */
+    private final boolean hearsMore;
 
     private Outage(Trial<Node<?>> trial, World world) {
         this.world = world;
         Draws draws = trial.draws(1 + world.ordinal());
-        int n = world == World.MANY ? FEWEST + draws.nextInt(MOST - FEWEST + 1) : trial.size();
-        int values = world == World.MANY ? Math.min(VALUES, trial.length()) : trial.length();
-        overlay = switch (draws.nextInt(4)) {
+        int n = switch (world) {
+            case FEW -> 1 + draws.nextInt(FEWEST - 1);
+            case MANY -> FEWEST + draws.nextInt(MOST - FEWEST + 1);
+            default -> trial.size();
+        };
+        // A storm among so many that all know each other would take a minute.
+        overlay = switch (draws.nextInt(world == World.FEW || world == World.MANY ? 4 : 5)) {
             case 0 -> Overlay.line(n);
             case 1 -> Overlay.grid(n);
             case 2 -> Overlay.tree(n, 2);
+            case 3 -> Overlay.star(n);
             default -> Overlay.complete(n);
         };
-        cutFor = draws.chance(0.5) ? SHORT : LONG;
-        gone = draws.nextInt(n);
+        cutFor = draws.chance(0.5) || world == World.CUT_BESIDE_GONE ? SHORT : LONG;
+        // Without the last node every overlay is still in one piece.
+        gone = world == World.CUT_BESIDE_GONE ? n - 1 : draws.nextInt(n);
+        cutsBusiest = world == World.CUT && draws.chance(0.5);
+        hearsMore = cutsBusiest && isShort() && draws.chance(0.5);
+        int values = switch (world) {
+            case FEW, MANY -> Math.min(VALUES, trial.length());
+            case CUT_BESIDE_GONE -> 1 + trial.length();                             // the first is for the one that is gone
+            default -> hearsMore ? STREAM : trial.length();
+        };
         for (int value = 1; value <= values; value++) tellings.add(new Telling(time(value, draws), node(n, draws), value));
         List<Supplier<? extends Node<?>>> nodes = new ArrayList<>();
         for (int i = 0; i < n; i++) nodes.add(trial.nodes());
         nodes.add(() -> new Teller(overlay, List.copyOf(tellings), asked()));
         Settings settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(5), LONGEST)).withFaults(faults(n, draws))
                 .withUntil(asked().plusMillis(500));
-        outcome = trial.run(world == World.MANY ? settings.withEvents(EVENTS) : settings, nodes);
+        outcome = trial.run(n, settings, nodes);
     }
 
     static Outage of(Trial<Node<?>> trial, World world) {
@@ -90,9 +115,10 @@ final class Outage {
 
     private Duration time(int value, Draws draws) {
         long millis = switch (world) {
-            case CALM, MANY -> 200L * value + draws.nextInt(100);
+            case CALM, FEW, MANY -> 200L * value + draws.nextInt(100);
             case LOSSY -> 100 + draws.nextInt(7_000);
-            case CUT -> CUT.toMillis() - 10 + draws.nextInt((int) cutFor.toMillis());
+            case CUT -> CUT.toMillis() + (hearsMore ? EACH.toMillis() * (value - 1) : draws.nextInt((int) cutFor.toMillis()) - 10);
+            case CUT_BESIDE_GONE -> value == 1 ? 2 * EARLY.toMillis() : SECOND_CUT.toMillis() - 10 + draws.nextInt((int) cutFor.toMillis());
             case GONE -> 500 + draws.nextInt(9_000);
         };
         return Duration.ofMillis(millis);
@@ -100,15 +126,16 @@ final class Outage {
 
     private int node(int n, Draws draws) {
         int drawn = draws.nextInt(n);
-        return world == World.GONE && drawn == gone ? (drawn + 1) % n : drawn;
+        if (cutsBusiest) return busiest();
+        return losesOne() && drawn == gone ? (drawn + 1) % n : drawn;
     }
 
     private Duration asked() {
         return switch (world) {
             case CALM -> Duration.ofSeconds(10);
             case LOSSY -> ASKED;
-            case CUT -> whole().plus(patience());
-            case GONE, MANY -> END;
+            case CUT, CUT_BESIDE_GONE -> whole().plus(patience());
+            case GONE, FEW, MANY -> END;
         };
     }
 
@@ -119,17 +146,36 @@ final class Outage {
         for (int i = 0; i < n; i++) (i == first || draws.chance(0.4) && side.size() < n - 1 ? side : other).add(i);
         if (other.isEmpty()) other.add(side.removeLast());
         return switch (world) {
-            case CALM, MANY -> List.of();
+            case CALM, FEW, MANY -> List.of();
             case LOSSY -> List.of(new Fault.Weather(Duration.ofMillis(80), WHOLE, 0.2, 0.1, Duration.ZERO),
                     new Fault.Cut(Duration.ofSeconds(2), Duration.ofSeconds(6), side, other, false));
-            case CUT -> List.of(new Fault.Cut(CUT, whole(), side, other, false));
+            case CUT -> List.of(cutsBusiest ? alone(CUT, busiest(), n) : new Fault.Cut(CUT, whole(), side, other, false));
             case GONE -> List.of(new Fault.Crash(GOES, null, gone));
+            case CUT_BESIDE_GONE -> List.of(new Fault.Crash(EARLY, null, gone), alone(SECOND_CUT, draws.nextInt(gone), n));
         };
+    }
+
+    /** One node is cut off from all others. */
+    private Fault alone(Duration at, int node, int n) {
+        return new Fault.Cut(at, whole(), List.of(node), IntStream.range(0, n).filter(i -> i != node).boxed().toList(), false);
+    }
+
+    /** The node with the most neighbours. */
+    private int busiest() {
+        return IntStream.range(0, overlay.size()).boxed().max(Comparator.comparingInt(i -> overlay.neighbours(i).size())).orElseThrow();
+    }
+
+    private boolean losesOne() {
+        return world == World.GONE || world == World.CUT_BESIDE_GONE;
     }
 
     /** When the network is whole again, for good. */
     Duration whole() {
-        return world == World.CUT ? CUT.plus(cutFor) : WHOLE;
+        return switch (world) {
+            case CUT -> CUT.plus(cutFor);
+            case CUT_BESIDE_GONE -> SECOND_CUT.plus(cutFor);
+            default -> WHOLE;
+        };
     }
 
     /** How long after that every value may take. */
@@ -166,6 +212,11 @@ final class Outage {
         return (Teller) outcome.nodes().getLast();
     }
 
+    /** The node that a client told this value. */
+    NodeId told(int value) {
+        return trace().nodes().get(tellings.get(value - 1).node());
+    }
+
     /** The first value that no node ever said is safe; 0 if there is none. */
     int unanswered() {
         return tellings.stream().mapToInt(Telling::value).filter(value -> !teller().safe.containsKey(value)).findFirst().orElse(0);
@@ -183,6 +234,11 @@ final class Outage {
 
     List<NodeId> nodes() {
         return trace().nodes().subList(0, overlay.size());
+    }
+
+    /** Those that are there at the end. */
+    List<NodeId> running() {
+        return nodes().stream().filter(node -> !losesOne() || !node.equals(gone())).toList();
     }
 
     /** The first message of whatever type that one node sent another from this time on; null if there is none. */
@@ -209,9 +265,10 @@ final class Outage {
         return by;
     }
 
-    /** How many values a {@code Gossip} carries. */
-    static long carried(Event gossip) {
-        return gossip.payload().chars().filter(c -> c == ',').count() + (gossip.payload().contains("[]") ? 0 : 1);
+    /** How many values a {@code Gossip} carries; none if it is another message of that name. */
+    static int carried(Event gossip) {
+        MessageText message = gossip.message();
+        return message.has("messages") && message.text("messages").startsWith("[") ? message.list("messages").size() : 0;
     }
 
     /** Whether a message of this type was lost between nodes. */

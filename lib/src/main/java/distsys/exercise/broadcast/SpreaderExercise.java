@@ -2,12 +2,15 @@ package distsys.exercise.broadcast;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.exercise.broadcast.Outage.World;
 import distsys.exercise.broadcast.Spreading.Load;
 import distsys.judge.check.Verdict;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -26,37 +29,12 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What is asked of a broadcast on a network that loses nothing: that it is complete, that it ends, and what it costs.
  */
+@Asks(id = "05-spreader", title = "05 · the efficient broadcast", type = Node.class, answer = "Spreader",
+        explanation = "At least 24 messages are needed per value, one for each of the other nodes, and a tree needs no more. Which "
+                + "tree is best depends on latency and on how much a single node can handle. Acknowledgements double the number: "
+                + "that is what the next lesson pays for a network that loses messages.",
+        visible = @Runs(seeds = 6, length = 2, nodes = {1, 2, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {1, 2, 5, 9, 16}))
 public final class SpreaderExercise implements Exercise {
-
-    @Override public String id() {
-        return "05-spreader";
-    }
-
-    @Override public String title() {
-        return "05 · the efficient broadcast";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "Spreader";
-    }
-
-    @Override public String explanation() {
-        return "Twenty-four messages must be sent, for each of the other 24 nodes has to hear of the value; a tree sends no more. "
-                + "Which tree is a question of latency, and of how much one node can carry. With acknowledgements it is twice as many: "
-                + "that is what the next lesson pays for a network that loses messages.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(6, 2, 1, 2, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(30, 8, 1, 2, 5, 9, 16);
-    }
 
     /** The large cluster is the same whatever the length, and takes long: it is made for the first length only. */
     private static final int FIRST = 1;
@@ -64,24 +42,24 @@ public final class SpreaderExercise implements Exercise {
     private static final int SHOWN = 60;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Who tells the node that is farthest from the one that was asked? Follow one value from node to node.",
-            "A node without neighbours is still a node: it must keep the value, though it tells nobody. The check has clusters of one "
-            + "node, too.",
-            "A client's Topology wants TopologyOk, its Broadcast BroadcastOk, its Read ReadOk, each with the number of the request."})
-    @DisplayName("Ten seconds after the last request every node has every value, in clusters of any size")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Every value eventually reaches every node", mutant = "OneHop"),
+            @Rule(value = "That holds in clusters of any size", mutant = "KnowsTwentyFive"),
+            @Rule(value = "It also holds for a single node", mutant = "DropsWhenAlone")})
+    @DisplayName("Every value eventually reaches every node, in clusters of any size, including a single node")
     void everywhere(Trials<Node<?>> trials) {
         trials.ifNever("did your cluster of several nodes fall silent, so that each could be asked what it has").each(trial -> {
             var run = Spreading.of(trial, Load.ANY);
             if (trial.size() > 1 && !run.isEndless()) trial.acted();
             if (trial.size() == 1) trial.saw("a node alone");
             if (trial.size() > 4) trial.saw("more than one way");
-            if (run.isEndless()) return;                                                     // then nobody could be asked
+            if (run.isEndless()) return;                                                     // then no node could be asked
+            askEach(Outage.of(trial, World.FEW));
+            if (trial.size() > 1) askEach(Outage.of(trial, World.MANY));
             if (run.found().verdict() == Verdict.FAIL) {
                 throw broken("A value is not everywhere.", capital(run.found().why()) + ". (" + Plural.of(trial.size(), "node") + ")")
                         .in(run.trace());
             }
-            askEach(Outage.of(trial, Outage.World.MANY));
         });
     }
 
@@ -92,31 +70,33 @@ public final class SpreaderExercise implements Exercise {
             for (int value = 1; value <= run.values(); value++) {
                 List<Integer> had = run.had(node);
                 if (had != null && had.contains(value)) continue;
-                throw broken("A value is not everywhere.", "One of " + run.nodes().size() + " nodes was told " + value
-                        + ". A minute after the start " + node + (had == null ? " does not answer a read." : " has " + had + "."))
+                throw broken("A value is not everywhere.", "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
+                        + "value " + value + " to " + run.told(value) + ". A minute after the start " + node
+                        + (had == null ? " does not answer a read." : " has only " + had + "."))
                         .expected(value + " on every node", "not on " + node).in(run.trace());
             }
         }
     }
 
     @Order(2)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "When does a node pass a value on: each time it hears of it, or only the first time?",
-            "Look into the set before you send, not after: if (!seen.add(value)) return;"})
-    @DisplayName("Old news goes no further: after the last broadcast the cluster falls silent")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A node passes a value on only once", mutant = "Storm"),
+            @Rule(value = "Once the last value is everywhere, all nodes are silent", mutant = "Repeats")})
+    @DisplayName("Once the last value is everywhere, all nodes are silent")
     void quiet(Trials<Node<?>> trials) {
         trials.ifNever("did a node of yours send another one anything").each(trial -> {
             var run = Spreading.of(trial, Load.ANY);
             if (run.isTalking(trial.size())) trial.acted();
             if (!run.isEndless()) {
-                silent(Outage.of(trial, Outage.World.MANY));
+                silent(Outage.of(trial, World.FEW));
+                if (trial.size() > 1) silent(Outage.of(trial, World.MANY));
                 return;
             }
             Trace trace = run.trace();
             throw broken("A broadcast storm.",
-                    String.format(Locale.ROOT, "After %,d events, at %s, the %d nodes still tell each other what all of them know. Here "
-                    + "is how it begins.", trace.total(), Times.text(trace.end()), trial.size()))
-                    .expected("silence after the last value has reached everybody", "messages without end")
+                    String.format(Locale.ROOT, "After %,d events, at %s, the %d nodes are still sending each other values that all of them "
+                    + "have. This is how it begins.", trace.total(), Times.text(trace.end()), trial.size()))
+                    .expected("silence after the last value has reached every node", "messages without end")
                     .beginning(trace, SHOWN);
         });
     }
@@ -124,19 +104,21 @@ public final class SpreaderExercise implements Exercise {
     private static void silent(Outage run) {
         Event noise = run.noise(Outage.SILENT);
         if (noise == null && !run.isEndless()) return;
-        var endless = broken("There is no end to it.", run.nodes().size() + " nodes were told the last value in the first second, and "
-                + (noise == null ? "after " + run.trace().total() + " events they still talk."
-                : "at " + Times.text(noise.time()) + " " + noise.from() + " still sends " + noise.payload() + " to " + noise.to() + "."))
-                .expected("silence after the last value has reached everybody", "messages without end");
+        String cluster = "A cluster of " + Plural.of(run.nodes().size(), "node") + " got its last value in the first second, and ";
+        var endless = (noise == null
+                ? broken("A broadcast storm.", cluster + String.format(Locale.ROOT,
+                "after %,d events its nodes are still sending messages. This is how it begins.", run.trace().total()))
+                : broken("It never ends.", cluster + "at " + Times.text(noise.time()) + " " + noise.from() + " still sends "
+                + noise.payload() + " to " + noise.to() + "."))
+                .expected("silence after the last value has reached every node", "messages without end");
         throw noise == null ? endless.beginning(run.trace(), SHOWN) : endless.upTo(run.trace(), noise);
     }
 
     @Order(3)
-    @Property(kind = Kind.BUDGET, points = 3, hints = {
-            "Half of the requests are broadcasts. Below 30 messages a request is below 60 a broadcast: which overlays stay below?",
-            "600 ms are six hops of 100 ms. Between which two nodes is your way longest?",
-            "You need not use the topology that you are told: members() names all nodes."})
-    @DisplayName("Challenge 3d: 25 nodes, 100 ms a hop: fewer than 30 messages a request, median below 400 ms, slowest below 600 ms")
+    @Property(kind = Kind.BUDGET, points = 3, rules = {
+            @Rule(value = "Fewer than 30 messages per request", mutant = "TellsAll"),
+            @Rule(value = "Half of the values are everywhere within 400 ms, the slowest within 600 ms", mutant = "OnTheGrid")})
+    @DisplayName("Challenge 3d: 25 nodes, 100 ms per hop: fewer than 30 messages per request, median below 400 ms, slowest below 600 ms")
     void firstTarget(Trials<Node<?>> trials) {
         trials.each(trial -> {
             if (trial.length() == FIRST) within(Spreading.of(trial, Load.GLOMERS), 30, 400, 600);
@@ -144,10 +126,10 @@ public final class SpreaderExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "Fewer than 20 messages a request are fewer than 40 a broadcast, and 24 must be.",
-            "On this network nothing is lost. Which of your messages would nobody miss?"})
-    @DisplayName("Challenge 3e: the same cluster: fewer than 20 messages a request, median below 1 s, slowest below 2 s")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "Fewer than 20 messages per request", mutant = "Acknowledges"),
+            @Rule(value = "Half of the values are everywhere within 1 s, the slowest within 2 s", mutant = "WaitsLong")})
+    @DisplayName("Challenge 3e: the same cluster: fewer than 20 messages per request, median below 1 s, slowest below 2 s")
     void secondTarget(Trials<Node<?>> trials) {
         trials.each(trial -> {
             if (trial.length() == FIRST) within(Spreading.of(trial, Load.GLOMERS), 20, 1_000, 2_000);
@@ -156,11 +138,15 @@ public final class SpreaderExercise implements Exercise {
 
     private static void within(Spreading run, double messages, double median, double slowest) {
         if (run.isEndless()) {
-            throw broken("A broadcast storm.", String.format(Locale.ROOT, "After %,d events the nodes still talk.", run.trace().total()));
+            throw broken("A broadcast storm.", String.format(Locale.ROOT,
+                    "After %,d events the 25 nodes are still sending messages.", run.trace().total()));
         }
-        if (run.found().verdict() == Verdict.FAIL) throw broken("A value is not everywhere.", capital(run.found().why()) + ".");
+        if (run.found().verdict() == Verdict.FAIL) {
+            // With its long run, so that a shorter one is told if there is one.
+            throw broken("A value is not everywhere.", capital(run.found().why()) + ".").in(run.trace());
+        }
         if (!(run.messagesPerRequest() < messages)) {
-            throw tooMuch("Too many messages.", "messages a request", run.messagesPerRequest(), messages, run);
+            throw tooMuch("Too many messages.", "messages per request", run.messagesPerRequest(), messages, run);
         }
         if (!(run.medianMillis() < median)) {
             throw tooMuch("Too slow in the median.", "ms until half of the values are everywhere", run.medianMillis(), median, run);
@@ -172,8 +158,8 @@ public final class SpreaderExercise implements Exercise {
 
     private static Violation tooMuch(String headline, String what, double is, double below, Spreading run) {
         return broken(headline,
-                String.format(Locale.ROOT, "25 nodes, 100 ms a hop: %.2f messages a request, a value is everywhere after %.0f ms "
-                + "(median), %.0f ms (slowest).",
+                String.format(Locale.ROOT, "25 nodes, 100 ms per hop: %.2f messages per request; a value is everywhere after %.0f ms "
+                + "(median) or %.0f ms (slowest).",
                 run.messagesPerRequest(), run.medianMillis(), run.slowestMillis()))
                         .expected(String.format(Locale.ROOT, "below %.0f %s", below, what), String.format(Locale.ROOT, "%.2f", is));
     }

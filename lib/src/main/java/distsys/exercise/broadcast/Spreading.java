@@ -22,8 +22,8 @@ final class Spreading {
         /** Challenges 3d and 3e: 25 nodes, 100 ms, 100 requests a second; three seconds instead of twenty. */ GLOMERS
     }
 
-    /** Twice what telling everybody everything takes; nodes that never stop end here. */
-    private static final long EVENTS_SMALL = 20_000, EVENTS_LARGE = 200_000;
+    /** More than it takes if every node tells every other one everything; nodes that never stop end here. */
+    private static final long EVENTS_SMALL = 20_000, EVENTS_LARGE = 100_000;
 
     private final Examination found;
     private Outcome<Node<?>> outcome;

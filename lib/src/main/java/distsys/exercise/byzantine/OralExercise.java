@@ -8,75 +8,63 @@ import distsys.algo.byzantine.Council.Outcome;
 import distsys.algo.byzantine.Letter;
 import distsys.algo.byzantine.Lieutenant;
 import distsys.algo.byzantine.Post;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
+import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** OM(m). Lamport, Shostak and Pease 1982, section 3. */
+@Asks(id = "17-oral", title = "17 · what the others say that he said", type = Lieutenant.class, constructor = Post.class,
+        answer = "MyLieutenant",
+        explanation = "For each traitor there is one more round in which all tell each other what they were told. Each lieutenant is "
+                + "then the commander of a smaller council, with one traitor less to fear.",
+        visible = @Runs(seeds = 60, length = 1, nodes = {4, 5, 7}),
+        submission = @Runs(seeds = 400, length = 1, nodes = {4, 5, 6, 7, 8, 5, 6, 7, 10}))
 public final class OralExercise implements Exercise {
+
+    private static final String TOO_MANY = "There are too many letters.";
+
+    /** Ten generals write 3,609 letters, and an answer may look at all of them for each. */
+    @Override public long steps(Scope scope) {
+        return 5 * Exercise.super.steps(scope);
+    }
 
     /** What happened in one council, and what the traitors wrote. */
     private record Story(int generals, int most, TreeSet<Integer> traitors, boolean order, Outcome outcome, List<String> lies) {}
 
-    @Override public String id() {
-        return "17-oral";
-    }
-
-    @Override public String title() {
-        return "17 · what the others say that he said";
-    }
-
-    @Override public Class<?> type() {
-        return Lieutenant.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(Post.class);
-    }
-
-    @Override public String answer() {
-        return "MyLieutenant";
-    }
-
-    @Override public String explanation() {
-        return "For each traitor there is one more round in which all tell what they were told. Each lieutenant is then the commander of "
-                + "a smaller council, with one traitor less to fear.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 1, 4, 5, 7);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 1, 4, 5, 6, 7, 8);
-    }
-
     private static Story of(Trial<Lieutenant> trial, boolean loyalCommander) {
         return trial.once("council " + loyalCommander, () -> {
             Keyed draws = trial.draws(loyalCommander ? 1 : 2);
-            int generals = trial.size(), most = (generals - 1) / 3;
+            int generals = trial.size(), most = fewer((generals - 1) / 3, loyalCommander, draws);
+            int traitors = fewer(most, loyalCommander, draws);
             var who = new TreeSet<Integer>();
             if (!loyalCommander) who.add(0);
-            while (who.size() < most) who.add(1 + draws.nextInt(generals - 1));
+            while (who.size() < traitors) who.add(1 + draws.nextInt(generals - 1));
             boolean order = draws.nextInt(2) == 0;
-            // the opposite to all; as drawn; one half this, one half that
-            int manner = draws.nextInt(4);
+            // the opposite to all; one half this, one half that; as drawn
+            int manner = draws.nextInt(5);
             var lies = new ArrayList<String>();
             try {
                 Outcome outcome = Council.hold(generals, most, who, order, trial::make, (truth, to) -> {
                     boolean says = switch (manner) {
                         case 0 -> !truth.attack();
                         case 1 -> to % 2 == 0;
+                        case 2 -> to > generals / 2;
                         default -> draws.nextInt(2) == 0;
                     };
                     if (says != truth.attack()) {
@@ -86,45 +74,61 @@ public final class OralExercise implements Exercise {
                 });
                 return new Story(generals, most, who, order, outcome, lies);
             } catch (Flooded flooded) {
-                throw broken("There are too many letters.", generals + " generals have written " + flooded.getMessage() + ".");
+                throw broken(TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
             }
         });
     }
 
+    /** Mostly as many traitors as there can be; now and then fewer. */
+    private static int fewer(int most, boolean loyalCommander, Keyed draws) {
+        int least = loyalCommander ? 0 : 1;
+        return draws.nextInt(4) == 0 ? least + draws.nextInt(most - least + 1) : most;
+    }
+
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "With one traitor there are two rounds: the commander's letters, and what all lieutenants say that he wrote to them.",
-            "With two traitors you must ask the same question again about each lieutenant: what has he really said? That is a recursion "
-            + "on paths.",
-            "Your own letter counts as one voice beside those of the others."})
+    @Property(kind = Kind.SAFETY, points = 4, rules =
+            @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered", mutant = "OthersOnly"))
     @DisplayName("Loyal lieutenants obey a loyal commander")
     void obey(Trials<Lieutenant> trials) {
         trials.each(trial -> {
             Story story = of(trial, true);
             if (!story.lies().isEmpty()) trial.saw("a lieutenant who lies");
             if (!story.outcome().attacks().containsValue(!story.order())) return;
-            throw wrong("A loyal lieutenant does not obey.", story).expected(word(story.order()) + " by all who are loyal", told(story));
+            throw wrong("A loyal lieutenant does not obey.", story).expected("all loyal lieutenants: " + word(story.order()), told(story));
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "If the voices are even, all must do the same: retreat.",
-            "What a traitor has told you in the first round, others know only from you. Pass on every letter of the first rounds."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "All loyal lieutenants do the same, even if several generals are traitors", mutant = "AsksOnce"),
+            @Rule(value = "A tie means retreat", mutant = "EvenAttack"),
+            @Rule(value = "With m traitors a path has up to m + 1 hands", mutant = "AtMostThree")})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Lieutenant> trials) {
-        trials.each(trial -> {
+        trials.andOnce(OralExercise::tie).each(trial -> {
             Story story = of(trial, false);
             trial.saw("a commander who lies");
             if (story.outcome().isUnited()) return;
-            throw wrong("Loyal lieutenants do not do the same.", story).expected("the same by all who are loyal", told(story));
+            throw wrong("Loyal lieutenants do not do the same.", story).expected("all loyal lieutenants do the same", told(story));
         });
     }
 
+    /** Five generals: the commander writes "attack" to two lieutenants and "retreat" to two, and each of them passes on what he heard. */
+    private static void tie(Trial<Lieutenant> trial) {
+        var lies = new ArrayList<String>();
+        Outcome outcome = Council.hold(5, 1, Set.of(0), true, trial::make, (letter, to) -> {
+            lies.add("0 writes to " + to + ": " + new Letter(letter.path(), to <= 2));
+            return to <= 2;
+        });
+        if (!outcome.attacks().containsValue(true)) return;
+        var story = new Story(5, 1, new TreeSet<>(Set.of(0)), true, outcome, lies);
+        throw wrong("A tie means retreat.", story).expected("all loyal lieutenants: retreat", told(story));
+    }
+
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A letter goes only to those who are not on its path yet, and it has as many hands as there are traitors, and one more, at "
-            + "most."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A letter is passed on only to generals whose hands it has not gone through", mutant = "WritesBack"),
+            @Rule(value = "With m traitors no path has more than m + 1 hands", mutant = "CountsGenerals")})
     @DisplayName("No letter is sent that is not needed")
     void few(Trials<Lieutenant> trials) {
         trials.each(trial -> {
@@ -135,17 +139,24 @@ public final class OralExercise implements Exercise {
                 needed += round;
             }
             if (story.outcome().letters() <= needed) return;
-            throw broken("There are too many letters.", story.generals() + " generals, of whom " + story.most() + " may be traitors.")
-                    .expected(needed + " letters", story.outcome().letters());
+            throw broken(TOO_MANY, "There are " + story.generals() + " generals, and post.traitors() is " + story.most() + ".")
+                    .expected("at most " + Plural.of(needed, "letter"), Plural.number(story.outcome().letters()));
         });
     }
 
     private static Violation wrong(String headline, Story story) {
-        var told = new StringBuilder(story.generals() + " generals, traitors: " + story.traitors() + ". The commander, general 0, "
-                + (story.traitors().contains(0) ? "is one of them." : "orders: " + word(story.order()) + "."));
+        var told = new StringBuilder("There are " + story.generals() + " generals. " + who(story.traitors(), story.order()));
         story.lies().stream().limit(8).forEach(lie -> told.append('\n').append(lie));
         if (story.lies().size() > 8) told.append("\n… and ").append(story.lies().size() - 8).append(" more lies");
         return broken(headline, told.toString());
+    }
+
+    /** Who the traitors are, and what the commander does. */
+    static String who(TreeSet<Integer> traitors, boolean order) {
+        String who = traitors.isEmpty() ? "None is a traitor. " : traitors.size() == 1 ? "General " + traitors.first() + " is a traitor. "
+                : "Generals " + traitors.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " are traitors. ";
+        if (traitors.equals(Set.of(0))) return "The commander, general 0, is the only traitor.";
+        return who + (traitors.contains(0) ? "General 0 is the commander." : "The commander, general 0, orders: " + word(order) + ".");
     }
 
     private static String told(Story story) {

@@ -3,120 +3,129 @@ package distsys.exercise.cache;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.exercise.cache.Filled.Look;
+import distsys.exercise.cache.Filled.Stage;
 import distsys.exercise.cache.Filled.World;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
  * Write a cache that is spread over the members of a cluster, on membership and consistent hashing.
  *
- * <p>What is asked of members who must agree, without asking each other, where a key is.
+ * <p>What is asked of members that must agree, without asking each other, where a key is.
  */
+@Asks(id = "34-cache", title = "34 · the distributed cache", type = Node.class, answer = "MyCache",
+        explanation = "The owner of a key follows from which members are alive, so members that consider the same ones alive agree "
+                + "without a message. They need not agree immediately: a member hands over each entry that it does not own, and "
+                + "that repairs what a join, a partition or a stale ring has put in the wrong place. What is left open: a crash "
+                + "loses what the member held.",
+        visible = @Runs(seeds = 6, length = 3, nodes = {3, 4}), submission = @Runs(seeds = 30, length = 4, nodes = {3, 4, 5}))
 public final class CacheExercise implements Exercise {
 
-    @Override public String id() {
-        return "34-cache";
-    }
-
-    @Override public String title() {
-        return "34 · the distributed cache";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "MyCache";
-    }
-
-    @Override public String explanation() {
-        return "Who owns a key follows from who is alive, so members who hold the same ones for alive agree without a word. They need not "
-                + "agree at once: whoever holds a key that is not its own hands it over, and that puts right what a join, a cut or an "
-                + "old ring has put in the wrong place. What is left open: a crash loses what the member held.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(6, 3, 3, 4);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(30, 4, 3, 4, 5);
-    }
+    private static final String NOTHING = "Something is not found.", WRONG = "The wrong value is found.";
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Put and Get want an answer each, with the number of the request. A client may put at one member and ask another.",
-            "Do all members come to the same owner for a key? Print what each of them thinks.",
-            "The owner may depend on the key and on who is alive, and on nothing else: not on who was heard of first."})
-    @DisplayName("Whichever member is asked, it finds what was put last")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Whichever member a client asks, it finds the value that was put last", mutant = "OrderOfArrival"),
+            @Rule(value = "The value that was put last replaces the one before", mutant = "KeepsTheFirst"),
+            @Rule(value = "If there is no value, the answer is null", mutant = "SilentIfAbsent")})
+    @DisplayName("Whichever member a client asks, it finds the value that was put last")
     void routes(Trials<Node<?>> trials) {
-        trials.each(trial -> Filled.of(trial, World.CALM).judge(false, "Something is not found.", Objects::equals));
+        trials.each(trial -> {
+            var run = Filled.of(trial, World.CALM);
+            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(l.found() == null ? NOTHING : WRONG, l);
+        });
     }
 
     @Order(2)
-    @Property(kind = Kind.BUDGET, points = 1, hints = {
-            "Three times as many keys come as there is room for. Which of them do you let go, and where?",
-            "When an entry comes and there is no room, another one goes: the least recently used, for example."})
-    @DisplayName("A member holds " + Filled.ROOM + " entries at most, and the new ones rather than the old")
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "A member holds at most 20 entries", mutant = "Unbounded"),
+            @Rule(value = "When it is full, a new entry replaces an old one", mutant = "Full")})
+    @DisplayName("A member holds at most " + Filled.ROOM + " entries, and a new one replaces an old one")
     void bounded(Trials<Node<?>> trials) {
         trials.ifNever("did your cache find anything").each(trial -> {
             var run = Filled.of(trial, World.FULL);
             if (run.isFound()) trial.acted();
-            List<Look> looks = run.looks(false);
+            List<Look> looks = run.looks(Stage.PUT);
             long found = looks.stream().filter(l -> l.found() != null).count();
             long most = (long) Filled.ROOM * run.size();
             if (found > most) {
-                throw broken("The cache holds too much.", run.size() + " members were given " + looks.size() + " keys and still have "
-                        + found
-                        + ".").expected("at most " + most, found).in(run.trace());
+                throw broken("The cache holds too much.", "A client put " + looks.size() + " keys, and the " + run.size()
+                        + " members still have " + found + " of them.").expected("at most " + most, found).in(run.trace());
             }
             Look last = looks.getLast();
             if (last.found() == null) {
                 throw broken("The cache is full and takes nothing new.", "The key that was put last, " + last.key() + ", is not there.")
-                        .expected(last.right(), "nothing").upTo(run.trace(), last.heard());
+                        .expected(last.wanted(), "nothing").upTo(run.trace(), last.heard());
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A member is dead, and keys that it owned are put again. To whom do you pass them on?",
-            "left(…) and joined(…) say when who is alive has changed. Your ring must change then, too."})
-    @DisplayName("When a member has crashed, the others keep its keys")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "When a member has crashed and the others know it, they own its keys", mutant = "StaleRing"),
+            @Rule(value = "Only the entries that it held may be lost", mutant = "ClearsOnChange")})
+    @DisplayName("When a member has crashed, the others own its keys and keep their entries")
     void crash(Trials<Node<?>> trials) {
-        trials.each(trial -> Filled.of(trial, World.CRASH).judge(false, "Something is not found.", Objects::equals));
+        trials.each(trial -> {
+            var run = Filled.of(trial, World.CRASH);
+            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(NOTHING, l);
+            List<Look> early = run.looks(Stage.KEPT);
+            long kept = early.stream().filter(l -> l.found() != null).count();
+            if (kept >= Filled.FEW) return;
+            throw broken("The others have lost their entries.", "A client put " + early.size() + " keys before one of " + run.size()
+                    + " members crashed. Later it found " + kept + " of them.").expected("what the others held", kept)
+                    .upTo(run.trace(), early.getLast().heard());
+        });
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A member comes back, with nothing in its memory. Whose keys will it be asked for, and who has them?",
-            "Whoever holds a key that is not its own any more can send it to the owner.",
-            "For some seconds members disagree about who is alive: whoever is handed a key that is not its own passes it on."})
-    @DisplayName("When a member comes back, its keys are found all the same")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "When the member comes back, every key that was put in the meantime is still found", mutant = "HandsNothingOver"),
+            @Rule(value = "A new value that it gets then is not replaced by an older one", mutant = "TakesWhatItIsHanded")})
+    @DisplayName("When a member comes back, its keys are still found, and it keeps new values")
     void join(Trials<Node<?>> trials) {
-        trials.each(trial -> Filled.of(trial, World.CRASH).judge(true, "Something is not found.", Objects::equals));
+        trials.each(trial -> {
+            var run = Filled.of(trial, World.CRASH);
+            for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong(NOTHING, l);
+            for (Look l : run.looks(Stage.NEW)) if (!l.isRight()) throw run.wrong("A new value is lost.", l);
+        });
     }
 
     @Order(5)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "During a cut each side has an owner for every key. What has become of the second one’s value, a minute later?",
-            "A value that nobody asks for is still there. Who will own the key when the next member crashes?",
-            "Whoever hands a key over must not keep it."})
-    @DisplayName("After a cut and a crash, no old value comes back")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Forty seconds after a partition has healed, there is one value per key, from either side",
+                    mutant = "StaysApart"),
+            @Rule(value = "A value that is put from then on is not replaced by an older one", mutant = "KeepsBoth")})
+    @DisplayName("After a partition there is one value per key, and no old value comes back")
     void old(Trials<Node<?>> trials) {
         trials.ifNever("did your cache find anything").each(trial -> {
             var run = Filled.of(trial, World.CUT);
             if (run.isFound()) trial.acted();
-            run.judge(true, "An old value is back.", (right, found) -> found == null || found.equals(right));
+            one(run);
+            // The member that crashed may have held it.
+            for (Look l : run.looks(Stage.NEW)) if (l.found() != null && !l.isRight()) throw run.wrong("An old value is back.", l);
         });
+    }
+
+    /** All members find the same value for a key, which one of the two sides has put. */
+    private static void one(Filled run) {
+        Look first = null;
+        for (Look l : run.looks(Stage.BACK)) {
+            if (!l.isRight()) throw run.wrong(l.found() == null ? NOTHING : WRONG, l);
+            if (first == null || !first.key().equals(l.key())) first = l;
+            if (l.found().equals(first.found())) continue;
+            throw broken("A key has two values.", "Forty seconds after the partition has healed, a client that asks for "
+                    + l.key() + " gets " + first.got() + " from n" + first.node() + " and " + l.got() + " from n" + l.node() + ".")
+                    .expected("one value", first.got() + " and " + l.got()).upTo(run.trace(), first.heard(), l.heard());
+        }
     }
 }

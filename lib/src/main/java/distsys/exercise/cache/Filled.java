@@ -10,11 +10,13 @@ import distsys.exercise.Interview;
 import distsys.exercise.Interview.Answer;
 import distsys.exercise.Interview.Question;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.trace.Event;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Members under test, and what a client put into them and found there. */
@@ -34,75 +36,82 @@ final class Filled {
     enum World {
         /** Every key is put twice, at different members, then asked for at each. */ CALM,
         /** Three times as many keys are put as there is room for. */ FULL,
-        /** One member crashes. Keys are put when the others know it, and asked for; it comes back, and they are asked for again. */ CRASH,
-        /** One member is cut off and keys are put on both sides; when that is over they are put anew; then another member crashes. */ CUT
+        /** One member crashes. Keys are put when the others know it, and asked for. It comes back and gets some new values. */ CRASH,
+        /** One member is cut off, and keys are put on both sides. After that they are put again, and another member crashes. */ CUT
+    }
+
+    /** What a client wants to know when it asks for keys. */
+    enum Stage {
+        /** What has just been put. */ PUT,
+        /** What was put before a crash. */ KEPT,
+        /** After a crash or a partition is over, what was put meanwhile. */ BACK,
+        /** What was put after that. */ NEW
     }
 
     /** So many entries a member may hold. */
     static final int ROOM = 20;
 
-    /** A key that was asked for at a member, what was there, and what had been put there last. */
-    record Look(String key, int node, boolean isLate, int right, Integer found, Event heard) {}
+    /**
+     * A key that was asked for at a member.
+     *
+     * @param right what may be there: nothing, if it is empty
+     * @param found what was there; null for nothing
+     * @param heard when the client was answered; null for never
+     */
+    record Look(Stage stage, String key, int node, Set<Integer> right, Integer found, Event heard) {
 
-    /** Members find out within this time who has crashed, or is back. */
+        boolean isRight() {
+            return found == null ? right.isEmpty() : right.contains(found);
+        }
+
+        /** What may be there, for a sentence. */
+        String wanted() {
+            return right.isEmpty() ? "nothing" : right.stream().map(String::valueOf).collect(Collectors.joining(" or "));
+        }
+
+        /** What was there, for a sentence. */
+        String got() {
+            return found == null ? "nothing" : String.valueOf(found);
+        }
+    }
+
+    /** Members find out within this time which of them has crashed, or is back. */
     private static final Duration KNOWN = Duration.ofSeconds(40);
-    /** Who is cut off from all others doubts itself first, and takes so long to hold them all for dead. */
+    /** A member that is cut off from all others doubts itself first, and takes so long to consider them all dead. */
     private static final Duration KNOWN_ALONE = Duration.ofSeconds(100);
+    /** By then all members have exchanged the highest stamp, which they do every 30 s. */
+    private static final Duration EXCHANGED = Duration.ofSeconds(250);
+    /** A member that has just come back has asked another what it has missed; the others do not all know yet that it is there. */
+    private static final Duration JUST_BACK = Duration.ofMillis(100);
     private static final Duration GAP = Duration.ofMillis(20);
+    /** Keys that are put before a crash. Of these a client must find {@link #FEW} at least: a member never holds nearly all of them. */
+    private static final int EARLY = 16;
+    static final int FEW = 3;
 
-    private final World world;
     private final int size;
     private final Interview interview;
     private final List<Question> questions = new ArrayList<>();
     private final Map<Integer, Look> looks = new TreeMap<>();
-    private final Map<String, Integer> right = new HashMap<>();
+    private final Map<String, Set<Integer>> right = new HashMap<>();
     private final Set<Integer> puts = new TreeSet<>();
     private Duration time = Duration.ofSeconds(1);
 
     private Filled(Trial<Node<?>> trial, World world) {
-        this.world = world;
         size = trial.size();
         Draws draws = trial.draws(1 + world.ordinal());
-        int keys = world == World.FULL ? 3 * ROOM * size : 4 * trial.length();
         int chosen = draws.nextInt(size), other = (chosen + 1 + draws.nextInt(size - 1)) % size;
-        List<Integer> all = IntStream.range(0, size).boxed().toList(), others = Interview.others(size, chosen);
+        int many = 4 * trial.length();
         var faults = new ArrayList<Fault>();
         switch (world) {
-            case CALM -> {
-                put(keys, all, draws);
-                put(keys, all, draws);
-                time = time.plusSeconds(1);
-                look(keys, all, false);
-            }
+            case CALM -> calm(keys("k", many), draws);
             case FULL -> {
-                put(keys, all, draws);
+                List<String> keys = keys("k", 3 * ROOM * size);
+                put(keys, all(), draws);
                 time = time.plusSeconds(1);
-                look(keys, List.of(chosen), false);
+                look(Stage.PUT, keys, List.of(chosen));
             }
-            case CRASH -> {
-                Duration crash = time, back = crash.plus(KNOWN).plusSeconds(10);
-                faults.add(new Fault.Crash(crash, back, chosen));
-                time = crash.plus(KNOWN);
-                put(keys, others, draws);
-                time = time.plusSeconds(2);
-                look(keys, others, false);
-                time = back.plus(KNOWN);
-                look(keys, all, true);
-            }
-            case CUT -> {
-                Duration cut = time, whole = cut.plus(KNOWN_ALONE).plusSeconds(10);
-                faults.add(new Fault.Cut(cut, whole, List.of(chosen), others, false));
-                time = cut.plus(KNOWN_ALONE);
-                put(keys, List.of(chosen), draws);
-                put(keys, others, draws);
-                puts.clear();            // whoever is not sure yet who is alive may leave a client without an answer
-                time = whole.plus(KNOWN);
-                put(keys, all, draws);
-                time = time.plusSeconds(5);
-                faults.add(new Fault.Crash(time, null, other));
-                time = time.plus(KNOWN);
-                look(keys, Interview.others(size, other), true);
-            }
+            case CRASH -> faults.add(crash(keys("k", many), chosen, draws));
+            case CUT -> faults.addAll(cut(keys("k", many), chosen, other, draws));
         }
         var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))).withFaults(faults)
                 .withEvents(60_000).withUntil(time.plusSeconds(2));
@@ -110,7 +119,7 @@ final class Filled {
         for (Answer a : interview.answers()) {
             if (a.said() instanceof PutOk(int number)) puts.remove(number);
             if (a.said() instanceof GetOk(int number, Integer value) && looks.get(number) instanceof Look asked && asked.heard() == null) {
-                looks.put(number, new Look(asked.key(), asked.node(), asked.isLate(), asked.right(), value, a.heard()));
+                looks.put(number, new Look(asked.stage(), asked.key(), asked.node(), asked.right(), value, a.heard()));
             }
         }
     }
@@ -119,24 +128,86 @@ final class Filled {
         return trial.once(world, () -> new Filled(trial, world));
     }
 
-    private void put(int keys, List<Integer> nodes, Draws draws) {
-        for (int i = 0; i < keys; i++) {
-            int number = questions.size() + 1;
-            String key = "k" + i;
-            questions.add(new Question(time, nodes.get(draws.nextInt(nodes.size())), new Put(number, key, number)));
+    private void calm(List<String> keys, Draws draws) {
+        put(keys, all(), draws);
+        put(keys, all(), draws);
+        time = time.plusSeconds(1);
+        look(Stage.PUT, keys, all());
+        look(Stage.PUT, List.of("never"), all());
+    }
+
+    private Fault crash(List<String> keys, int chosen, Draws draws) {
+        List<Integer> others = Interview.others(size, chosen);
+        List<String> early = keys("early", EARLY);
+        put(early, all(), draws);
+        Duration crash = time.plusSeconds(1), back = crash.plus(KNOWN).plus(EXCHANGED);
+        time = crash.plus(KNOWN);
+        put(keys, others, draws);
+        time = time.plusSeconds(2);
+        look(Stage.PUT, keys, others);
+        look(Stage.KEPT, early, others.subList(0, 1));
+        time = back.plus(JUST_BACK);
+        put(keys.subList(0, keys.size() / 2), List.of(chosen), draws);
+        time = back.plus(KNOWN);
+        look(Stage.NEW, keys.subList(0, keys.size() / 2), all());
+        look(Stage.BACK, keys.subList(keys.size() / 2, keys.size()), all());
+        return new Fault.Crash(crash, back, chosen);
+    }
+
+    private List<Fault> cut(List<String> keys, int chosen, int other, Draws draws) {
+        List<Integer> others = Interview.others(size, chosen);
+        Duration cut = time, whole = cut.plus(KNOWN_ALONE).plusSeconds(10);
+        time = cut.plus(KNOWN_ALONE);
+        put(keys, List.of(chosen), draws);
+        var one = new HashMap<>(right);
+        put(keys, others, draws);
+        one.forEach((key, values) -> right.merge(key, values, Filled::both));
+        puts.clear();                            // a member that is not sure yet which ones are alive may leave a client without an answer
+        time = whole.plus(KNOWN);
+        look(Stage.BACK, keys, all());
+        put(keys, all(), draws);
+        time = time.plusSeconds(5);
+        var crash = new Fault.Crash(time, null, other);
+        time = time.plus(KNOWN);
+        look(Stage.NEW, keys, Interview.others(size, other));
+        return List.of(new Fault.Cut(cut, whole, List.of(chosen), others, false), crash);
+    }
+
+    private static Set<Integer> both(Set<Integer> some, Set<Integer> more) {
+        var all = new TreeSet<>(some);
+        all.addAll(more);
+        return all;
+    }
+
+    private List<Integer> all() {
+        return IntStream.range(0, size).boxed().toList();
+    }
+
+    private static List<String> keys(String name, int count) {
+        return IntStream.range(0, count).mapToObj(i -> name + i).toList();
+    }
+
+    private void put(List<String> keys, List<Integer> nodes, Draws draws) {
+        for (String key : keys) {
+            int number = questions.size() + 1, value = value(number);
+            questions.add(new Question(time, nodes.get(draws.nextInt(nodes.size())), new Put(number, key, value)));
             puts.add(number);
-            right.put(key, number);
+            right.put(key, Set.of(value));
             time = time.plus(GAP);
         }
     }
 
-    private void look(int keys, List<Integer> nodes, boolean isLate) {
-        for (int i = 0; i < keys; i++) {
+    /** Each value occurs once, and a later one may be smaller, or negative. */
+    private static int value(int number) {
+        return number * 7_919 % 10_007 - 3_000;
+    }
+
+    private void look(Stage stage, List<String> keys, List<Integer> nodes) {
+        for (String key : keys) {
             for (int node : nodes) {
                 int number = questions.size() + 1;
-                String key = "k" + i;
                 questions.add(new Question(time, node, new Get(number, key)));
-                looks.put(number, new Look(key, node, isLate, right.get(key), null, null));
+                looks.put(number, new Look(stage, key, node, right.getOrDefault(key, Set.of()), null, null));
                 time = time.plus(GAP);
             }
         }
@@ -155,27 +226,24 @@ final class Filled {
         return looks.values().stream().anyMatch(l -> l.found() != null);
     }
 
-    /** What was found; ends the trial if something was not answered. */
-    List<Look> looks(boolean isLate) {
-        var all = looks.values().stream().filter(l -> l.isLate() == isLate).toList();
-        int silent = !puts.isEmpty() ? puts.iterator().next()
-                : looks.entrySet().stream().filter(e -> e.getValue().isLate() == isLate && e.getValue().heard() == null)
-                        .mapToInt(Map.Entry::getKey)
-                .findFirst().orElse(0);
-        if (silent == 0) return all;
-        Question asked = questions.get(silent - 1);
-        throw broken("A client is not answered.", "At " + asked.at().toMillis() / 1e3 + " s it said " + asked.said() + " to n"
-                + asked.node()
-                + " and heard no answer with that number.").in(trace());
+    /** What was found; ends the trial if a request was not answered. */
+    List<Look> looks(Stage stage) {
+        for (int number : puts) throw silent(questions.get(number - 1));
+        looks.forEach((number, look) -> {
+            if (look.stage() == stage && look.heard() == null) throw silent(questions.get(number - 1));
+        });
+        return looks.values().stream().filter(l -> l.stage() == stage).toList();
     }
 
-    /** Every look is as {@code isRight} has it, which is given what was put last and what is found. */
-    void judge(boolean isLate, String headline, BiPredicate<Integer, Integer> isRight) {
-        for (Look l : looks(isLate)) {
-            if (isRight.test(l.right(), l.found())) continue;
-            throw broken(headline, "n" + l.node() + " was asked for " + l.key() + ", where " + l.right() + " was put last, and found "
-                    + (l.found() == null ? "nothing" : l.found()) + ".").expected(l.right(), l.found() == null ? "nothing" : l.found())
-                    .upTo(trace(), l.heard());
-        }
+    private Violation silent(Question asked) {
+        return broken("A client is not answered.", "At " + Times.text(asked.at().toNanos()) + " it sent " + asked.said() + " to n"
+                + asked.node() + ", and heard no answer with that number.").in(trace());
+    }
+
+    /** A look that did not find what it should. */
+    Violation wrong(String headline, Look l) {
+        return broken(headline, "At " + Times.text(l.heard().time()) + " n" + l.node() + " was asked for " + l.key()
+                + ". The last value put there was " + l.wanted() + "; the client got " + l.got() + ".")
+                .expected(l.wanted(), l.got()).upTo(trace(), l.heard());
     }
 }

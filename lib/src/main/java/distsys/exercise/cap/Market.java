@@ -47,7 +47,7 @@ final class Market {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < replicas; i++) nodes.add(() -> new Replica(replicas, trial.make(members)));
         for (int i = 0; i < replicas; i++) nodes.add(() -> new Shopper(replicas, rounds, true));
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withFaults(faults()), nodes);
+        Outcome<Node<?>> outcome = trial.run(replicas, trial.settings().withFaults(faults()), nodes);
         trace = outcome.trace();
         visits = Visits.of(outcome.nodes());
     }

@@ -6,10 +6,12 @@ import distsys.algo.cap.Op;
 import distsys.algo.cap.Policy;
 import distsys.algo.cap.Visitor.End;
 import distsys.algo.cap.Visitor.Visit;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.trace.Times;
@@ -18,51 +20,22 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
- * Decide what a replica may serve, given whom it reaches.
+ * Decide what a replica may serve, given which other replicas it reaches.
  *
  * <p>The row of the table that is asked for: reads and writes as if there were one copy, browsing always.
  */
+@Asks(id = "01-policy", title = "01 · the policy", type = Policy.class, constructor = List.class, answer = "MyPolicy",
+        explanation = "Any two majorities have a member in common, so at most one side of a partition has a majority. An even number of "
+                + "replicas gains nothing: four survive the loss of one, as three do. Letting one member break a tie would "
+                + "be just as safe, but it is not the rule that the shop wants.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {3, 4, 5, 7}),
+        submission = @Runs(seeds = 400, length = 10, nodes = {3, 4, 5, 6, 7}))
 public final class PolicyExercise implements Exercise {
 
-    @Override public String id() {
-        return "01-policy";
-    }
-
-    @Override public String title() {
-        return "01 · the policy";
-    }
-
-    @Override public Class<?> type() {
-        return Policy.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(List.class);
-    }
-
-    @Override public String answer() {
-        return "MyPolicy";
-    }
-
-    @Override public String explanation() {
-        return "More than half of all members, whoever can be reached: two such groups always share somebody, and that is what makes "
-                + "the second side refuse. An even number of replicas buys nothing: four survive the loss of one, as three do. "
-                + "Letting one member break the tie of two halves would be just as safe, but it is not the rule that the shop wants.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 3, 4, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 10, 3, 4, 5, 6, 7);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Whoever reads here has been told an old value. Which replica could have told the new one, and was it reachable?",
-            "A read is no safer than a write: a side that others may write behind cannot know what is current."})
-    @DisplayName("A READ never returns a value that had been replaced before it began")
+    @Property(kind = Kind.SAFETY, points = 3, rules =
+            @Rule(value = "READ is never stale: a replica without a majority refuses it", mutant = "ReadsAnywhere"))
+    @DisplayName("A READ is never stale: it returns no value that had been replaced before the READ began")
     void noOldRead(Trials<Policy> trials) {
         trials.ifNever("was a READ served").each(trial -> {
             var market = Market.of(trial);
@@ -71,19 +44,19 @@ public final class PolicyExercise implements Exercise {
             if (market.cutFromTheStart()) trial.saw("a cut from the start");
             if (market.visits().stale().isEmpty()) return;
             Visit old = market.visits().stale().getFirst();
-            throw broken("An old value was read.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
+            throw broken("A READ was stale.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
                     + " and was told "
-                    + told(old.value()) + ", which another value had replaced by then.")
+                    + told(old.value()) + ", which had been replaced by then.")
                     .expected("the newest value, or a refusal", told(old.value())).upTo(market.trace(), market.end(old));
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Both sides of the cut have promised that their value is the one that counts. On how many replicas is each?",
-            "How many members may one side have so that the other certainly has fewer than it needs? Try it with 4 and with 5.",
-            "Count against all members, whoever can be reached now: members is the list that the constructor got."})
-    @DisplayName("While the network is cut, at most one side confirms a WRITE")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A majority is more than half of all members, not of those that can be reached", mutant = "MajorityOfReachable"),
+            @Rule(value = "Exactly half is not enough", mutant = "HalfIsEnough"),
+            @Rule(value = "A replica without a majority refuses every WRITE", mutant = "WritesAnywhere")})
+    @DisplayName("During a partition, at most one side acknowledges a WRITE")
     void oneSideWrites(Trials<Policy> trials) {
         trials.ifNever("was a WRITE served").each(trial -> {
             var market = Market.of(trial);
@@ -96,17 +69,20 @@ public final class PolicyExercise implements Exercise {
                 if (v.op() == Op.WRITE && v.served() && market.duringCut(v) && first[side] == null) first[side] = v;
             }
             if (first[0] == null || first[1] == null) return;
-            throw broken("Both sides wrote.", "n" + first[0].desk() + " confirmed \"" + first[0].value() + "\" at "
+            throw broken("Both sides acknowledged a WRITE.", "n" + first[0].desk() + " acknowledged \"" + first[0].value() + "\" at "
                     + Times.text(first[0].until()) + ", and n" + first[1].desk()
-                    + " confirmed \"" + first[1].value() + "\" at " + Times.text(first[1].until()) + "; between them nothing passed.")
+                    + " acknowledged \"" + first[1].value() + "\" at " + Times.text(first[1].until())
+                    + "; all that time a partition separated them.")
                     .upTo(market.trace(), market.end(first[0]), market.end(first[1]));
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 1, hints = {
-            "The replica that refused could reach more than half of all. Whom was it afraid of?",
-            "One of the members may be down for good, and which one you cannot choose: no single member may be needed."})
+    @Property(kind = Kind.LIVENESS, points = 1, rules = {
+            @Rule(value = "More than half is enough; one replica may be down for good", mutant = "AllOrNothing"),
+            @Rule(value = "The replica itself counts", mutant = "ForgetsItself"),
+            @Rule(value = "Any majority will do, whoever is in it", mutant = "Primary"),
+            @Rule(value = "There may be three replicas, or four, or seven", mutant = "Five")})
     @DisplayName("A replica that reaches more than half of all members, itself included, serves every READ and WRITE")
     void majorityServes(Trials<Policy> trials) {
         trials.each(trial -> {
@@ -120,9 +96,9 @@ public final class PolicyExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Two of four are half of all members, not more than half. What does the table say of them?",
-            "The table knows two kinds of replicas. Is there a third kind in your rule?"})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "A replica that reaches exactly half refuses READ, too", mutant = "HalfReads"),
+            @Rule(value = "No member breaks a tie", mutant = "TieBreaker")})
     @DisplayName("Any other replica refuses every READ and WRITE")
     void othersRefuse(Trials<Policy> trials) {
         trials.ifNever("was a READ or a WRITE served").each(trial -> {
@@ -143,9 +119,10 @@ public final class PolicyExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "BROWSE asks for a value that may be old. When has a replica none at all?"})
-    @DisplayName("Every BROWSE is served, even by a replica that reaches nobody")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "BROWSE is served without a majority", mutant = "StrictBrowsing"),
+            @Rule(value = "BROWSE is served even by a replica that reaches no other", mutant = "LonelyBrowsing")})
+    @DisplayName("Every BROWSE is served, even by a replica that reaches no other")
     void browseAlways(Trials<Policy> trials) {
         trials.each(trial -> {
             var market = Market.of(trial);
@@ -163,7 +140,8 @@ public final class PolicyExercise implements Exercise {
     }
 
     private static Violation refused(Market market, Visit v, int reachable) {
-        return broken(v.end() == End.REFUSED ? "It was refused without need." : "It was not answered.", asked(market, v, reachable))
+        return broken(v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
+                asked(market, v, reachable))
                 .expected("served", v.end().name().toLowerCase(java.util.Locale.ROOT))
                 .upTo(market.trace(), market.end(v));
     }

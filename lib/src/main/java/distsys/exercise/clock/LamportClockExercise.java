@@ -4,9 +4,11 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.clock.LogicalClock;
 import distsys.exercise.EveryOrder;
+import distsys.judge.grade.Asks;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Causality;
@@ -23,38 +25,23 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What rules IR1 and IR2 of Lamport 1978, p. 560, ask of a clock, and that nothing else moves it.
  */
+@Asks(id = "15-lamport-clock", title = "15 · the Lamport clock", type = LogicalClock.class, answer = "LamportClock",
+        explanation = "Every event counts one, and every message carries the count, so along a chain of causes the stamps grow. The "
+                + "converse does not hold: C(a) < C(b) does not tell you that a happened before b. That takes a vector clock.")
 public final class LamportClockExercise implements Exercise {
 
-    @Override public String id() {
-        return "15-lamport-clock";
-    }
-
-    @Override public String title() {
-        return "15 · the Lamport clock";
-    }
-
-    @Override public Class<?> type() {
-        return LogicalClock.class;
-    }
-
-    @Override public String answer() {
-        return "LamportClock";
-    }
-
-    @Override public String explanation() {
-        return "Every step counts one and every message carries the count, so a chain of causes is a chain of growing stamps. "
-                + "The converse does not hold: C(a) < C(b) does not tell that a came before b. That takes a vector clock.";
-    }
+    /** More than an int holds. */
+    private static final long LARGE = 5_000_000_000L;
+    private static final String NOT_LATER = "An arrival is not later than its sending.";
 
     @Override public Trace ownRun(Trial<?> trial) {
         return Greeter.run(trial, () -> (LogicalClock) trial.make());
     }
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Each event of a process gets a stamp of its own. Which of your two methods can return the same number twice?",
-            "Rule IR1: the clock moves between any two events of its process, and an arrival is an event too.",
-            "Both methods must leave the clock higher than they found it, whatever stamp the message carries."})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The stamps of one process grow with each event", mutant = "TickStandsStill"),
+            @Rule(value = "They grow even if an earlier stamp arrives", mutant = "SetBack")})
     @DisplayName("Each event of a process is stamped later than the one before it")
     void processOrder(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> everyOrder(trial, "The clock did not move forward.", "more for each event of a process",
@@ -72,15 +59,19 @@ public final class LamportClockExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "What does receive(stamp) return when the message's stamp is ahead of the clock? And when it is behind?",
-            "Rule IR2 (b): on an arrival the clock becomes greater than or equal to its present value and greater than the message's "
-            + "stamp.",
-            "Take the greater of the two, then count the arrival itself."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "An arrival has a later stamp than its sending", mutant = "PassesOver"),
+            @Rule(value = "A stamp is a long", mutant = "Ints")})
     @DisplayName("A message's arrival is stamped later than its sending")
     void messageOrder(Trials<LogicalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, "An arrival is not later than its sending.", "more than the message's stamp",
-                LamportClockExercise::arriveLater)).each(trial -> {
+        trials.andOnce(trial -> {
+            everyOrder(trial, NOT_LATER, "more than the message's stamp", LamportClockExercise::arriveLater);
+            long stamp = clock(trial).receive(LARGE);
+            if (stamp <= LARGE) {
+                throw broken(NOT_LATER, "The first event of a process was the arrival of a message stamped " + LARGE + ". It was stamped "
+                        + stamp + ".").expected("more than " + LARGE, stamp);
+            }
+        }).each(trial -> {
             var talk = talk(trial);
             for (Conversation.Stamped<Long> arrival : talk.events()) {
                 Conversation.Stamped<Long> sending = talk.sendingOf(arrival);
@@ -91,7 +82,7 @@ public final class LamportClockExercise implements Exercise {
                     trial.saw("a message of equal stamp");
                 }
                 if (sending.stamp() < arrival.stamp()) continue;
-                throw broken("An arrival is not later than its sending.", sending.event().node() + " sent a message stamped "
+                throw broken(NOT_LATER, sending.event().node() + " sent a message stamped "
                         + sending.stamp() + "; "
                         + arrival.event().node() + " received it at " + Times.text(arrival.event().time()) + " and stamped the arrival "
                         + arrival.stamp() + ".")
@@ -101,10 +92,10 @@ public final class LamportClockExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "What could a process know that moves its clock this far? Count the events that lead to this one.",
-            "Only this process's events and the stamps it receives may move its clock: no static field, no system time.",
-            "An event counts one, not two: a first event is stamped at most 1."})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Nothing but events moves the clock", mutant = "TimeOfDay"),
+            @Rule(value = "An event counts one; on an arrival the clock moves to one more than the larger of the two stamps",
+                    mutant = "CountsTwo")})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
         trials.each(trial -> {

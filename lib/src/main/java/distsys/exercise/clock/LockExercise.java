@@ -6,12 +6,15 @@ import distsys.algo.clock.Lock;
 import distsys.algo.clock.MutualExclusion;
 import distsys.algo.clock.MutualExclusion.Grant;
 import distsys.exercise.EveryOrder;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -27,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -37,35 +39,16 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Conditions I to III of Lamport 1978, p. 561, on links that keep the order; and what an entry may cost.
  */
+@Asks(id = "15-lock", title = "15 · the lock", type = Lock.class, answer = "QueueLock",
+        explanation = "No process decides: all keep the same queue, and a later stamp from every process means that no earlier request can "
+                + "still be on its way. So one silent process stops all; that is the price, and the reason for consensus in part 4.",
+        // four and five processes, too: with three, a link that mixes up the order seldom does harm
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3, 4, 5}))
 public final class LockExercise implements Exercise {
 
-    @Override public String id() {
-        return "15-lock";
-    }
-
-    @Override public String title() {
-        return "15 · the lock";
-    }
-
-    @Override public Class<?> type() {
-        return Lock.class;
-    }
-
-    @Override public String answer() {
-        return "QueueLock";
-    }
-
-    @Override public String explanation() {
-        return "Nobody decides: all keep the same queue, and hearing something later from everybody means that no earlier request can "
-                + "still be on its way. So one silent process stops all; that is the price, and the reason for consensus in part 4.";
-    }
-
-    /** Four processes: with three the slip of a link is seldom one that matters. */
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 2, 3, 4, 5);
-    }
-
-    private static final String ENTERED = "did a process of yours enter";
+    private static final String ENTERED = "did a process of yours enter", TWO_INSIDE = "Two processes are inside at the same time.";
+    /** So many events of a run that does not end are shown. */
+    private static final int BEGINNING = 60;
     /** The lines that say whether a process is inside. */
     private static final List<String> STAY = List.of("enter", "leave");
 
@@ -73,11 +56,11 @@ public final class LockExercise implements Exercise {
     private record Stay(Event enter, Event leave) {}
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Look at the second entry. Which process had it not yet heard from since it asked?",
-            "Rule 5: enter when your request is the first of your queue, and from everybody you have heard something stamped later.",
-            "Equal stamps need an order that all agree on: by process. And a request leaves every queue only by its release."})
-    @DisplayName("At most one node is inside")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A process enters only if its request is the first in its queue", mutant = "AnswersSuffice"),
+            @Rule(value = "It enters only after every other process has sent it something with a later stamp", mutant = "HeardFromAny"),
+            @Rule(value = "Requests with equal stamps are ordered by process", mutant = "TiesByArrival")})
+    @DisplayName("At most one process is inside")
     void exclusive(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(LockExercise::everyOrder).each(trial -> {
             Trace trace = run(trial).trace();
@@ -86,9 +69,8 @@ public final class LockExercise implements Exercise {
             for (int i = 1; i < stays.size(); i++) {
                 Stay a = stays.get(i - 1), b = stays.get(i);
                 if (a.leave() != null && a.leave().seq() < b.enter().seq()) continue;
-                throw broken("Mutual exclusion broke.", b.enter().node() + " entered at " + Times.text(b.enter().time()) + " while "
-                        + a.enter().node()
-                        + " was inside since " + Times.text(a.enter().time()) + ".")
+                throw broken(TWO_INSIDE, b.enter().node() + " entered at " + Times.text(b.enter().time()) + ", but " + a.enter().node()
+                        + " had been inside since " + Times.text(a.enter().time()) + ".")
                         .expected("at most 1 inside", "2, " + a.enter().node() + " and " + b.enter().node())
                         .upTo(trace, a.enter(), b.enter());
             }
@@ -96,11 +78,9 @@ public final class LockExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "It went well on this run, by luck: no message told the second that the first had left.",
-            "Waiting long enough is no protection, for no time is long enough; neither is a variable that all nodes share: they are on "
-            + "different machines."})
-    @DisplayName("Whoever enters knows that the one before has left")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "A process enters only after it has been told that the previous owner has left", mutant = "CountsOnTime"))
+    @DisplayName("A process that enters has been told that the previous owner has left")
     void informed(Trials<Lock<?>> trials) {
         trials.ifNever("did a process of yours enter after another one").each(trial -> {
             Trace trace = run(trial).trace();
@@ -112,19 +92,18 @@ public final class LockExercise implements Exercise {
                 if (a.leave() == null || a.leave().seq() > b.enter().seq()) continue;                // two inside: another property says so
                 if (!a.enter().node().equals(b.enter().node())) trial.saw("an entry after another");
                 if (truth.before(a.leave(), b.enter())) continue;
-                throw broken("An entry by luck.", b.enter().node() + " entered at " + Times.text(b.enter().time()) + ". " + a.enter().node()
-                        + " had left at " + Times.text(a.leave().time()) + ", but no message could have told " + b.enter().node() + " so.")
-                        .expected("a message from the leaving to the entry", "none").upTo(trace, a.leave(), b.enter());
+                throw broken("A process entered by luck.", a.enter().node() + " left at " + Times.text(a.leave().time()) + ", and "
+                        + b.enter().node() + " entered at " + Times.text(b.enter().time()) + ". No message could have told it that "
+                        + a.enter().node() + " had left.").expected("a chain of messages from one to the other", "none")
+                        .upTo(trace, a.leave(), b.enter());
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The one that waited longer had even told the other of its request. What decides who comes first in your queue?",
-            "Requests stand in the queue by the stamp they carry, not by when they arrived.",
-            "The stamp must come from a Lamport clock that counts what it receives, or a later request can carry a smaller stamp."})
-    @DisplayName("Requests are granted in the order in which they were made")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "A request that happened before another is served before it", mutant = "DeafClock"))
+    @DisplayName("A request that happened before another is served before it")
     void inOrder(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).each(trial -> {
             Trace trace = run(trial).trace();
@@ -141,9 +120,8 @@ public final class LockExercise implements Exercise {
                     }
                     if (!truth.before(a.request(), b.request()) || a.enter() == null || a.enter().seq() < b.enter().seq()) continue;
                     throw broken("A later request overtook an earlier one.", b.request().node() + " asked at "
-                            + Times.text(b.request().time())
-                            + ", knowing that " + a.request().node() + " had asked at " + Times.text(a.request().time())
-                            + ", and entered first, at " + Times.text(b.enter().time()) + ".")
+                            + Times.text(b.request().time()) + ", after it had heard of " + a.request().node() + "'s request of "
+                            + Times.text(a.request().time()) + ". But it entered first, at " + Times.text(b.enter().time()) + ".")
                             .expected(a.request().node() + " before " + b.request().node(), b.request().node() + " first")
                             .upTo(trace, a.request(), b.request(), b.enter());
                 }
@@ -152,25 +130,22 @@ public final class LockExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Nothing was left to happen, and still one waits. For whose message?",
-            "Every request is acknowledged with a later stamp, and every release goes to everybody.",
-            "An entry can become possible by any message: look after each one, not only after acknowledgements."})
-    @DisplayName("Every request is granted once links are fair")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = @Rule(value = "Every request is served", mutant = "LooksSeldom"))
+    @DisplayName("Every request is served")
     void served(Trials<Lock<?>> trials) {
         trials.each(trial -> {
             Outcome<?> outcome = run(trial);
             for (Grant g : MutualExclusion.grants(outcome.trace())) {
                 if (g.enter() != null) {
-                    if (waited(g, outcome.trace())) trial.saw("somebody waits for another");
+                    if (waited(g, outcome.trace())) trial.saw("a process waits for another");
                     continue;
                 }
-                String end = outcome.ending() == Outcome.Ending.BUDGET ? "the run was cut after "
-                        + String.format(Locale.ROOT, "%,d", outcome.trace().total()) + " events"
+                boolean endless = outcome.ending() == Outcome.Ending.BUDGET;
+                String end = endless ? "the run was stopped after " + Plural.of(outcome.trace().total(), "event")
                         : "every message had arrived";
-                throw broken("A request was never granted.", g.request().node() + " asked at " + Times.text(g.request().time())
-                        + " and was still waiting when " + end + ".")
-                        .expected("an entry for each request", "none for this one").in(outcome.trace(), g.request());
+                Violation waits = broken("A request was never served.", g.request().node() + " asked at " + Times.text(g.request().time())
+                        + " and was still waiting when " + end + ".").expected("an entry for each request", "none for this one");
+                throw endless ? waits.beginning(outcome.trace(), BEGINNING) : waits.in(outcome.trace(), g.request());
             }
             int wanted = 3 * trial.size(), asked = MutualExclusion.grants(outcome.trace()).size();
             if (asked < wanted && outcome.ending() == Outcome.Ending.QUIET) {
@@ -181,9 +156,8 @@ public final class LockExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 1, hints = {
-            "N − 1 requests, N − 1 acknowledgements, N − 1 releases: which of yours is one too many?",
-            "An acknowledgement goes to the one who asked, not to everybody."})
+    @Property(kind = Kind.BUDGET, points = 1, rules =
+            @Rule(value = "An entry costs at most 3(N − 1) messages", mutant = "AcknowledgesToAll"))
     @DisplayName("An entry costs at most 3(N − 1) messages")
     void cost(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).each(trial -> {
@@ -192,9 +166,9 @@ public final class LockExercise implements Exercise {
             if (entries > 0) trial.acted();
             long most = 3L * (trial.size() - 1) * MutualExclusion.grants(outcome.trace()).size();
             if (outcome.sent() <= most) return;
-            throw broken("Too many messages.", trial.size() + " processes sent " + outcome.sent() + " messages for "
-                    + Plural.of(entries, "entry") + ".")
-                    .expected("at most " + most, outcome.sent()).in(outcome.trace());
+            Violation many = broken("Too many messages.", trial.size() + " processes sent " + Plural.of(outcome.sent(), "message") + " for "
+                    + Plural.of(entries, "entry") + ".").expected("at most " + most, outcome.sent());
+            throw outcome.ending() == Outcome.Ending.BUDGET ? many.beginning(outcome.trace(), BEGINNING) : many.in(outcome.trace());
         });
     }
 
@@ -207,7 +181,7 @@ public final class LockExercise implements Exercise {
             if (f == null) continue;
             Event[] entries = f.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> LogLine.of(e).text().equals("enter"))
                     .toArray(Event[]::new);
-            throw broken("Mutual exclusion broke.", f.words()).expected("at most 1 inside", "2").upTo(f.trace(), entries);
+            throw broken(TWO_INSIDE, f.words()).expected("at most 1 inside", "2").upTo(f.trace(), entries);
         }
     }
 
@@ -217,8 +191,8 @@ public final class LockExercise implements Exercise {
 
     private static Outcome<Node<?>> fresh(Trial<Lock<?>> trial) {
         var settings = trial.settings().withFifo(true)
-                // No delay is long enough to be ruled out: who waits for time instead of for an answer is found out.
-                // Slow networks make many wait at once, fast ones make them wait in turn.
+                // No delay is too long to happen, so a process that waits for time instead of for an answer is found out.
+                // On slow networks many wait at the same time, on fast ones they wait in turn.
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(trial.draws(1).pick(List.of(5L, 15L, 60L)))));
         return trial.run(settings, trial.nodes());
     }
@@ -247,7 +221,7 @@ public final class LockExercise implements Exercise {
         return false;
     }
 
-    /** Somebody else was inside when this request was made. */
+    /** Whether another process was inside when this request was made. */
     private static boolean waited(Grant g, Trace trace) {
         return stays(trace).stream().anyMatch(s -> s.enter().seq() < g.request().seq() && s.leave() != null
                 && s.leave().seq() > g.request().seq());

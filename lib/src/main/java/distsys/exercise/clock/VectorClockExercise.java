@@ -5,9 +5,11 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.clock.CausalClock;
 import distsys.exercise.clock.Conversation.Stamped;
 import distsys.exercise.EveryOrder;
+import distsys.judge.grade.Asks;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -26,45 +28,26 @@ import org.junit.jupiter.api.Order;
  *
  * <p>before(V(a), V(b)) if and only if a happened before b: Mattern 1989, theorem 10; and a stamp stays what it was.
  */
+@Asks(id = "15-vector-clock", title = "15 · the vector clock", type = CausalClock.class, constructor = {int.class, int.class},
+        answer = "VectorClock",
+        explanation = "A stamp lists how many events of each process are known, so a's stamp is less than b's exactly if b's process "
+                + "had heard of a. The price is one number per process in every message; no smaller stamp can do it (Charron-Bost 1991).")
 public final class VectorClockExercise implements Exercise {
-
-    @Override public String id() {
-        return "15-vector-clock";
-    }
-
-    @Override public String title() {
-        return "15 · the vector clock";
-    }
-
-    @Override public Class<?> type() {
-        return CausalClock.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(int.class, int.class);
-    }
-
-    @Override public String answer() {
-        return "VectorClock";
-    }
-
-    @Override public String explanation() {
-        return "A stamp lists how many events of each process are known, so a is less than b exactly where a's knowledge reached b. "
-                + "The price is one number a process in every message; no smaller stamp can do it (Charron-Bost 1991).";
-    }
 
     private static final int PROCESSES = 3;
     /** One run in four begins when each process has counted 200 events already: more than a byte holds. */
     private static final int SELDOM = 4, EARLIER = 200;
+    private static final String MISSED = "before(a, b) is false, but a led to b.",
+            INVENTED = "before(a, b) is true, but a did not lead to b.";
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Take the first two events of the sentence. Which number should have grown from the one to the other, and did it?",
-            "An arrival knows all its process knew and all the sender knew: for each process the greater of the two counts.",
-            "And the arrival is itself an event: count it, in the component of the process it happens at."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "An arrival knows what its process knew and what the sender knew", mutant = "PassesOver"),
+            @Rule(value = "An arrival is an event, too", mutant = "NoPlusOne"),
+            @Rule(value = "before(a, b) is true for any two stamps of which the first led to the second", mutant = "AllGrow")})
     @DisplayName("If a happened before b, then before(V(a), V(b)) is true")
     void causesAreLess(Trials<CausalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, "A cause does not stand before its effect.", "before(a, b) true", (caused, less) -> less
+        trials.andOnce(trial -> everyOrder(trial, MISSED, "before(a, b) true", (caused, less) -> less
                 || !caused)).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
             Causality truth = Causality.of(talk.trace());
@@ -75,7 +58,7 @@ public final class VectorClockExercise implements Exercise {
                     if (!truth.before(a.event(), b.event())) continue;
                     trial.saw("a cause");
                     if (judge.before(a.stamp(), b.stamp())) continue;
-                    throw broken("A cause does not stand before its effect.", tell(a) + "; that led to what follows: " + tell(b) + "."
+                    throw broken(MISSED, tell(a) + "; that led to what follows: " + tell(b) + "."
                             + earlier(trial))
                             .expected("before(" + a.stamp() + ", " + b.stamp() + ") true", false).upTo(talk.trace(), a.event(), b.event());
                 }
@@ -84,13 +67,13 @@ public final class VectorClockExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Neither event could know of the other, yet one stamp is less. Which component claims to know too much?",
-            "A process counts its own events and nobody else's: only its own component may be incremented.",
-            "Merging takes the greater count for each process. It does not add them, and it does not replace one by the other."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A process counts its own events, and no others", mutant = "CountsAll"),
+            @Rule(value = "before(a, b) is false if neither event led to the other", mutant = "Sums"),
+            @Rule(value = "No event happened before itself", mutant = "AllowsEqual")})
     @DisplayName("If before(V(a), V(b)) is true, then a happened before b")
     void lessIsCaused(Trials<CausalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, "Events stand in an order that have none.", "before(a, b) false",
+        trials.andOnce(trial -> everyOrder(trial, INVENTED, "before(a, b) false",
                 (caused, less) -> caused || !less)).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
             Causality truth = Causality.of(talk.trace());
@@ -99,12 +82,12 @@ public final class VectorClockExercise implements Exercise {
                 for (Stamped<List<Integer>> a : talk.events()) {
                     if (truth.concurrent(a.event(), b.event())) trial.saw("concurrent events");
                     if (truth.before(a.event(), b.event()) || !judge.before(copy(a.stamp()), b.stamp())) continue;
-                    Violation found = a == b ? broken("An event stands before itself.", tell(a) + "." + earlier(trial))
+                    Violation found = a == b ? broken("before(a, a) is true.", tell(a) + "." + earlier(trial))
                             : truth.before(b.event(), a.event())
-                            ? broken("An effect stands before its cause.", tell(b) + "; that led to what follows: " + tell(a) + "."
+                            ? broken("before(a, b) is true, but b led to a.", tell(b) + "; that led to what follows: " + tell(a) + "."
                             + earlier(trial))
-                            : broken("Concurrent events stand in an order.", tell(a) + ", and " + tell(b)
-                            + ". Neither could know of the other." + earlier(trial));
+                            : broken(INVENTED, tell(a) + ", and " + tell(b)
+                            + ". Neither led to the other." + earlier(trial));
                     throw found.expected("before(" + a.stamp() + ", " + b.stamp() + ") false", true)
                             .upTo(talk.trace(), a.event(), b.event());
                 }
@@ -113,10 +96,8 @@ public final class VectorClockExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Somebody still holds the list you returned: a message that is on its way, say. Who else changes it?",
-            "Return a copy, List.copyOf(…), or make a new list for each event."})
-    @DisplayName("A stamp that was given out never changes")
+    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "A stamp never changes after it was returned", mutant = "GivesItself"))
+    @DisplayName("A stamp never changes after it was returned")
     void stampsStay(Trials<CausalClock> trials) {
         trials.each(trial -> {
             var given = new ArrayList<List<Integer>>();

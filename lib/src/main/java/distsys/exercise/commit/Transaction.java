@@ -11,6 +11,8 @@ import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,22 +22,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** One transaction on machines of the learner's class, and what became of it: read off the trace, for a learner's node cannot be asked. */
+/** One transaction on nodes of the learner's class, and what became of it: read off the trace, for a learner's node cannot be asked. */
 final class Transaction {
 
-    /** What happens to the machines. */
+    /** What happens to the nodes. */
     enum Weather {
-        /** Nothing, but messages may come twice. */ CALM,
-        /** Machines crash and come back, and messages are lost or late. */ ROUGH,
-        /** The coordinator loses touch with one participant, and then crashes for good. */ ALONE
+        /** Nothing, but messages may arrive twice. */ CALM,
+        /** Nodes crash and come back, and messages are lost or late. */ ROUGH,
+        /** The coordinator is cut off from one participant, and then crashes for good. */ ALONE,
+        /** No node crashes and no message is lost, but some between the coordinator and one participant take long. */ LATE
     }
 
     static final Duration END = Duration.ofSeconds(4);
     /** The draws of crashes inside a handler stand apart from the others. */
     private static final int INSIDE = 100;
-    private static final String VOTED = "Vote(yes=true)";
 
-    /** A machine made its part permanent, or took it back. */
+    /** A node committed or aborted its part. */
     record Finish(NodeId node, boolean commit, Event event) {}
 
     /** Tells some participants that their part cannot be done. */
@@ -55,11 +57,13 @@ final class Transaction {
 
     final Trace trace;
     final List<Finish> finishes = new ArrayList<>();
-    /** Who has voted yes, and when first. */
+    /** Participants that have voted yes, and when first. */
     final Map<NodeId, Event> yes = new TreeMap<>();
     /** Participants whose part cannot be done, by index. */
     final TreeSet<Integer> impossible = new TreeSet<>();
     final int machines;
+    /** From then on all nodes are up, and no message is lost. */
+    private Duration whole = Duration.ZERO;
 
     private Transaction(Trial<Party> trial, Weather weather) {
         Keyed draws = trial.draws(weather.ordinal());
@@ -96,13 +100,23 @@ final class Transaction {
                 }
                 if (kind == 1) faults.add(new Fault.Lag(ms(0), ms(50), List.of(0), List.of(chosen), ms(40 + draws.nextInt(100))));
                 if (kind == 2) faults.add(new Fault.Weather(ms(8), ms(300), 0.3, 0.2, Duration.ZERO));
+                if (apart.chance(0.3)) {
+                    Duration again = ms(250 + apart.nextInt(100));
+                    faults.add(new Fault.Crash(again, again.plusMillis(20 + apart.nextInt(100)), apart.nextInt(machines)));
+                }
             }
             case ALONE -> {
                 Duration at = ms(9 + draws.nextInt(16));
                 faults.add(new Fault.Cut(at, END.plusSeconds(1), List.of(0), List.of(chosen), false));
                 faults.add(new Fault.Crash(at.plusMillis(5 + draws.nextInt(10)), null, 0));
             }
+            case LATE -> {
+                boolean toCoordinator = draws.chance(0.2);
+                faults.add(new Fault.Lag(ms(0), ms(50), List.of(toCoordinator ? chosen : 0), List.of(toCoordinator ? 0 : chosen),
+                        ms(30 + draws.nextInt(200))));
+            }
         }
+        for (Fault fault : faults) if (fault.until() != null && fault.until().compareTo(whole) > 0) whole = fault.until();
         return settings.withFaults(faults);
     }
 
@@ -112,15 +126,48 @@ final class Transaction {
 
     private void read() {
         for (Event e : trace.events()) {
-            if (e.kind() == Kind.SEND && e.payload().equals(VOTED)) yes.putIfAbsent(e.node(), e);
+            if (e.kind() == Kind.SEND && isYes(e.message())) yes.putIfAbsent(e.node(), e);
             if (e.kind() != Kind.LOG) continue;
             String text = LogLine.of(e).text();
             if (text.equals(Party.COMMITS) || text.equals(Party.ABORTS)) finishes.add(new Finish(e.node(), text.equals(Party.COMMITS), e));
         }
     }
 
+    private static boolean isYes(MessageText sent) {
+        return sent.type().equals("Vote") && sent.has("yes") && sent.text("yes").equals("true");
+    }
+
+    /** From when on all nodes were up, for a sentence. */
+    String whole() {
+        return Times.text(whole.toNanos());
+    }
+
     Finish of(NodeId node) {
         return finishes.stream().filter(f -> f.node().equals(node)).findFirst().orElse(null);
+    }
+
+    /** What a node did that led to two outcomes, as far as the trace tells. */
+    String cause() {
+        for (Finish one : finishes) {
+            if (finishes.stream().anyMatch(f -> f.node().equals(one.node()) && f.commit() != one.commit())) {
+                return "A node changes its decision.";
+            }
+        }
+        for (Event e : trace.ofKind(Kind.SEND)) {
+            if (!e.message().type().equals("Decision") || !e.message().has("commit")) continue;
+            boolean commit = e.message().text("commit").equals("true");
+            if (finishes.stream().anyMatch(f -> f.node().equals(e.node()) && f.commit() == commit && f.event().seq() < e.seq())) continue;
+            return (e.node().index() == 0 ? "The coordinator" : "A participant") + (commit ? " says commit before it has committed."
+                    : " says abort, and has not aborted.");
+        }
+        for (Finish f : finishes) {
+            Event vote = yes.get(f.node());
+            if (!f.commit() && vote != null && vote.seq() < f.event().seq() && trace.ofKind(Kind.DELIVER).stream()
+                    .noneMatch(e -> e.node().equals(f.node()) && e.type().equals("Decision") && e.seq() < f.event().seq())) {
+                return "A participant votes yes, and then aborts on its own.";
+            }
+        }
+        return "One node commits, another aborts.";
     }
 
     List<NodeId> machines() {

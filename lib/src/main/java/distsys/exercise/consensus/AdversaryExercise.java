@@ -6,9 +6,12 @@ import distsys.algo.consensus.Adversary;
 import distsys.algo.consensus.Protocol;
 import distsys.algo.consensus.Protocol.Configuration;
 import distsys.algo.consensus.Protocol.Move;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -25,32 +28,12 @@ import org.junit.jupiter.api.Order;
  * <p>Valence as the paper defines it, p. 378; a walk of bivalent configurations, lemma 3; fair to every process; and honest where there is
  * none.
  */
+@Asks(id = "40-adversary", title = "40 · the adversary", type = Adversary.class, constructor = Protocol.class, answer = "Villain",
+        explanation = "From a bivalent start some move always leads to a bivalent configuration, so a network that looks ahead can keep "
+                + "the outcome open forever. Where every move settles it, the right answer is -1: such a configuration is critical, or "
+                + "settled already.",
+        visible = @Runs(seeds = 6, length = 6, nodes = 3), submission = @Runs(seeds = 12, length = 12, nodes = 3))
 public final class AdversaryExercise implements Exercise {
-
-    @Override public String id() {
-        return "40-adversary";
-    }
-
-    @Override public String title() {
-        return "40 · the adversary";
-    }
-
-    @Override public Class<?> type() {
-        return Adversary.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(Protocol.class);
-    }
-
-    @Override public String answer() {
-        return "Villain";
-    }
-
-    @Override public String explanation() {
-        return "From a bivalent start some move always leads to a bivalent configuration, so a network that looks ahead need never let go. "
-                + "Where every move settles the outcome, the right answer is -1: such a configuration is critical, or settled already.";
-    }
 
     /**
      * A search of the whole protocol for each move of each game takes a fifth of it, one that goes over it again until nothing changes
@@ -58,14 +41,6 @@ public final class AdversaryExercise implements Exercise {
      */
     @Override public long steps(Scope scope) {
         return 50_000_000L + 13_000_000L * scope.runs();
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(6, 6, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(12, 12, 3);
     }
 
     private static final int BOTH = 3, STEPS = 50, PATIENCE = 6;
@@ -77,11 +52,12 @@ public final class AdversaryExercise implements Exercise {
     private static final String[] NAMES = {"A", "B", "C"};
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Take the configuration of the sentence and draw what can be reached from it, by any number of moves.",
-            "What is decided in the configuration itself counts, and so does what is decided any number of moves later.",
-            "Moves may lead back. Remember where you have been, or you go round for ever; and look everywhere, for a value may be "
-            + "decided in one place only."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "valence(c) is every value that can still be decided, however many moves later", mutant = "LooksOneAhead"),
+            @Rule(value = "What is decided in c itself counts, too", mutant = "ForgetsItself"),
+            @Rule(value = "Moves may lead back to an earlier configuration", mutant = "GoesRound"),
+            @Rule(value = "A protocol may go on after a decision", mutant = "EndsAtDecision"),
+            @Rule(value = "There are protocols with thousands of configurations", mutant = "CutOffAt2000")})
     @DisplayName("valence(c) is every value that can still be decided from c")
     void valence(Trials<Adversary> trials) {
         trials.each(trial -> {
@@ -116,18 +92,16 @@ public final class AdversaryExercise implements Exercise {
     private static void ask(Adversary adversary, int c, int[] truth, String where) {
         List<Integer> said = adversary.valence(c);
         if (!values(truth[c]).equals(said)) {
-            throw broken("That is not what can still be decided.", "valence(" + c + ") " + where + (where.endsWith(".") ? "" : "."))
+            throw broken("The valence is wrong.", "valence(" + c + ") " + where + (where.endsWith(".") ? "" : "."))
                     .expected(values(truth[c]), said);
         }
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Look at the move it chose: what can still be decided where it leads?",
-            "Of the moves of a configuration, choose one that leads to a configuration whose valence has two values.",
-            "If it takes too many steps: a configuration need be looked at only once in a call; or work all valences out in the "
-            + "constructor, once."})
-    @DisplayName("From a bivalent configuration, 50 moves later both values are still possible")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "next(c) is a move that keeps both values possible", mutant = "FirstMove"),
+            @Rule(value = "It is called 50 times, one configuration after another", mutant = "GivesUp")})
+    @DisplayName("From a bivalent configuration, both values are still possible 50 moves later")
     void open(Trials<Adversary> trials) {
         trials.each(trial -> {
             Game game = game(trial);
@@ -140,11 +114,9 @@ public final class AdversaryExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A process that never gets a message might as well have stopped. Whose turn has it not been for longest?",
-            "Count for each process how many moves ago it had one; of the moves that keep both values possible take the one whose "
-            + "process has waited longest."})
-    @DisplayName("It plays all 50 moves, and in every 6 of them in a row each of the three processes has one")
+    @Property(kind = Kind.LIVENESS, points = 2, rules =
+            @Rule(value = "In any 6 consecutive moves, each of the three processes has at least one", mutant = "Starves"))
+    @DisplayName("In 50 moves, each of the three processes has at least one in any 6 consecutive moves")
     void fair(Trials<Adversary> trials) {
         trials.each(trial -> {
             Game game = game(trial);
@@ -158,7 +130,7 @@ public final class AdversaryExercise implements Exercise {
                 }
             }
             if (!game.problem().isEmpty()) {
-                throw broken("It was not played to the end.", game.problem()).expected(STEPS + " moves", game.processes().size());
+                throw broken("The game ended too early.", game.problem()).expected(STEPS + " moves", game.processes().size());
             }
         });
     }
@@ -184,7 +156,7 @@ public final class AdversaryExercise implements Exercise {
                 int step = processes.size() + 1;
                 if (move == null) {
                     return new Game(processes, 0, "After " + (step - 1) + " moves, at configuration " + c + ", next(" + c
-                            + ") returned -1, but a move that keeps both values possible exists.");
+                            + ") returned -1, although a move there keeps both values possible.");
                 }
                 processes.add(move.process());
                 if (truth[move.to()] != BOTH) {
@@ -198,14 +170,17 @@ public final class AdversaryExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Which of the moves of that configuration keeps both values possible? If none does, say so.",
-            "next(c) returns -1 where every move settles the outcome: a critical configuration, or one that is settled already."})
-    @DisplayName("Where no move leaves both values possible, next(c) is -1; elsewhere it is such a move")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Where every move settles the outcome, next(c) is −1", mutant = "NeverSaysSo"),
+            @Rule(value = "Where something is decided, but both values are still possible later, there is a move",
+                    mutant = "StopsAtDecision")})
+    @DisplayName("next(c) is −1 where every move settles the outcome, and elsewhere a move that does not")
     void honest(Trials<Adversary> trials) {
         trials.each(trial -> {
             honest(trial, Protocols.waiting(), "that waits for all, in which every configuration is settled.");
             for (int i = 1; i <= PROTOCOLS; i++) honest(trial, madeUp(trial, i), "");
+            Protocol onward = Protocols.onward(madeUp(trial, 1), trial.draws(PROTOCOLS + 3 + ASKED));
+            honest(trial, onward, "that goes on after a decision: " + tell(onward));
         });
     }
 
@@ -217,8 +192,8 @@ public final class AdversaryExercise implements Exercise {
             if (truth[c] == BOTH && !exists) trial.saw("a critical configuration");
             Move move = chosen(p, c, adversary.next(c));
             if (exists == (move != null) && (move == null || truth[move.to()] == BOTH)) continue;
-            throw broken(exists ? "There was a move." : "There is no such move.", "next(" + c + ") in the protocol "
-                    + (told.isEmpty() ? tell(p) : told))
+            throw broken(exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
+                    "next(" + c + ") in the protocol " + (told.isEmpty() ? tell(p) : told))
                     .expected(exists ? "a move that keeps both values possible" : -1, move == null ? -1 : "a move to configuration "
                     + move.to() + ", from which " + values(truth[move.to()]) + " can be decided");
         }

@@ -8,10 +8,12 @@ import distsys.algo.consensus.Logbook.Decides;
 import distsys.algo.consensus.Logbook.Line;
 import distsys.algo.consensus.Logbook.Proposes;
 import distsys.algo.consensus.Logbook.Stops;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Draws;
@@ -25,52 +27,30 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
- * Judge a run of consensus from its log: four sentences, of which three have a line that breaks them.
+ * Judge a run of consensus from its log: four properties, of which three are violated by a line.
  *
- * <p>Each checker on logs of right and wrong runs; the truth is worked out from the sentences as they stand, by looking at all pairs of
- * lines.
+ * <p>Each checker on logs of right and wrong runs; the truth is worked out from the definitions as they are written, by looking at all
+ * pairs of lines.
  */
+@Asks(id = "40-checkers", title = "40 · the checkers", type = Checkers.class, answer = "MyCheckers",
+        explanation = "Agreement, validity and decide-once are safety properties: a line violates them, and nothing that comes later "
+                + "repairs that. Termination is a liveness property: no line violates it, for the decision may still come. Only a run "
+                + "that is over can be judged.",
+        visible = @Runs(seeds = 100, length = 10, nodes = {3, 4}), submission = @Runs(seeds = 400, length = 12, nodes = {3, 4, 5}))
 public final class CheckersExercise implements Exercise {
 
-    @Override public String id() {
-        return "40-checkers";
-    }
-
-    @Override public String title() {
-        return "40 · the checkers";
-    }
-
-    @Override public Class<?> type() {
-        return Checkers.class;
-    }
-
-    @Override public String answer() {
-        return "MyCheckers";
-    }
-
-    @Override public String explanation() {
-        return "Agreement, validity and decide-once are safety properties: some line breaks them, and nothing that comes later mends it. "
-                + "Termination is a liveness property: no line breaks it, for the decision may come yet. Only a run that is over can be "
-                + "judged.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(100, 10, 3, 4);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 3, 4, 5);
-    }
-
     private static final int NONE = -1;
+    /** What processes propose in a run: any int. */
+    private static final List<List<Integer>> VALUES = List.of(List.of(0, 1, 2), List.of(1_000, 0, 2_000), List.of(-1, 0, 5),
+            List.of(Integer.MIN_VALUE, Integer.MAX_VALUE, -1));
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Who decided and then stopped has decided all the same: somebody may have acted on it.",
-            "Keep what each process decided first. A line breaks agreement if it is its process's first decision and another process's "
-            + "first was a different one.",
-            "Deciding again is not this checker's business, even if the second decision is a different one."})
-    @DisplayName("agreement(log) is the first line in which a process decides, for its first time, what another did not")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "No two processes decide differently, whether or not one of them stops afterwards", mutant = "ForgetsStopped"),
+            @Rule(value = "Only the first decision of a process counts", mutant = "LastCounts"),
+            @Rule(value = "A value can be any int", mutant = "ByIdentity"),
+            @Rule(value = "The result is the number of a line, from 0", mutant = "CountsDecisions")})
+    @DisplayName("agreement(log) is the first line that is the first decision of its process and differs from another process's")
     void agreement(Trials<Checkers> trials) {
         judge(trials, "agreement", checkers -> checkers::agreement,
                 log -> first(log, i -> log.lines().get(i) instanceof Decides(int p, int v) && isFirst(log, i)
@@ -79,19 +59,21 @@ public final class CheckersExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A value is not valid because it could have been somebody's. Was it?",
-            "Whoever proposed the value may have stopped meanwhile. And a proposal that comes later is too late."})
-    @DisplayName("validity(log) is the first line that decides what nobody has proposed before")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A value that is decided was proposed by some process, not necessarily by the one that decides",
+                    mutant = "OwnInput"),
+            @Rule(value = "It was proposed before", mutant = "ProposedLater"),
+            @Rule(value = "Every decision counts, even a second one", mutant = "FirstDecisions")})
+    @DisplayName("validity(log) is the first line that decides a value that no process has proposed before")
     void validity(Trials<Checkers> trials) {
         judge(trials, "validity", checkers -> checkers::validity, log -> first(log, i -> log.lines().get(i) instanceof Decides(_, int v)
                 && before(log, i).noneMatch(j -> log.lines().get(j) instanceof Proposes(_, int w) && w == v)));
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The same value a second time is a second decision, too.",
-            "Remember who has decided; the line that decides for one of them is the one asked for."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "No process decides a second time; several may decide the same value", mutant = "ByValue"),
+            @Rule(value = "Not even the same value may be decided again", mutant = "SameAgain")})
     @DisplayName("once(log) is the first line in which a process decides that has decided before")
     void once(Trials<Checkers> trials) {
         judge(trials, "once", checkers -> checkers::once,
@@ -99,9 +81,10 @@ public final class CheckersExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Of whom can a decision be asked? Of those that live, each of them.",
-            "There are log.processes() processes, 0 and up. One of which nothing is written has not stopped either."})
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Every process owes a decision, not only one of them", mutant = "OneIsEnough"),
+            @Rule(value = "A process that has stopped owes none", mutant = "WantsAll"),
+            @Rule(value = "A process that has not begun has not stopped either", mutant = "ProposersOnly")})
     @DisplayName("termination(log) is every process that has neither stopped nor decided")
     void termination(Trials<Checkers> trials) {
         judge(trials, "termination", checkers -> checkers::termination, log -> IntStream.range(0, log.processes())
@@ -117,7 +100,7 @@ public final class CheckersExercise implements Exercise {
             R right = truth.apply(log), said = asked.apply(trial.make()).apply(log);
             trial.saw(name + (right.equals(NONE) || right.equals(List.of()) ? " holds" : " is broken"));
             if (!right.equals(said)) {
-                throw broken("That is not it.", name + "(…) of " + log.processes() + " processes, lines " + told(log))
+                throw broken(name + "(…) is wrong on this log.", name + "(…) of " + log.processes() + " processes, lines " + told(log))
                         .expected(right, said);
             }
         });
@@ -136,7 +119,7 @@ public final class CheckersExercise implements Exercise {
         return before(log, line).noneMatch(j -> log.lines().get(j) instanceof Decides(int p, _) && p == log.lines().get(line).process());
     }
 
-    /** A log in which anything can happen but that somebody acts who has stopped, or decides before it begins. */
+    /** A log in which anything can happen, except that a process acts after it has stopped, or decides before it begins. */
     private static Logbook made(Trial<Checkers> trial) {
         Draws draws = trial.draws(1);
         int n = trial.size(), values = 2 + draws.nextInt(2), usual = draws.nextInt(values);
@@ -162,26 +145,27 @@ public final class CheckersExercise implements Exercise {
                 lines.add(new Decides(p, decided[p]));
             }
         }
-        Draws others = trial.draws(2);
-        int factor = others.pick(List.of(1, 1_000, -1)), less = others.nextInt(2);
-        return new Logbook(n, lines.stream().map(line -> valued(line, factor, less)).toList());
+        List<Integer> real = trial.draws(2).pick(VALUES);
+        return new Logbook(n, lines.stream().map(line -> valued(line, real)).toList());
     }
 
-    /** The line with another value, different ones staying different: processes may propose any number. */
-    private static Line valued(Line line, int factor, int less) {
+    /** The line with the real value in place of 0, 1 or 2. */
+    private static Line valued(Line line, List<Integer> real) {
         return switch (line) {
-            case Proposes(int p, int v) -> new Proposes(p, factor * (v - less));
-            case Decides(int p, int v) -> new Decides(p, factor * (v - less));
+            case Proposes(int p, int v) -> new Proposes(p, real.get(v));
+            case Decides(int p, int v) -> new Decides(p, real.get(v));
             case Stops _ -> line;
         };
     }
 
     private static void saw(Trial<Checkers> trial, Logbook log) {
         if (IntStream.range(0, log.processes()).anyMatch(p -> log.lines().stream().noneMatch(line -> line.process() == p))) {
-            trial.saw("a process of which nothing is written");
+            trial.saw("a process that has not begun");
         }
         if (log.lines().stream().anyMatch(line -> line instanceof Stops(int p)
-                && log.lines().stream().anyMatch(d -> d instanceof Decides && d.process() == p))) trial.saw("one that decides and stops");
+                && log.lines().stream().anyMatch(d -> d instanceof Decides && d.process() == p))) {
+            trial.saw("a process that decides and stops");
+        }
     }
 
     private static String told(Logbook log) {

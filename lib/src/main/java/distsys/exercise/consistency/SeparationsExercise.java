@@ -7,119 +7,100 @@ import distsys.algo.consistency.Story;
 import distsys.judge.check.Verdict;
 import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Model;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.trace.History;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
  * Write histories that tell eight pairs of models apart.
  *
- * <p>Each history is put on the map: the one model must be kept there for certain, the other broken.
+ * <p>Each history is put on the map: it must keep the one model for certain, and break the other.
  */
+@Asks(id = "50-separations", title = "50 · eight separations", type = Separations.class, answer = "MySeparations",
+        explanation = "In none of these pairs does the first model include the second, and you have the proof: a history that keeps the "
+                + "one and breaks the other. Two to six operations are enough for each of them.",
+        visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 public final class SeparationsExercise implements Exercise {
 
-    @Override public String id() {
-        return "50-separations";
-    }
-
-    @Override public String title() {
-        return "50 · eight separations";
-    }
-
-    @Override public Class<?> type() {
-        return Separations.class;
-    }
-
-    @Override public String answer() {
-        return "MySeparations";
-    }
-
-    @Override public String explanation() {
-        return "In none of these pairs does the first model include the second, and you hold the proof: a history that keeps the one and "
-                + "breaks the other. Two to six operations are enough for every one of them.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(1, 1, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1, 1, 1);
-    }
-
+    /** Operations in a history. */
     private static final int MOST = 40;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Sequential consistency forgets the clock. Who could see something late?", "One client writes; another reads, "
-            + "later, and does not see it."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps sequential", mutant = "OwnStale"),
+            @Rule(value = "It breaks linearizable", mutant = "StaleMeanwhile"),
+            @Rule(value = "A history has at most forty operations", mutant = "Long")})
     @DisplayName("sequential, not linearizable")
     void sequential(Trials<Separations> trials) {
         judge(trials, Model.SEQUENTIAL, Model.LINEARIZABLE);
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Causality orders what somebody could know of. Which writes does it not order?", "Two clients write without "
-            + "knowing of each other; two others see the writes in different orders."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps causal", mutant = "AnswerFirst"),
+            @Rule(value = "It breaks sequential", mutant = "SameOrder")})
     @DisplayName("causal, not sequential")
     void causal(Trials<Separations> trials) {
         judge(trials, Model.CAUSAL, Model.SEQUENTIAL);
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"PRAM keeps the order of one client's writes. And an answer by another client?", "a writes a question; b reads it "
-            + "and writes an answer; c sees the answer and then not the question."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps pram", mutant = "OneWriter"),
+            @Rule(value = "It breaks causal", mutant = "NoQuestion")})
     @DisplayName("PRAM, not causal")
     void pram(Trials<Separations> trials) {
         judge(trials, Model.PRAM, Model.CAUSAL);
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Reads of one key that never go back: that says nothing of two keys.", "a writes x and then y; b sees y and then "
-            + "not x."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps monotonic-reads", mutant = "BackOnOneKey"),
+            @Rule(value = "It breaks pram", mutant = "FirstOnly")})
     @DisplayName("monotonic reads, not PRAM")
     void monotonicReads(Trials<Separations> trials) {
         judge(trials, Model.MONOTONIC_READS, Model.PRAM);
     }
 
     @Order(5)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"A client sees its own writes. What of a client that writes nothing?", "A reader sees a write, and then nothing."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps read-your-writes", mutant = "OwnForgotten"),
+            @Rule(value = "It breaks monotonic-reads", mutant = "Forth")})
     @DisplayName("read your writes, not monotonic reads")
     void readYourWrites(Trials<Separations> trials) {
         judge(trials, Model.READ_YOUR_WRITES, Model.MONOTONIC_READS);
     }
 
     @Order(6)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Serializable asks for some order, not for the one in which things happened.", "What a stale read is to a register "
-            + "it is to a transaction."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps serializable", mutant = "HalfSeen"),
+            @Rule(value = "It breaks strict-serializable", mutant = "Concurrent")})
     @DisplayName("serializable, not strict serializable")
     void serializable(Trials<Separations> trials) {
         judge(trials, Model.SERIALIZABLE, Model.STRICT_SERIALIZABLE);
     }
 
     @Order(7)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Two transactions on the same snapshot must not write the same key. What may they do?", "Write skew: each reads "
-            + "both keys and appends to another one. A last transaction reads both lists."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps snapshot-isolation", mutant = "LostUpdate"),
+            @Rule(value = "It breaks serializable", mutant = "InTurn")})
     @DisplayName("snapshot isolation, not serializable")
     void snapshot(Trials<Separations> trials) {
         judge(trials, Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
     }
 
     @Order(8)
-    @Property(kind = Kind.SAFETY, points = 1,
-            hints = {"Read committed reads only what is committed, but each time anew.", "A transaction reads x before and y after "
-            + "somebody has appended to both."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The history keeps read-committed", mutant = "Aborted"),
+            @Rule(value = "It breaks snapshot-isolation", mutant = "AllSeen")})
     @DisplayName("read committed, not snapshot isolation")
     void committed(Trials<Separations> trials) {
         judge(trials, Model.READ_COMMITTED, Model.SNAPSHOT_ISOLATION);
@@ -127,28 +108,41 @@ public final class SeparationsExercise implements Exercise {
 
     private static void judge(Trials<Separations> trials, Model keeps, Model breaks) {
         trials.each(trial -> {
+            String asked = "history(\"" + keeps.word() + "\", \"" + breaks.word() + "\")";
             String text = trial.make().history(keeps.word(), breaks.word());
-            if (text == null) {
-                throw broken("There is no history.", "history(\"" + keeps.word() + "\", \"" + breaks.word() + "\") returned null.");
+            if (text == null || text.isBlank()) {
+                throw broken("There is no history.", asked + " returned " + (text == null ? "null." : "an empty text."));
             }
-            ModelMap map;
-            try {
-                History history = Story.of(text);
-                if (history.size() > MOST) {
-                    throw broken("That is long.", history.size() + " operations; " + MOST + " must do, and six are enough.");
-                }
-                map = ModelMap.of(history);
-            } catch (IllegalArgumentException unreadable) {
-                throw broken("The history cannot be read.", unreadable.getMessage());
+            ModelMap map = map(text);
+            String told = asked + " returned “" + text.strip().replaceAll("\\s*\n\\s*", "; ") + "”. ";
+            if (map.verdict(keeps) == Verdict.FAIL) {
+                throw broken("It breaks the model that it should keep.", told + sentence(map.mark(keeps).why()))
+                        .expected(keeps.word() + " kept", "broken");
             }
-            if (map.verdict(keeps) != Verdict.PASS) {
-                throw broken("It does not keep the weaker model.", keeps.title() + ": " + map.mark(keeps).why())
-                        .expected("kept", map.verdict(keeps) == Verdict.FAIL ? "broken" : "cannot be told");
+            if (map.verdict(breaks) == Verdict.PASS) {
+                throw broken("It keeps the model that it should break.", told + "Nothing in it breaks " + breaks.word() + ".")
+                        .expected(breaks.word() + " broken", "kept");
             }
-            if (map.verdict(breaks) != Verdict.FAIL) {
-                throw broken("It does not break the stronger model.", breaks.title() + ": " + map.mark(breaks).why())
-                        .expected("broken", map.verdict(breaks) == Verdict.PASS ? "kept" : "cannot be told");
+            for (Model m : List.of(keeps, breaks)) {
+                if (map.verdict(m) == Verdict.UNKNOWN) throw broken("It proves nothing.", told + sentence(map.mark(m).why()));
             }
         });
+    }
+
+    private static String sentence(String why) {
+        return why.endsWith(".") ? why : why + ".";
+    }
+
+    private static ModelMap map(String text) {
+        try {
+            History history = Story.of(text);
+            if (history.size() > MOST) {
+                throw broken("That is too long.", "The history has " + history.size() + " operations. Six are enough.")
+                        .expected("at most " + MOST, history.size());
+            }
+            return ModelMap.of(history);
+        } catch (IllegalArgumentException unreadable) {
+            throw broken("The history cannot be read.", unreadable.getMessage());
+        }
     }
 }

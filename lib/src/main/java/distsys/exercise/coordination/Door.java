@@ -16,64 +16,153 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** A run of some clients that want a lock, of which one may crash, and who was inside when. */
+/** A run of some clients that want a lock, of which some may crash: who was inside when, and who was woken. */
 final class Door {
 
-    /** Somebody came in while another one was there. */
+    static final Duration END = Duration.ofSeconds(9);
+
+    /** A client came in while another one was there. */
     record Crowd(NodeId inside, NodeId comes, Event event) {}
 
+    /** A client that waited for another one's entry was woken, and was not the first. */
+    record Herd(String entry, Set<NodeId> woken, Event event) {}
+
+    /** How often a client has asked for all names, and how often it had a reason to: an entry of its own, or one that was gone. */
+    static final class Questions {
+        int asked, reasons;
+    }
+
     final Trace trace;
-    /** The client that crashed, or null. */
-    final NodeId crashed;
+    /** Clients that have crashed. */
+    final Set<NodeId> crashed = new TreeSet<>();
+    /** When each client began to wait that waits still. */
+    final Map<NodeId, Event> waiting = new TreeMap<>();
+    final Map<NodeId, Questions> questions = new TreeMap<>();
     Crowd crowd;
-    int entered, wakes, removals;
-    final TreeSet<NodeId> waiting = new TreeSet<>();
+    Herd herd;
+    int entered, wakes;
     /** Whether the run was cut because the clients talk without end. */
     final boolean endless;
 
-    private Door(Outcome<Node<?>> outcome, int crashes) {
+    private final Set<String> entries = new HashSet<>();
+    private Event handled;
+    private final Set<NodeId> woken = new TreeSet<>();
+    private NodeId inside;
+
+    private Door(Outcome<Node<?>> outcome) {
         trace = outcome.trace();
-        crashed = crashes < 0 ? null : trace.nodes().get(crashes);
         endless = outcome.ending() == Outcome.Ending.BUDGET;
-        NodeId inside = null;
+        NodeId registry = trace.nodes().getLast();
         for (Event e : trace.events()) {
-            if (e.kind() == Kind.CRASH && e.node().equals(inside)) inside = null;
-            if (e.kind() == Kind.SEND && e.type().equals("Gone")) wakes++;
-            if (e.kind() != Kind.LOG) continue;
-            switch (LogLine.of(e).text()) {
-                case Locker.WANTS -> waiting.add(e.node());
-                case Locker.HAS -> {
-                    entered++;
-                    waiting.remove(e.node());
-                    if (inside != null && crowd == null) crowd = new Crowd(inside, e.node(), e);
-                    inside = e.node();
-                }
-                case Locker.LEAVES -> {
-                    removals++;
-                    if (e.node().equals(inside)) inside = null;
-                }
-                default -> { }
+            if (e.kind() == Kind.LOG) {
+                said(e);
+            } else if (e.kind() == Kind.CRASH) {
+                crashed.add(e.node());
+                waiting.remove(e.node());
+                if (e.node().equals(inside)) inside = null;
+            } else if (e.kind().atNode() && e.node().equals(registry)) {
+                registry(e);
+            } else if (e.isMessage()) {
+                client(e);
             }
         }
-        if (crashed != null) waiting.remove(crashed);
+    }
+
+    private void said(Event e) {
+        switch (LogLine.of(e).text()) {
+            case Locker.WANTS -> waiting.put(e.node(), e);
+            case Locker.HAS -> {
+                entered++;
+                waiting.remove(e.node());
+                if (inside != null && crowd == null) crowd = new Crowd(inside, e.node(), e);
+                inside = e.node();
+            }
+            case Locker.LEAVES -> {
+                if (e.node().equals(inside)) inside = null;
+            }
+            default -> { }
+        }
+    }
+
+    private void registry(Event e) {
+        if (e.kind().runsHandler()) {
+            handled = e;
+            woken.clear();
+        }
+        if (e.kind() != Kind.SEND) return;
+        if (e.type().equals("Created")) entries.add(e.message().text("name"));
+        // A watch that comes too late is answered in the same way, and wakes nobody who was not awake.
+        if (!e.type().equals("Gone") || handled.type().equals("Watch") || crashed.contains(e.to())) return;
+        wakes++;
+        if (handled.kind() == Kind.FIRE) return;                            // several sessions may end at the same time
+        woken.add(e.to());
+        if (woken.size() == 2 && herd == null) herd = new Herd(e.message().text("name"), Set.copyOf(woken), e);
+    }
+
+    private void client(Event e) {
+        Questions client = questions.computeIfAbsent(e.node(), _ -> new Questions());
+        if (e.kind() == Kind.SEND && e.type().equals("Names")) client.asked++;
+        if (e.kind() != Kind.DELIVER || !e.message().has("name")) return;
+        if (entries.contains(e.message().text("name"))) client.reasons++;
     }
 
     static Door of(Trial<Locker> trial) {
         return trial.once("door", () -> {
-            Draws draws = trial.draws(1);
-            List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(trial.size(), trial.nodes()));
-            nodes.add(Registry::new);
-            int crashes = trial.size() > 2 && draws.nextInt(3) > 0 ? draws.nextInt(trial.size()) : -1;
-            var settings = trial.settings().withUntil(Duration.ofSeconds(9))
-                    .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(10)));
-            if (crashes >= 0) {
-                settings = settings.withFaults(List.of(new Fault.Crash(Duration.ofMillis(20 + draws.nextInt(250)), null, crashes)));
-            }
-            return new Door(trial.run(settings, nodes), crashes);
+            Door calm = new Door(run(trial, List.of()));
+            List<Fault> crashes = trial.size() > 2 ? calm.crashes(trial.draws(1)) : List.of();
+            return crashes.isEmpty() ? calm : new Door(run(trial, crashes));
         });
+    }
+
+    private static Outcome<Node<?>> run(Trial<Locker> trial, List<Fault> faults) {
+        List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(trial.size(), trial.nodes()));
+        nodes.add(Registry::new);
+        return trial.run(trial.settings().withUntil(END).withFaults(faults)
+                .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(10))), nodes);
+    }
+
+    /** One or two clients crash: if possible one that waits while another one stays inside for long. */
+    private List<Fault> crashes(Draws draws) {
+        int clients = trace.nodes().size() - 1;
+        var faults = new ArrayList<Fault>();
+        if (draws.nextInt(4) == 0) return faults;
+        Fault.Crash first = waiter();
+        if (first == null || draws.nextInt(3) == 0) {
+            first = new Fault.Crash(Duration.ofMillis(20 + draws.nextInt(250)), null, draws.nextInt(clients));
+        }
+        faults.add(first);
+        int other = draws.nextInt(clients);
+        if (clients > 3 && other != first.node()) faults.add(new Fault.Crash(first.at().plusMillis(draws.nextInt(400)), null, other));
+        return faults;
+    }
+
+    /** A client that is next in line crashes, and the one inside stays until that is noticed; null if there is no such moment. */
+    private Fault.Crash waiter() {
+        var line = new ArrayList<NodeId>();
+        Event came = null;
+        for (Event e : trace.ofKind(Kind.LOG)) {
+            switch (LogLine.of(e).text()) {
+                case Locker.WANTS -> line.add(e.node());
+                case Locker.HAS -> {
+                    came = e;
+                    line.remove(e.node());
+                }
+                case Locker.LEAVES -> {
+                    if (came != null && line.size() > 1 && e.time() - came.time() > 280_000_000) {
+                        return new Fault.Crash(Duration.ofNanos(came.time()).plusMillis(1), null, line.getFirst().index());
+                    }
+                }
+                default -> { }
+            }
+        }
+        return null;
     }
 }

@@ -3,98 +3,91 @@ package distsys.exercise.coordination;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.coordination.Locker;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.trace.Event;
 import distsys.trace.Times;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** A lock made of ZooKeeper's entries. Hunt and others, "ZooKeeper", 2010, section 2.4. */
+@Asks(id = "49-lock", title = "49 · a line at the door", type = Locker.class, answer = "MyLocker",
+        explanation = "The entries are the line. Each client watches only the one before it, so a client that leaves wakes one. A client "
+                + "that is woken looks again, because the one before it may have crashed while it waited itself.",
+        visible = @Runs(seeds = 60, length = 1, nodes = {2, 3, 4}), submission = @Runs(seeds = 500, length = 1, nodes = {2, 4, 6}))
 public final class LockRecipeExercise implements Exercise {
 
-    private static final String ENTERED = "did anybody get the lock";
-
-    @Override public String id() {
-        return "49-lock";
-    }
-
-    @Override public String title() {
-        return "49 · a line at the door";
-    }
-
-    @Override public Class<?> type() {
-        return Locker.class;
-    }
-
-    @Override public String answer() {
-        return "MyLocker";
-    }
-
-    @Override public String explanation() {
-        return "The entries are the line. Each client watches only the one before it, so one that leaves wakes one. And who is woken "
-                + "looks again, for the one before may have left the line without having been inside.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 1, 2, 4);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(500, 1, 2, 4, 6);
-    }
+    private static final String ENTERED = "did a client get the lock";
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Did a client crash in this run? It may have stood before you in the line without being inside. If none did: names come in "
-            + "no order.",
-            "When you are woken, ask for all names again, and go in only if none of them is before yours."})
-    @DisplayName("Two are never inside")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A client goes in only if no entry is older than its own", mutant = "GoesIn"),
+            @Rule(value = "The entry stays until the client is done", mutant = "RemovesTooEarly"),
+            @Rule(value = "The names arrive in no particular order", mutant = "FirstName"),
+            @Rule(value = "If the client before you is gone, another one may still be inside", mutant = "NoLook")})
+    @DisplayName("Two clients are never inside at the same time")
     void one(Trials<Locker> trials) {
         trials.ifNever(ENTERED).each(trial -> {
             Door door = Door.of(trial);
             if (door.entered > 0) trial.acted();
-            if (door.crashed != null) trial.saw("a client that crashes");
+            if (!door.crashed.isEmpty()) trial.saw("a client that crashes");
             if (door.crowd == null) return;
-            throw broken("Two are inside.", door.crowd.comes() + " got the lock at " + Times.text(door.crowd.event().time()) + ", and "
-                    + door.crowd.inside()
-                    + " still had it." + (door.crashed == null ? "" : " " + door.crashed + " crashed in this run."))
-                    .upTo(door.trace, door.crowd.event());
+            throw broken("Two are inside.", door.crowd.comes() + " got the lock at " + at(door.crowd.event()) + ", and "
+                    + door.crowd.inside() + " still had it." + crashes(door)).upTo(door.trace, door.crowd.event());
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.LIVENESS, points = 3, hints = {
-            "Whoever gives the lock back must remove its entry. Which one?",
-                    "An entry that you want to watch may be gone already: gone(…) is called all the same."})
-    @DisplayName("Everybody who wants the lock gets it")
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+            @Rule(value = "A client that is done removes its entry", mutant = "Leaves"),
+            @Rule(value = "A client waits for an entry that is older than its own", mutant = "WatchesItself"),
+            @Rule(value = "A client wants the lock more than once", mutant = "OnlyOnce")})
+    @DisplayName("Every client that waits gets in, even if others crash")
     void all(Trials<Locker> trials) {
         trials.each(trial -> {
             Door door = Door.of(trial);
-            if (door.endless) throw broken("The clients talk without end.", "The run was cut.").beginning(door.trace, 60);
-            if (door.waiting.isEmpty()) return;
-            throw broken("Somebody waits for ever.", door.waiting + " wanted the lock, and did not get it within some seconds."
-                    + (door.crashed == null ? "" : " " + door.crashed + " crashed.")).in(door.trace);
+            if (door.endless) throw broken("The clients talk without end.", "This is how the run begins.").beginning(door.trace, 60);
+            door.waiting.forEach((client, since) -> {
+                throw broken("A client waits forever.", client + " wanted the lock at " + at(since) + ", and when the run ended, after "
+                        + Times.text(Door.END) + ", it was still waiting." + crashes(door)).in(door.trace, since);
+            });
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3,
-            hints = {"If all watch the one that is inside, all wake up when it leaves, and all but one in vain. Whom does each have to "
-                    + "watch?"})
-    @DisplayName("One that leaves wakes one")
+    @Property(kind = Kind.BUDGET, points = 3, rules = {
+            @Rule(value = "A client that leaves wakes only one of those that wait", mutant = "Herd"),
+            @Rule(value = "A client that waits does not keep asking", mutant = "Impatient")})
+    @DisplayName("A client that leaves wakes only one, and no client keeps asking")
     void few(Trials<Locker> trials) {
         trials.ifNever(ENTERED).each(trial -> {
             Door door = Door.of(trial);
             if (door.entered > 0) trial.acted();
-            // One more for each that crashes; and a watch may come too late, which is answered, too.
-            int most = door.removals + 1 + door.entered;
             if (door.wakes > 0) trial.saw("a client that is woken");
-            if (door.wakes <= most) return;
-            throw broken("A herd.", "The lock was given back " + door.removals + " times, and clients were woken " + door.wakes
-                    + " times.").in(door.trace);
+            if (door.herd != null) {
+                throw broken("A herd.", "At " + at(door.herd.event()) + " the entry " + door.herd.entry() + " was removed, and "
+                        + String.join(" and ", door.herd.woken().stream().map(Object::toString).sorted().toList())
+                        + " were both woken.").upTo(door.trace, door.herd.event());
+            }
+            door.questions.forEach((client, all) -> {
+                if (all.asked <= 2 * all.reasons + 2) return;
+                throw broken("A client keeps asking.", client + " asked for all names " + all.asked + " times. It had created an entry, or "
+                        + "been told that one is gone, " + all.reasons + " times.").in(door.trace);
+            });
         });
+    }
+
+    private static String at(Event event) {
+        return Times.text(event.time());
+    }
+
+    private static String crashes(Door door) {
+        return door.crashed.isEmpty() ? "" : " Crashed in this run: "
+                + String.join(", ", door.crashed.stream().map(Object::toString).toList()) + ".";
     }
 }

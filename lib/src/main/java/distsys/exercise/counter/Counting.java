@@ -9,12 +9,15 @@ import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
+import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** One store and some clients under test that share its number; read off the trace: what was added, lost, refused. */
 final class Counting {
@@ -22,28 +25,32 @@ final class Counting {
     /** A write that put back an old count. */
     record Loss(Event event, NodeId client, int was, int wrote) {}
 
-    /** Runs that do not end by themselves are cut here; those that do take a tenth of it. */
+    /** Runs that do not end on their own are cut here; those that do take a tenth of it. */
     private static final long EVENTS = 6_000;
-    /** A client may ask a little longer: its last answer was lost. So many alarms show that it does not end. */
-    private static final int ALARMS_TO_SEE = 6;
+    /** A client may go on a little after its last addition: the response was lost. After so many steps it will not end. */
+    private static final int STEPS_TO_SEE = 12;
     /** After the last new request so many alarms are worth looking at. */
     private static final int ALARMS_TO_SHOW = 2;
-    private static final Pattern WRITE = Pattern.compile("Write\\(value=(-?\\d+)\\)");
-    private static final Pattern DONE = Pattern.compile("CasDone\\(ticket=(-?\\d+), set=(true|false), value=(-?\\d+)\\)");
 
     private final Outcome<Node<?>> outcome;
-    private final int wanted;
+    private final int each;
+    /** By client, how many additions the store has made for it. */
+    private final Map<NodeId, Integer> made = new TreeMap<>();
+    private final Map<NodeId, Integer> tickets = new TreeMap<>();
+    private int number;
+    private Event lastWrite;
     private Loss lost;
     private Event tooMany, restless;
     /** The last thing that the store was asked for the first time, and an alarm some time after it. */
     private Event latest, inVain;
-    private int firedSinceDone, firedSinceLatest;
-    private int refused, answersLost;
-    private boolean doubled;
+    private int stepsSinceDone, firedSinceLatest;
+    private int refused, responsesLost;
+    private boolean duplicated;
 
-    private Counting(Outcome<Node<?>> outcome, int wanted) {
+    private Counting(Outcome<Node<?>> outcome, int each) {
         this.outcome = outcome;
-        this.wanted = wanted;
+        this.each = each;
+        trace().nodes().stream().skip(1).forEach(client -> made.put(client, 0));
         replay();
     }
 
@@ -52,36 +59,51 @@ final class Counting {
         nodes.add(Store::new);
         for (int i = 0; i < trial.size(); i++) nodes.add(trial.nodes(trial.length()));
         var network = settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10))).withEvents(EVENTS);
-        return new Counting(trial.run(network, nodes), trial.size() * trial.length());
+        return new Counting(trial.run(network, nodes), trial.length());
     }
 
     /** The number as the store's own steps change it. */
     private void replay() {
-        int number = 0;
-        var answered = new HashSet<String>();       // client and ticket of every answer given
         var arrived = new HashSet<Long>();
         for (Event e : trace().events()) {
             boolean atStore = e.node() != null && e.node().index() == 0;
-            if (e.kind() == Kind.DELIVER && !arrived.add(e.cause())) doubled = true;
-            if (e.kind() == Kind.DROP && !atStore) answersLost++;
-            if (e.kind() == Kind.DELIVER && atStore) {
-                var write = WRITE.matcher(e.payload());
-                if (!write.matches()) continue;
-                goesOn(e);
-                int wrote = Integer.parseInt(write.group(1));
-                if (wrote <= number && lost == null) lost = new Loss(e, e.from(), number, wrote);
-                number = wrote;
-            } else if (e.kind() == Kind.SEND && atStore) {
-                var done = DONE.matcher(e.payload());
-                if (!done.matches() || !answered.add(e.to().index() + ":" + done.group(1))) continue;
-                goesOn(e);
-                if (done.group(2).equals("false")) refused++;
-                else number = Integer.parseInt(done.group(3));
-            }
+            if (e.kind() == Kind.DELIVER && !arrived.add(e.cause())) duplicated = true;
+            if (e.kind() == Kind.DROP && !atStore) responsesLost++;
+            if (atStore && e.kind() == Kind.DELIVER && e.type().equals("Write")) wrote(e, (int) e.message().number("value"));
+            if (atStore && e.kind() == Kind.SEND && e.type().equals("CasDone")) compared(e, e.message());
+            if (atStore) continue;
             if (e.kind() == Kind.FIRE && ++firedSinceLatest == ALARMS_TO_SHOW) inVain = e;
-            if (number > wanted && tooMany == null) tooMany = e;
-            if (number >= wanted && e.kind() == Kind.FIRE && ++firedSinceDone == ALARMS_TO_SEE) restless = e;
+            boolean acts = e.kind() == Kind.FIRE || e.kind() == Kind.SEND;
+            if (acts && isComplete(number) && ++stepsSinceDone == STEPS_TO_SEE) restless = e;
         }
+    }
+
+    private void wrote(Event write, int value) {
+        goesOn(write);
+        boolean again = lastWrite != null && lastWrite.from().equals(write.from()) && value == number;     // a duplicate changes nothing
+        if (again) return;
+        if (value > number) add(write.from(), 1, write);
+        else if (lost == null) lost = new Loss(write, write.from(), number, value);
+        lastWrite = write;
+        number = value;
+    }
+
+    private void compared(Event answer, MessageText done) {
+        int ticket = (int) done.number("ticket"), value = (int) done.number("value");
+        Integer before = tickets.put(answer.to(), ticket);
+        if (before != null && before == ticket) return;                                     // the store repeats its response
+        goesOn(answer);
+        if (done.text("set").equals("false")) {
+            refused++;
+            return;
+        }
+        int added = value - number;
+        number = value;
+        add(answer.to(), added, answer);
+    }
+
+    private void add(NodeId client, int added, Event step) {
+        if (made.merge(client, added, Integer::sum) > each && tooMany == null) tooMany = step;
     }
 
     private void goesOn(Event asked) {
@@ -90,18 +112,41 @@ final class Counting {
         inVain = null;
     }
 
+    private boolean isComplete(int number) {
+        return number >= wanted() && made.values().stream().allMatch(n -> n >= each);
+    }
+
     Trace trace() {
         return outcome.trace();
     }
 
-    /** How many additions all clients together were to make. */
-    int wanted() {
-        return wanted;
+    /** How many additions each client was to make. */
+    int each() {
+        return each;
     }
 
-    /** The store's number in the end. */
+    /** How many additions all clients together were to make. */
+    int wanted() {
+        return each * made.size();
+    }
+
+    /** The store's number at the end. */
     int value() {
         return Store.in(outcome.nodes()).value();
+    }
+
+    /** Whether every client has made at least all its additions, and none of them is lost. */
+    boolean isComplete() {
+        return isComplete(value());
+    }
+
+    /** Of a run that is not complete, what it lacks, as a clause. */
+    String missing() {
+        for (var client : made.entrySet()) {
+            if (client.getValue() >= each) continue;
+            return client.getKey() + " has made " + client.getValue() + " of its " + Plural.of(each, "addition");
+        }
+        return "the number is " + value() + " after " + Plural.of(wanted(), "addition");
     }
 
     /** Whether nothing is left to happen. */
@@ -118,18 +163,18 @@ final class Counting {
         return lost;
     }
 
-    /** The store's step that made the number greater than all additions together; null if there is none. */
+    /** The store's step that made one addition too many for a client; null if there is none. */
     Event tooMany() {
         return tooMany;
     }
 
-    /** An alarm that still fires when all additions are made, after some others; null if there is none. */
+    /** Something that a client does long after all additions are made; null if there is none. */
     Event restless() {
         return restless;
     }
 
     /**
-     * Of a run that does not end: whether all are made, or nobody tries any more to make one. A client that still does has asked for
+     * Of a run that does not end: whether all are made, or no client tries any more to make one. A client that still does has asked for
      * something new in the second half of the run.
      */
     boolean hasStopped() {
@@ -150,12 +195,12 @@ final class Counting {
         return refused;
     }
 
-    int answersLost() {
-        return answersLost;
+    int responsesLost() {
+        return responsesLost;
     }
 
     /** Whether some message arrived twice. */
-    boolean doubled() {
-        return doubled;
+    boolean duplicated() {
+        return duplicated;
     }
 }

@@ -5,10 +5,12 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.counter.Adder;
 import distsys.algo.counter.MessageCount;
 import distsys.algo.counter.Store;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import java.util.List;
@@ -20,40 +22,16 @@ import org.junit.jupiter.api.DisplayName;
  *
  * <p>The answer is compared with a run, not with a number in a file.
  */
+@Asks(id = "00-first-cell", title = "00 · the first graded cell", type = MessageCount.class, answer = "MyCount",
+        explanation = "Read, Value, Write, Written: two requests, two responses. The store may serve other clients between the two, and "
+                + "that is where updates get lost.",
+        visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 public final class FirstCellExercise implements Exercise {
 
-    @Override public String id() {
-        return "00-first-cell";
-    }
-
-    @Override public String title() {
-        return "00 · the first graded cell";
-    }
-
-    @Override public Class<?> type() {
-        return MessageCount.class;
-    }
-
-    @Override public String answer() {
-        return "MyCount";
-    }
-
-    @Override public String explanation() {
-        return "Read, Value, Write, Written: two questions, two answers. The store is free to serve others between the two, and that is "
-                + "where updates get lost.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(1, 1, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1, 1, 1);
-    }
-
-    @Property(kind = Kind.BUDGET, points = 1, hints = {
-            "Look at the picture of Ann alone, or call listing(): each line that says sends is one message.",
-            "Ann asks for the number and is told; Ann asks to write and is told that it is done."})
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "Both requests and responses count", mutant = "RequestsOnly"),
+            @Rule(value = "Each message counts once", mutant = "BothEnds"),
+            @Rule(value = "The method returns the number", mutant = "Prints")})
     @DisplayName("The method returns the number of messages that a run sends")
     void counted(Trials<MessageCount> trials) {
         trials.each(trial -> {
@@ -61,7 +39,8 @@ public final class FirstCellExercise implements Exercise {
             var run = trial.run(trial.settings(), nodes);
             int said = trial.make().perAddition();
             if (said == run.sent()) return;
-            throw broken("That is not the number of messages.", "perAddition() returned " + said
+            throw broken(said == 0 ? "No message was counted." : said < run.sent() ? "Some messages were not counted."
+                    : "Too many messages were counted.", "perAddition() returned " + said
                     + (said == 0 ? "; if yours printed the number instead: a check sees what is returned, never what is printed." : "."))
                     .in(run.trace());
         });

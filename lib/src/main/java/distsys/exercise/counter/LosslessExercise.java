@@ -2,129 +2,113 @@ package distsys.exercise.counter;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
+import distsys.model.NodeId;
+import distsys.trace.Event;
+import distsys.trace.Plural;
 import distsys.trace.Times;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
- * Write a client that adds with compare-and-set: nothing lost, nothing twice, on a network that loses and doubles messages.
+ * Write a client that adds with compare-and-set: nothing lost, nothing twice, on a network that loses and duplicates messages.
  *
  * <p>What is asked of a client that shares a counter with others.
  */
+@Asks(id = "00-lossless", title = "00 · the counter that loses nothing", type = Node.class, constructor = int.class, answer = "Careful",
+        explanation = "Compare-and-set makes the gap between reading and writing harmless, and the ticket makes retrying harmless. Both "
+                + "move the decision to the store, the one place where the order of requests is known. One fault remains: a store "
+                + "that crashes and forgets.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {2, 3, 5, 8}))
 public final class LosslessExercise implements Exercise {
-
-    @Override public String id() {
-        return "00-lossless";
-    }
-
-    @Override public String title() {
-        return "00 · the counter that loses nothing";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(int.class);
-    }
-
-    @Override public String answer() {
-        return "Careful";
-    }
-
-    @Override public String explanation() {
-        return "Compare-and-set makes the gap between reading and writing harmless, and the ticket makes asking again harmless. "
-                + "Both move the decision to the store, the one place where the order of requests is known. What is left open here: a "
-                + "store that crashes and forgets.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 2, 3, 5, 8);
-    }
 
     /** Where most messages are lost an addition takes long: so many by so many clients are enough. */
     private static final int SHORT = 2, FEW = 3;
+    /** Of a run that does not end, so many events are shown. */
+    private static final int BEGINNING = 60;
     private static final String ADDED = "did a client of yours add anything to the number";
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Between your question and your next request the number may have changed. Which request notices that?",
-            "A refused compare-and-set has added nothing. Only an answer with set = true counts, and only once.",
-            "An answer may come late or twice: compare its ticket with the ticket you wait for, and pass over any other."})
-    @DisplayName("No addition is lost when clients compete and messages come late, out of order or twice")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "The number is set only if no other client has changed it in the meantime", mutant = "ReadThenWrite"),
+            @Rule(value = "A refused request has added nothing", mutant = "RefusalIsDone"),
+            @Rule(value = "A refused client tries again", mutant = "StopsWhenRefused"),
+            @Rule(value = "A response that comes late or twice does not count again", mutant = "HearsTwice")})
+    @DisplayName("No addition is lost when clients compete and messages arrive late, out of order or twice")
     void nothingLost(Trials<Node<?>> trials) {
         trials.ifNever(ADDED).each(trial -> {
             var count = Counting.of(trial, trial.settings().withDuplication(0.15));
             if (count.value() != 0) trial.acted();
             if (count.refused() > 0) trial.saw("a refused compare-and-set");
-            if (count.doubled()) trial.saw("a message that comes twice");
+            if (count.duplicated()) trial.saw("a message that comes twice");
             if (count.lost() != null) {
                 var loss = count.lost();
                 throw broken("An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
                         + Times.text(loss.event().time()) + ", when the number was already " + loss.was() + ".")
-                        .expected("written only if nobody added in between", "the number " + loss.wrote() + " again")
+                        .expected("set only if it has not changed since it was read", loss.wrote() + " written over " + loss.was())
                         .upTo(count.trace(), loss.event());
             }
-            if (count.value() >= count.wanted()) return;
+            if (count.isComplete()) return;
             if (count.isQuiet()) {
-                throw broken("A client stopped too early.", "All clients have ended, but " + count.wanted()
-                        + " additions were to be made and the number is " + count.value() + ".")
+                throw broken("A client stopped too early.", "Every client is silent, but " + count.missing() + ".")
                         .expected(count.wanted(), count.value()).in(count.trace());
             }
-            // That somebody tries without end is another property; but an alarm that rings for ever adds nothing.
-            if (count.hasStopped()) throw gaveUp(count, "A client stopped too early.");
+            // That a client tries without end is another property; but an alarm that goes off forever adds nothing.
+            if (count.hasStopped()) throw gaveUp(count);
         });
     }
 
-    private static Violation gaveUp(Counting count, String headline) {
-        String since = count.latest() == null ? "Nobody asks the store to add anything"
-                : "After " + Times.text(count.latest().time()) + " nobody asks the store for anything new";
-        return broken(headline, since + ", though alarms ring for ever: " + count.wanted()
-                + " additions were to be made and the number is " + count.value() + ".")
+    private static Violation gaveUp(Counting count) {
+        String since = count.latest() == null ? "No client asks the store to add anything"
+                : "After " + Times.text(count.latest().time()) + " no client asks the store for anything new";
+        return broken("A client stopped too early.", since + ", although the run goes on: " + count.missing() + ".")
                 .expected(count.wanted(), count.value()).upTo(count.trace(), count.inVain());
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "No answer came. Was the request lost, or the answer? Your client cannot tell. What can it send that is right in both cases?",
-            "The store does nothing for a ticket it has seen, and repeats its answer.",
-            "After an alarm send the very same Cas again: same ticket, same expected, same value. A new ticket is a new addition."})
-    @DisplayName("No addition is made twice, though requests and answers get lost")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A request without a response is sent again with the same ticket", mutant = "NewTicketOnAlarm"),
+            @Rule(value = "A response to an earlier ticket starts no new attempt", mutant = "LateResponseStartsAnew"),
+            @Rule(value = "A client makes no more additions than it was given", mutant = "OneTooMany")})
+    @DisplayName("No addition is made twice, even though requests and responses are lost")
     void nothingTwice(Trials<Node<?>> trials) {
         trials.ifNever(ADDED).each(trial -> {
-            var count = trial.once("lossy", () -> Counting.of(trial, trial.settings().withLoss(0.15).withDuplication(0.15)));
+            var count = lossy(trial);
             if (count.value() != 0) trial.acted();
-            if (count.answersLost() > 0) trial.saw("a lost answer");
+            if (count.responsesLost() > 0) trial.saw("a lost response");
             if (count.tooMany() == null) return;
-            throw broken("An addition is made twice.", count.wanted() + " additions were to be made in all; at "
-                    + Times.text(count.tooMany().time()) + " the store makes one more.")
-                    .expected("at most " + count.wanted(), count.wanted() + 1).upTo(count.trace(), count.tooMany());
+            Event step = count.tooMany();
+            NodeId client = step.type().equals("CasDone") ? step.to() : step.from();
+            throw broken("A client adds too much.", client + " had " + Plural.of(count.each(), "addition") + " to make; at "
+                    + Times.text(step.time()) + " the store makes one more for it.")
+                    .expected("at most " + count.each(), count.each() + 1).upTo(count.trace(), step);
         });
     }
 
+    private static Counting lossy(Trial<Node<?>> trial) {
+        return trial.once("lossy", () -> Counting.of(trial, trial.settings().withLoss(0.15).withDuplication(0.15)));
+    }
+
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Look at the end of the run: do all wait, or does one never stop? All wait if nobody sends the next message when one is lost.",
-            "Each request needs an alarm set with it, and each alarm needs an answer in your switch.",
-            "When the last addition is made, cancel the alarm: a client that is done is silent."})
-    @DisplayName("Every client makes all its additions in the end, and is then silent")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A request that was lost is sent again", mutant = "NeverAsksAgain"),
+            @Rule(value = "That holds for any loss rate below 100%: a client never gives up", mutant = "LosesHope"),
+            @Rule(value = "After a refusal the client tries the number in the response", mutant = "RefusedForever"),
+            @Rule(value = "A client that has made all its additions falls silent", mutant = "NeverSilent")})
+    @DisplayName("Every client eventually makes all its additions, at any loss rate, and then falls silent")
     void allDone(Trials<Node<?>> trials) {
         trials.each(trial -> {
-            var count = trial.once("lossy", () -> Counting.of(trial, trial.settings().withLoss(0.15).withDuplication(0.15)));
-            if (count.answersLost() > 0) trial.saw("a lost answer");
+            var count = lossy(trial);
+            if (count.responsesLost() > 0) trial.saw("a lost response");
             done(count);
             if (trial.length() > SHORT || trial.size() > FEW) return;
             double loss = 0.5 + 0.3 * trial.draws(1).nextDouble();
@@ -133,20 +117,21 @@ public final class LosslessExercise implements Exercise {
     }
 
     private static void done(Counting count) {
-        if (!count.isQuiet() && count.restless() != null) {
-            throw broken("The clients never fall silent.", "All " + count.wanted() + " additions are made, and the alarm of "
-                    + count.restless().node().name() + " still rings at "
-                    + Times.text(count.restless().time()) + " and for ever after.").upTo(count.trace(), count.restless());
+        if (count.isQuiet()) {
+            if (count.isComplete()) return;
+            throw broken("Every client waits.", "Nothing is left to happen, but " + count.missing() + ".")
+                    .expected(count.wanted(), count.value()).in(count.trace());
         }
-        if (count.hasStopped()) throw gaveUp(count, "The clients never fall silent.");
-        if (!count.isQuiet()) {
-            throw broken("The clients never fall silent.", "After " + count.events()
-                    + " events somebody still sends or sets alarms; the number is " + count.value() + " of " + count.wanted() + ".")
-                    .in(count.trace());
+        Event restless = count.restless();
+        if (restless != null) {
+            throw broken("The clients never fall silent.", "All " + count.wanted() + " additions are made, but at "
+                    + Times.text(restless.time()) + (restless.isMessage() ? " " + restless.node() + " still sends " + restless.payload()
+                    : " the alarm of " + restless.node() + " still goes off") + ", and it goes on like that.")
+                    .upTo(count.trace(), restless);
         }
-        if (count.value() >= count.wanted()) return;
-        throw broken("Everybody waits.", "Nothing is left to happen, and the number is " + count.value() + " of " + count.wanted()
-                + ".")
-                .expected(count.wanted(), count.value()).in(count.trace());
+        if (count.hasStopped()) throw gaveUp(count);
+        throw broken("The additions are never finished.", "After " + Plural.of(count.events(), "event")
+                + " the clients are still trying, and " + count.missing() + ". This is how it begins.")
+                .expected(count.wanted(), count.value()).beginning(count.trace(), BEGINNING);
     }
 }

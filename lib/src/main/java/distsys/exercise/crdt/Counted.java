@@ -19,18 +19,17 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
-/** Nodes under test, and a client that has them add numbers and in the end asks each what it shows. */
+/** Servers under test, and a client that has them add numbers and asks each at the end what it shows. */
 final class Counted {
 
     /** What else happens in a run. */
     enum World {
         /** Nothing, and all numbers are positive. */ CALM(SOON),
-        /** Nothing, and half the numbers are negative. */ SIGNED(SOON),
-        /** One node is cut off while clients add, for less time than makes a node dead to the others. */
+        /** Nothing, and the numbers are negative, too, or 0. */ SIGNED(SOON),
+        /** One server is cut off while clients add, for less time than makes a server dead to the others. */
         CUT(CUT_UNTIL.plus(EXCHANGE)),
-        /** A node crashes right after its client has added something, and comes back when the others hold it for dead. */
+        /** A server crashes right after its client has added something, comes back when the others consider it dead, and goes on adding. */
         CRASH(BACK.plus(EXCHANGE));
 
         private final Duration asked;
@@ -40,15 +39,29 @@ final class Counted {
         }
     }
 
-    /** Something that a client had its node add. */
-    record Addition(NodeId node, int amount, boolean isAcknowledged) {}
+    /**
+     * Something that a client had a server add.
+     *
+     * @param at   when it asked
+     * @param took how long it waited for the answer; null if there was none
+     */
+    record Addition(NodeId node, int amount, Duration at, Duration took) {
+
+        boolean isAcknowledged() {
+            return took != null;
+        }
+
+        boolean isAnsweredAtOnce() {
+            return took != null && took.compareTo(AT_ONCE) <= 0;
+        }
+    }
 
     /** What a node shows at the end, and when its client heard it. */
     record Shown(NodeId node, long value, Event heard) {}
 
     /** The last addition where nothing goes wrong, and when nodes are asked there: gossip needs no second. */
     static final Duration ADDED = Duration.ofSeconds(4), SOON = ADDED.plusSeconds(10);
-    /** When nodes are asked once more that did not agree before: whoever only exchanges whole states needs several rounds of them. */
+    /** When nodes are asked once more that did not agree before: servers that only exchange whole states need several rounds. */
     private static final Duration LATER = Duration.ofSeconds(120);
     /** Of the calm world: from when on nothing new is left to say, and its end. */
     static final Duration SETTLED = Duration.ofSeconds(20), END = Duration.ofSeconds(40);
@@ -56,7 +69,11 @@ final class Counted {
     private static final Duration EXCHANGE = Duration.ofSeconds(31);
     private static final Duration CUT_FROM = Duration.ofSeconds(2), CUT_UNTIL = Duration.ofSeconds(5);
     private static final Duration CRASH = Duration.ofSeconds(3), BACK = Duration.ofSeconds(16);
+    /** A message takes up to 20 ms; a server that answers immediately may still write to its disk. */
+    private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
     private static final int MOST = 9;
+    /** Two of these are too much for an {@code int}. */
+    private static final int HUGE = 1_500_000_000;
 
     private final World world;
     private final Duration asked;
@@ -73,9 +90,8 @@ final class Counted {
         var questions = new ArrayList<Question>();
         for (int server = 0; server < size; server++) {
             for (int k = 0; k < trial.length(); k++) {
-                Duration time = time(server == chosen, draws);
-                int amount = (1 + draws.nextInt(MOST)) * (world == World.SIGNED && draws.chance(0.5) ? -1 : 1);
-                questions.add(new Question(time, server, new Add(questions.size() + 1, amount)));
+                Duration time = time(server == chosen, k, draws);
+                questions.add(new Question(time, server, new Add(questions.size() + 1, amount(draws))));
             }
         }
         List<Question> adds = List.copyOf(questions);
@@ -85,39 +101,55 @@ final class Counted {
             case CUT -> List.of(new Fault.Cut(CUT_FROM, CUT_UNTIL, List.of(chosen), Interview.others(size, chosen), false));
             case CRASH -> List.of(trial.draws(100).chance(0.5) ? new Fault.Crash(CRASH, BACK, chosen) : whileItAnswers(questions, chosen));
         };
-        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20))).withFaults(faults)
+        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), SLOWEST)).withFaults(faults)
                 .withUntil(world == World.CALM ? END : asked.plusSeconds(1));
         interview = new Interview(trial, size, settings, questions);
-        var acknowledged = new TreeSet<Integer>();
-        for (Answer a : interview.answers()) if (a.said() instanceof AddOk(int number)) acknowledged.add(number);
         for (Question add : adds) {
             var said = (Add) add.said();
-            additions.add(new Addition(NodeId.of(add.node()), said.delta(), acknowledged.contains(said.msgId())));
+            additions.add(new Addition(NodeId.of(add.node()), said.delta(), add.at(), took(add.at(), said.msgId())));
         }
+    }
+
+    private int amount(Draws draws) {
+        int amount = 1 + draws.nextInt(MOST);
+        return switch (world) {
+            case CALM -> draws.chance(0.2) ? HUGE + amount : amount;
+            case SIGNED -> draws.chance(0.2) ? 0 : draws.chance(0.6) ? -amount : amount;
+            case CUT, CRASH -> amount;
+        };
+    }
+
+    /** How long it took until the client was told that the addition with this number is safe; null for never. */
+    private Duration took(Duration asked, int number) {
+        for (Answer a : interview.answers()) {
+            if (a.said() instanceof AddOk(int n) && n == number) return Duration.ofNanos(a.heard().time()).minus(asked);
+        }
+        return null;
     }
 
     /** The node crashes between its answer to an addition and the sync that should have come before it, or the other way round. */
     private static Fault whileItAnswers(List<Question> questions, int chosen) {
         Duration last = questions.stream().filter(q -> q.node() == chosen && q.said() instanceof Add).map(Question::at)
-                .max(Duration::compareTo).orElseThrow();
+                .filter(at -> at.compareTo(CRASH) < 0).max(Duration::compareTo).orElseThrow();
         return new Fault.CrashInside(last, BACK, chosen, 1);
     }
 
     static Counted of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> {
-            // Who agrees is not watched any longer: a node that talks for ever would make each second dear.
+            // Servers that agree are not watched any longer: each second of one that never stops sending is expensive.
             var soon = new Counted(trial, world, world.asked);
             return world == World.CALM || soon.agrees() || soon.isEndless() ? soon : new Counted(trial, world, LATER);
         });
     }
 
-    /** @param isChosen whether this node is the one that something happens to */
-    private Duration time(boolean isChosen, Draws draws) {
+    /** @param isChosen whether this node is the one that something happens to @param k which of its additions, from 0 */
+    private Duration time(boolean isChosen, int k, Draws draws) {
         return switch (world) {
             case CALM, SIGNED -> Duration.ofMillis(100 + draws.nextInt((int) ADDED.toMillis() - 100));
             case CUT -> CUT_FROM.plusMillis(draws.nextInt(2_900));
-            // Right before it crashes; and the others while it is away, when a node that is left alone knows it.
-            case CRASH -> isChosen ? CRASH.minusMillis(30 + draws.nextInt(100)) : Duration.ofMillis(12_000 + draws.nextInt(3_000));
+            // Right before it crashes, and soon after it is back; the others while it is away, when a server that is left alone knows it.
+            case CRASH -> !isChosen ? Duration.ofMillis(12_000 + draws.nextInt(3_000))
+                    : k % 2 == 0 ? CRASH.minusMillis(30 + draws.nextInt(100)) : BACK.plusMillis(50 + draws.nextInt(500));
         };
     }
 
@@ -143,6 +175,11 @@ final class Counted {
         return additions;
     }
 
+    /** Whether the server may crash before it has answered. */
+    boolean mayBeLost(Addition a) {
+        return world == World.CRASH && a.at().compareTo(CRASH) < 0;
+    }
+
     /** The sum of all that clients asked to add, or only of what they were told is added. */
     long sum(boolean isAcknowledged) {
         return additions.stream().filter(a -> a.isAcknowledged() || !isAcknowledged).mapToLong(Addition::amount).sum();
@@ -157,7 +194,7 @@ final class Counted {
         return shown.value() >= sum(true) && shown.value() <= sum(false);
     }
 
-    /** What each node shows at the end; who does not answer is not there. */
+    /** What each server shows at the end; one that does not answer is not there. */
     List<Shown> shown() {
         var all = new ArrayList<Shown>();
         for (int server = 0; server < size; server++) {
@@ -171,7 +208,7 @@ final class Counted {
         return all;
     }
 
-    /** Of the calm world: messages among the nodes since {@link #SETTLED}. */
+    /** Of the calm world: messages between servers since {@link #SETTLED}. */
     List<Event> sentWhenSettled() {
         return interview.sent(SETTLED);
     }

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Nodes that each hold a copy of the counter under test, add to it and tell others what it tells. Messages overtake each other, and
- * some come twice. Beside each copy stands one that is right.
+ * Nodes that each hold a copy of the counter under test, add to it and send the others its totals. Messages overtake each other, and some
+ * arrive twice. Beside each copy there is one that is right.
  */
 final class Telling {
 
@@ -32,6 +32,9 @@ final class Telling {
     record Totals(Map<NodeId, Integer> told, GCounter right) implements Msg {}
 
     private static final double TWICE = 0.2;
+    /** How often a copy adds something before it tells its totals, and how often that is much. */
+    private static final double ADDS = 0.9, MUCH = 0.2;
+    private static final int FEW = 9, MOST = 1_000_000;
 
     private Telling() {}
 
@@ -66,16 +69,18 @@ final class Telling {
                         if (right.includes(truth)) trial.saw("totals that are no news");
                         right = right.merge(truth);
                         tally.merge(new TreeMap<>(told));
-                        look("It has heard " + told + " from " + from + ".");
+                        look("It has just merged " + told + " from " + from + ".");
                     }
                 }
             }
 
             private void act() {
-                int amount = 1 + random().nextInt(9);
-                right = right.add(id(), amount);
-                tally.add(amount);
-                look("It has added " + amount + ".");
+                if (random().chance(ADDS)) {
+                    int amount = 1 + random().nextInt(random().chance(MUCH) ? MOST : FEW);
+                    right = right.add(id(), amount);
+                    tally.add(amount);
+                    look("It has just added " + amount + ".");
+                }
                 broadcast(new Totals(told(tally.totals()), right));
                 left--;
                 actLater();
@@ -97,16 +102,16 @@ final class Telling {
 
     /** A copy of what the learner's object says: it may go on writing into its own. */
     private static Map<NodeId, Integer> told(Map<NodeId, Integer> totals) {
-        if (totals == null) throw broken("Nothing is told.", "totals() returned null.");
+        if (totals == null) throw broken("The totals cannot be sent.", "totals() returned null.");
         var copy = new HashMap<>(totals);
         if (copy.containsKey(null) || copy.values().stream().anyMatch(Objects::isNull)) {
-            throw broken("Nothing is told.", "totals() returned " + copy + ", in which a node or a number is null.");
+            throw broken("The totals cannot be sent.", "totals() returned " + copy + ", in which a node or a number is null.");
         }
         return Collections.unmodifiableMap(new TreeMap<>(copy));
     }
 
     private static Violation wrong(NodeId who, String what, int shown, long right) {
         return broken(shown < right ? "Something is not counted." : "Something is counted twice.", "The copy of " + who + " shows " + shown
-                + ". " + what + " All that it has added and heard of comes to " + right + ".").expected(right, shown);
+                + ". " + what + " Everything that it has added or heard of comes to " + right + ".").expected(right, shown);
     }
 }

@@ -20,11 +20,14 @@ import java.util.function.Supplier;
 /** A heart that beats for a while and then crashes, on a network that the detector under test must get to know. */
 final class Vigil {
 
-    /** Gaps that a detector may look at before it is judged. */
-    static final int LEARNING = 40;
+    /** Gaps that a detector may look at before its false alarms count, and those before which it must not suspect at all. */
+    static final int LEARNING = 40, FEW = 10;
 
-    /** A heart's, in milliseconds. Delays are longer where it is slow, but no shorter where it is quick. */
+    /** How often the heart beats, in milliseconds. Delays are longer where it is slow, but no shorter where it is quick. */
     private static final List<Long> PERIODS = List.of(100L, 100L, 10L, 1_000L);
+
+    /** So different that no one factor and no one share of the gaps fits all runs. */
+    private static final List<Double> BUDGETS = List.of(0.02, 0.05, 0.1, 0.4), LOSSES = List.of(0.0, 0.1, 0.5);
 
     /** What a machine's clock shows at the beginning: some morning in 2026. */
     private static final long EPOCH = 1_773_561_600_000L;
@@ -32,18 +35,20 @@ final class Vigil {
     private final Trace trace;
     private final List<Event> beats;
     private final double budget;
+    private final long period;
 
     private Vigil(Trial<Detector> trial) {
         Draws draws = trial.draws(1);
-        int wanted = LEARNING + 30 + 20 * trial.length();
-        budget = draws.pick(List.of(0.02, 0.05, 0.1));
-        long period = trial.draws(3).pick(PERIODS);
+        budget = draws.pick(BUDGETS);
+        double loss = draws.pick(LOSSES);
+        long wanted = (long) ((LEARNING + 30 + 40 * trial.length()) / (1 - loss));
+        period = trial.draws(3).pick(PERIODS);
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Watcher(Duration.ofHours(1)),
                 () -> new Heart(Duration.ofMillis(period)));
-        long delay = draws.pick(List.of(2L, 15L, 60L, 250L)) * Math.max(1, period / PERIODS.getFirst());
+        long delay = draws.pick(List.of(2L, 60L, 250L)) * Math.max(1, period / PERIODS.getFirst());
         var network = Distribution.exponential(Duration.ofMillis(2), Duration.ofMillis(delay));
         Duration crash = Duration.ofMillis(period * wanted + period / 2);
-        var settings = trial.settings().withLatency(network).withLoss(draws.pick(List.of(0.0, 0.02, 0.1)))
+        var settings = trial.settings().withLatency(network).withLoss(loss)
                 .withFaults(List.of(new Fault.Crash(crash, null, 1))).withUntil(crash.plusMillis(8 * period));
         trace = trial.run(settings, nodes).trace();
         beats = Arrivals.events(trace);
@@ -77,12 +82,17 @@ final class Vigil {
         return new Clocks(EPOCH + steady, steady);
     }
 
-    /** The clocks an hour after the last heartbeat: whoever is not suspected then never is. */
+    /** The clocks an hour after the last heartbeat: a process that is not suspected then never is. */
     Clocks longAfter() {
         return after(beats.getLast(), 3_600_000);
     }
 
-    /** The time-out that just the budget's share of all gaps exceeds: known only afterwards. In milliseconds. */
+    /** By when a crash must be noticed, in milliseconds after the last heartbeat. */
+    long limit() {
+        return 2 * ideal() + period / 2;
+    }
+
+    /** The timeout that exactly the budget's share of all gaps exceeds: known only afterwards. In milliseconds. */
     long ideal() {
         double[] gaps = Arrivals.of(trace).gaps();
         Arrays.sort(gaps);

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Customers who read and write copies of one key. It knows of each write which writes its customer had seen, as a set, and so what each
- * copy must have; clocks are not needed for that, and are not trusted.
+ * Customers who read and write one key on several servers. It knows of each write which writes its customer had seen, as a set, and so what
+ * each server must have; clocks are not needed for that, and are not trusted.
  */
 final class Story {
 
@@ -25,11 +25,15 @@ final class Story {
     /** By copy the writes of which it has heard; by customer those that it has seen; by write those that its customer had seen. */
     private final List<BitSet> known = new ArrayList<>(), seen = new ArrayList<>(), before = new ArrayList<>();
     private final List<Seen> clocks = new ArrayList<>();
+    /** By write, its value. */
+    private final List<String> values = new ArrayList<>();
+    private final boolean alike;
     private final List<News> news = new ArrayList<>();
     private final StringBuilder told = new StringBuilder();
     private boolean siblings, repeated;
 
     Story(Trial<Versions> trial, int servers) {
+        alike = trial.draws(5).chance(0.2);
         for (int i = 0; i < servers; i++) {
             copies.add(trial.make("n" + i));
             known.add(new BitSet());
@@ -50,20 +54,41 @@ final class Story {
     }
 
     void read(int customer, int copy) {
-        tell("c" + customer + " reads from n" + copy);
-        clocks.set(customer, Seen.of(VersionsExercise.checked(copies.get(copy).versions(), told.toString())));
-        seen.set(customer, (BitSet) known.get(copy).clone());
+        if (!known.get(copy).equals(seen.get(customer))) tell("c" + customer + " reads from n" + copy);
+        look(customer, copy);
         compare(copy);
     }
 
+    private void look(int customer, int copy) {
+        clocks.set(customer, Seen.of(VersionsExercise.checked(copies.get(copy).versions(), told.toString())));
+        seen.set(customer, (BitSet) known.get(copy).clone());
+    }
+
     void write(int customer, int copy) {
-        int write = before.size();
-        tell("c" + customer + " writes v" + (write + 1) + " to n" + copy + ", having seen " + names(latest(seen.get(customer))));
+        int write = values.size();
+        String value = alike ? "tea" : "v" + (write + 1);
+        tell("c" + customer + " writes " + value + " to n" + copy + ", having seen " + names(latest(seen.get(customer))));
+        put(customer, copy, value);
+        compare(copy);
+    }
+
+    /** Reads and writes again and again, told in one line. */
+    void edit(int customer, int copy, int times) {
+        tell("c" + customer + " reads from n" + copy + " and writes to it " + times + " times, at last v" + (values.size() + times));
+        for (int i = 0; i < times; i++) {
+            look(customer, copy);
+            put(customer, copy, "v" + (values.size() + 1));
+        }
+        compare(copy);
+    }
+
+    private void put(int customer, int copy, String value) {
+        int write = values.size();
+        values.add(value);
         before.add((BitSet) seen.get(customer).clone());
         known.get(copy).set(write);
         known.get(copy).or(seen.get(customer));
-        copies.get(copy).write("v" + (write + 1), clocks.get(customer));
-        compare(copy);
+        copies.get(copy).write(value, clocks.get(customer));
     }
 
     void tell(int from, int to) {
@@ -82,7 +107,9 @@ final class Story {
     }
 
     private void hear(News what, int to, String how) {
-        tell("n" + to + " hears from n" + what.from() + " of " + how + names(latest(what.writes())));
+        if (!what.writes().isEmpty() || !known.get(to).isEmpty()) {
+            tell("n" + to + " hears from n" + what.from() + " of " + how + names(latest(what.writes())));
+        }
         known.get(to).or(what.writes());
         copies.get(to).merge(what.versions());
         compare(to);
@@ -96,11 +123,14 @@ final class Story {
         var got = new ArrayList<String>();
         for (Version v : VersionsExercise.checked(copies.get(copy).versions(), told.toString())) got.add(String.valueOf(v.value()));
         got.sort(null);
-        List<String> expected = latest(known.get(copy)).stream().map(write -> "v" + (write + 1)).sorted().toList();
+        List<String> expected = latest(known.get(copy)).stream().map(values::get).sorted().toList();
         siblings |= expected.size() > 1;
-        if (!got.equals(expected)) {
-            throw broken("n" + copy + " has the wrong versions.", told.toString()).expected(expected, got);
-        }
+        if (got.equals(expected)) return;
+        var missing = new ArrayList<>(expected);
+        got.forEach(missing::remove);
+        boolean twice = !alike && got.stream().distinct().count() < got.size();
+        throw broken(!missing.isEmpty() ? "A version was lost." : twice ? "A version is there twice." : "There is a version too many.",
+                told + "\nThen versions() on n" + copy + " returned the wrong ones.").expected(expected, got);
     }
 
     /** Of these writes those that none of the others had seen. */
@@ -111,7 +141,7 @@ final class Story {
         return latest;
     }
 
-    private static String names(TreeSet<Integer> writes) {
-        return writes.isEmpty() ? "nothing" : String.join(", ", writes.stream().map(write -> "v" + (write + 1)).toList());
+    private String names(TreeSet<Integer> writes) {
+        return writes.isEmpty() ? "nothing" : String.join(", ", writes.stream().map(values::get).toList());
     }
 }

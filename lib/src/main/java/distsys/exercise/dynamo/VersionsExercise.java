@@ -4,10 +4,12 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.dynamo.Version;
 import distsys.algo.dynamo.Versions;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
@@ -15,50 +17,22 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
-/** What a copy keeps of a key that several customers write. DeCandia et al. 2007, section 4.4. */
+/** What a server keeps of a key that several customers write. DeCandia et al. 2007, section 4.4. */
+@Asks(id = "56-versions", title = "56 · versions that nobody loses", type = Versions.class, constructor = String.class,
+        answer = "MyVersions",
+        explanation = "A version goes when another one is there whose writer had seen it. One number per server is enough to know that, if "
+                + "each write has a server, and a number of its own on that server.",
+        visible = @Runs(seeds = 200, length = 12, nodes = 1), submission = @Runs(seeds = 1_500, length = 24, nodes = 1))
 public final class VersionsExercise implements Exercise {
 
-    @Override public String id() {
-        return "56-versions";
-    }
-
-    @Override public String title() {
-        return "56 · versions that nobody loses";
-    }
-
-    @Override public Class<?> type() {
-        return Versions.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(String.class);
-    }
-
-    @Override public String answer() {
-        return "MyVersions";
-    }
-
-    @Override public String explanation() {
-        return "A version goes when another one is there whose writer had seen it. To know that, one number a server is enough, if each "
-                + "write has a server and a number of its own.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(200, 12, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1_500, 24, 1);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The new version replaces those that the customer had seen. A version is a server and a number: what does seen.of(server) "
-            + "say of it?"})
-    @DisplayName("Who has read a version replaces it")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "A version is removed when there is another one whose writer had seen it", mutant = "KeepsAll"))
+    @DisplayName("A customer who has read a version replaces it")
     void replaces(Trials<Versions> trials) {
         trials.each(trial -> {
             var story = new Story(trial, 1);
+            if (trial.draws(6).chance(0.1)) story.edit(0, 0, 130);
             for (int i = 0; i < trial.length(); i++) {
                 story.read(0, 0);
                 story.write(0, 0);
@@ -67,10 +41,10 @@ public final class VersionsExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A customer who had not seen a version cannot have meant to replace it: both stay.",
-            "The new version's number is one more than that of the last write which this server has taken, not one more than what the "
-            + "customer had seen."})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A version that no other writer had seen stays", mutant = "LastWins"),
+            @Rule(value = "The number says which write of this key it was on this server", mutant = "CountsFromSeen"),
+            @Rule(value = "Two versions may have the same value", mutant = "OneOfEach")})
     @DisplayName("What the writer had not seen stays")
     void concurrent(Trials<Versions> trials) {
         trials.each(trial -> {
@@ -85,19 +59,23 @@ public final class VersionsExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A version may come that has long been replaced here. And one may come that replaces what is here.",
-            "Compare each with each: a goes if some b is there with b.seen().of(a.server()) >= a.number()."})
-    @DisplayName("Copies that hear of each other keep what nobody has replaced")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "What another server sends is added to what is here", mutant = "TakesTheirs"),
+            @Rule(value = "A version that was replaced elsewhere goes here, too", mutant = "KeepsOwn"),
+            @Rule(value = "A version keeps everything that its writer had seen", mutant = "ShortClocks")})
+    @DisplayName("Servers that hear from each other keep what no other version has replaced")
     void meet(Trials<Versions> trials) {
         trials.each(trial -> {
-            if (played(trial, false).siblings()) trial.saw("two versions on copies that meet");
+            if (played(trial, false).siblings()) trial.saw("two versions on servers that meet");
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"What comes twice, or late, changes nothing. Is a version in your list twice?"})
-    @DisplayName("Late and repeated news do no harm")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Each version is there exactly once", mutant = "Twice"),
+            @Rule(value = "What another server sends may be old news: a version that was replaced here does not come back",
+                    mutant = "TakesBack")})
+    @DisplayName("Late and repeated news does no harm")
     void late(Trials<Versions> trials) {
         trials.each(trial -> {
             if (played(trial, true).repeated()) trial.saw("news that came again");
@@ -107,7 +85,7 @@ public final class VersionsExercise implements Exercise {
     private static Story played(Trial<Versions> trial, boolean late) {
         var story = new Story(trial, 3);
         Keyed draws = trial.draws(late ? 4 : 3);
-        for (int i = 0; i < 2 * trial.length(); i++) {                   // with three copies it takes more to go wrong
+        for (int i = 0; i < 2 * trial.length(); i++) {                   // with three servers it takes more to go wrong
             int customer = draws.nextInt(3), copy = draws.nextInt(3), other = (copy + 1 + draws.nextInt(2)) % 3;
             switch (draws.nextInt(late ? 6 : 5)) {
                 case 0 -> {
@@ -123,7 +101,7 @@ public final class VersionsExercise implements Exercise {
         return story;
     }
 
-    /** A copy that returns null or an answer with a null in it. */
+    /** What versions() returned, if it can be read. */
     static List<Version> checked(List<Version> versions, String story) {
         if (versions == null) {
             throw broken("There is no list.", story + "\nversions() returned null; an empty list says that there is nothing.");

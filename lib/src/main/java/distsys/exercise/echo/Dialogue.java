@@ -92,6 +92,7 @@ final class Dialogue {
         store = id(STORE);
         id("c0");
         for (int i = 1; i <= trial.size(); i++) id("c" + i);
+        lastIds.put("c1", kinds.pick(List.of(0L, 0L, 299L)));             // it may have counted for a while already
         hear(Sort.INIT);
         for (int i = 0; i < trial.length(); i++) {
             hear(REQUESTS.get(draws.nextInt(REQUESTS.size())));
@@ -122,8 +123,8 @@ final class Dialogue {
             case ECHO_BARE -> Envelope.line(client, to, "type", "echo", "msg_id", number);
             case UNKNOWN_TYPE -> Envelope.line(client, to, "type", "dance", "msg_id", number);
             case NO_TYPE -> Envelope.line(client, to, "msg_id", number, "echo", "Please echo " + draws.nextInt(128));
-            case NO_NUMBER -> Envelope.line(client, to, "type", kinds.pick(List.of("echo", "echo", "dance", "init")), "echo",
-                    "Nobody waits for this");
+            case NO_NUMBER -> Envelope.line(client, to, "type", kinds.pick(List.of("echo", "dance", "init", "cas", "")), "echo",
+                    "No client waits for this");
             case NO_JSON -> "Please echo " + draws.nextInt(128);
             case NO_BODY -> "{\"src\":\"" + client + "\",\"dest\":\"" + to + "\"}";
             case CAS -> Envelope.line(client, to, "type", "cas", "msg_id", number, "key", key, "from", from, "to", value);
@@ -151,22 +152,25 @@ final class Dialogue {
         };
     }
 
-    /** What a store does with a request: it does it, refuses, or nothing is heard of it; after the time-out its answer may still come. */
+    /**
+     * What the store does with one of its requests, in any order: it does it, refuses, or is not heard of; after the timeout its response
+     * may still come.
+     */
     private void theStoreActs() {
-        var first = ((TreeMap<Long, Request>) open).pollFirstEntry();
-        Request request = first.getValue();
+        Long call = kinds.pick(List.copyOf(open.keySet()));
+        Request request = open.remove(call);
         int fate = draws.nextInt(4);
         request.fate = fate == 0 ? Fate.DONE : fate == 1 ? Fate.REFUSED : Fate.SILENT;
         switch (fate) {
-            case 0 -> told(answered(Sort.STORE_DOES, first.getKey(), true), null);
+            case 0 -> told(answered(Sort.STORE_DOES, call, true), null);
             case 1 -> {
-                Turn refused = answered(Sort.STORE_REFUSES, first.getKey(), false);
+                Turn refused = answered(Sort.STORE_REFUSES, call, false);
                 request.refusal = (Long) Envelope.read(refused.line()).body().get("code");
                 told(refused, null);
             }
             default -> {
-                told(late(first.getKey()), null);
-                if (fate == 3) told(answered(Sort.STORE_AFTER_ALL, first.getKey(), draws.chance(0.5)), null);
+                told(late(call), null);
+                if (fate == 3) told(answered(Sort.STORE_AFTER_ALL, call, draws.chance(0.5)), null);
             }
         }
     }

@@ -4,10 +4,12 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.exercise.echo.Echoing.Exchange;
 import distsys.exercise.echo.Echoing.World;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -18,50 +20,27 @@ import org.junit.jupiter.api.Order;
 /**
  * Write the echo server: challenge 1 of fly.io/dist-sys.
  *
- * <p>What an echo server must do, however often it is asked, and by whomever.
+ * <p>What an echo server must do, however often it is asked, and by any number of clients.
  */
+@Asks(id = "02-echo", title = "02 · the echo server", type = Node.class, answer = "MyEcho",
+        explanation = "Everything the response needs is in the request, so the server remembers nothing: it may crash, be asked twice or "
+                + "serve a thousand clients, and is still right. That is the cheapest kind of fault tolerance there is. Most servers of "
+                + "this course are not so lucky.",
+        visible = @Runs(seeds = 12, length = 4, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 8, nodes = {1, 2, 3, 5}))
 public final class EchoExercise implements Exercise {
 
-    @Override public String id() {
-        return "02-echo";
-    }
-
-    @Override public String title() {
-        return "02 · the echo server";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "MyEcho";
-    }
-
-    @Override public String explanation() {
-        return "Everything the answer needs stands in the request, and so the server remembers nothing: it may crash, be asked twice, "
-                + "serve a thousand clients, and is still right. That is the cheapest kind of fault tolerance there is. Most servers "
-                + "of this course are not so lucky.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(12, 4, 1, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 8, 1, 2, 3, 5);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 1, hints = {
-            "receive(from, ask) is called once for each request that arrives. What do you send?",
-            "A client that asks again under the same number has not heard the first answer. Answer again."})
-    @DisplayName("Every request that arrives is answered, also one that comes again")
+    @Property(kind = Kind.LIVENESS, points = 1, rules = {
+            @Rule(value = "A request that comes again is answered again", mutant = "OnlyOnce"),
+            @Rule(value = "Each client numbers its own requests: equal numbers of two clients are two requests", mutant = "OnePerNumber"),
+            @Rule(value = "Whatever JSON can hold is answered", mutant = "SomeKinds"),
+            @Rule(value = "Each request is answered, however many there are", mutant = "Tires")})
+    @DisplayName("Every request that arrives is answered, even one that has been answered before")
     void answered(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
             if (run.asksAgain()) trial.saw("a request that comes again");
-            if (run.answerLost()) trial.saw("a lost answer");
+            if (run.responseLost()) trial.saw("a lost response");
             allAnswered(run);
             allAnswered(Echoing.of(trial, World.ODD));
         });
@@ -70,17 +49,20 @@ public final class EchoExercise implements Exercise {
     private static void allAnswered(Echoing run) {
         for (Exchange x : run.exchanges()) {
             if (!x.sent().isEmpty() || !run.isDue(x)) continue;
-            throw broken("A request is not answered.", x.client() + " sent " + x.request().payload() + " at "
+            Event again = run.again(x);
+            var unanswered = broken("A request is not answered.", x.client() + " sent " + x.request().payload() + ", which arrived at "
                     + Times.text(x.request().time()) + ", and the server never answered.")
-                    .expected("EchoOk to " + x.client(), "no message").upTo(run.trace(), x.request());
+                    .expected("EchoOk to " + x.client(), "no message");
+            throw again == null ? unanswered.in(run.trace(), x.request()) : unanswered.upTo(run.trace(), x.request(), again);
         }
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Whoever asked is the parameter from.",
-            "One request, one answer: whom else would it help?"})
-    @DisplayName("Whoever asked is answered, once, and nobody else hears of it")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The response goes to the client that sent the request", mutant = "AnswersThePrevious"),
+            @Rule(value = "No other client gets it", mutant = "TellsAll"),
+            @Rule(value = "A request that arrives once is answered once", mutant = "AnswersTwice")})
+    @DisplayName("Only the client that sent the request is answered, and only once")
     void onlyWhoAsked(Trials<Node<?>> trials) {
         trials.ifNever("did your server send anything").each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
@@ -90,9 +72,9 @@ public final class EchoExercise implements Exercise {
                     trial.acted();
                     if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
                     boolean other = !sent.to().equals(x.client());
-                    throw broken(other ? "Somebody is answered who did not ask." : "A request is answered twice.", x.client()
-                            + " asked at " + Times.text(x.request().time()) + ", and the server sent "
-                            + sent.payload() + " to " + sent.to() + ".")
+                    throw broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
+                            + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
+                            + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
                             .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
                             + " messages")
                             .upTo(run.trace(), x.request(), sent);
@@ -102,21 +84,22 @@ public final class EchoExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The number of the request is ask.msgId(). A client takes an answer for the answer to the request whose number it names.",
-            "Do not count yourself: two clients may both be at their first request."})
-    @DisplayName("An answer is an EchoOk that names the request: in_reply_to is its msg_id")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The response is an EchoOk", mutant = "SendsItBack"),
+            @Rule(value = "It carries the number of the request", mutant = "CountsItself")})
+    @DisplayName("The response is an EchoOk that carries the number of the request")
     void namesTheRequest(Trials<Node<?>> trials) {
         trials.ifNever("did your server send anything to a client that had asked").each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
             for (Exchange x : run.exchanges()) {
                 for (Event sent : x.sent()) {
-                    if (sent.to().equals(x.client())) trial.acted();
-                    String named = Echoing.number(sent);
-                    if (named.equals(x.number()) || !sent.to().equals(x.client())) continue;       // to whom is another property
-                    throw broken(named.isEmpty() ? "That is no EchoOk." : "The answer names another request.", x.client() + " asked "
-                            + x.request().payload() + " and was sent " + sent.payload() + ".")
-                            .expected("inReplyTo " + x.number(), named.isEmpty() ? sent.payload() : "inReplyTo " + named)
+                    if (!sent.to().equals(x.client())) continue;                                    // to whom is another property
+                    trial.acted();
+                    Integer named = Echoing.named(sent);
+                    if (named != null && named == x.number()) continue;
+                    throw broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
+                            + x.request().payload() + " and got " + sent.payload() + ".")
+                            .expected("inReplyTo " + x.number(), named == null ? sent.payload() : "inReplyTo " + named)
                             .upTo(run.trace(), x.request(), sent);
                 }
             }
@@ -124,15 +107,16 @@ public final class EchoExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "ask.echo() goes back as it came. Is it always a text? Is it ever empty?",
-            "It is an Object: a text, a number, a list, true, null, whatever JSON holds. Send the object itself."})
-    @DisplayName("What comes back is what was sent, to the letter")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The echo comes back as it was sent: a number stays a number", mutant = "AsText"),
+            @Rule(value = "A text keeps its blanks", mutant = "Trims"),
+            @Rule(value = "A number keeps its fraction", mutant = "WholeNumbers")})
+    @DisplayName("The echo comes back exactly as it was sent")
     void unchanged(Trials<Node<?>> trials) {
         trials.ifNever("did your server send an EchoOk").each(trial -> {
             for (World world : World.values()) {
                 var run = Echoing.of(trial, world);
-                if (run.exchanges().stream().flatMap(x -> x.sent().stream()).anyMatch(e -> !Echoing.number(e).isEmpty())) trial.acted();
+                if (run.exchanges().stream().flatMap(x -> x.sent().stream()).anyMatch(e -> Echoing.named(e) != null)) trial.acted();
                 sameBack(run);
             }
         });
@@ -141,10 +125,10 @@ public final class EchoExercise implements Exercise {
     private static void sameBack(Echoing run) {
         for (Exchange x : run.exchanges()) {
             for (Event sent : x.sent()) {
-                String back = Echoing.echo(sent);
-                if (Echoing.number(sent).isEmpty() || back.equals(x.echo())) continue;             // no EchoOk: another property
-                throw broken("The echo is not what was said.", x.client() + " sent " + x.echo() + " and got " + back + ".")
-                        .expected(x.echo(), back).upTo(run.trace(), x.request(), sent);
+                Integer named = Echoing.named(sent);
+                if (named == null || sent.payload().equals(x.echoOk(named))) continue;             // no EchoOk: another property
+                throw broken("The echo is not what was sent.", x.client() + " sent " + x.request().payload() + " and got " + sent.payload()
+                        + ".").expected(x.echoOk(named), sent.payload()).upTo(run.trace(), x.request(), sent);
             }
         }
     }

@@ -1,14 +1,17 @@
 package distsys.exercise.echo;
 
 import distsys.algo.echo.Asker;
+import distsys.algo.echo.EchoOk;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Outcome;
+import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,11 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
- * Some clients and the echo server under test, over a network that loses and doubles; read off the trace: each request, and what was sent
- * for it.
+ * Some clients and the echo server under test, over a network that loses and duplicates; read off the trace: each request, and what was
+ * sent for it.
  */
 final class Echoing {
 
@@ -30,28 +32,23 @@ final class Echoing {
         /** Whatever else JSON holds; and where there is one client only, now and then many calls. */ ODD
     }
 
-    /** A request that arrived, and what the server sent for it. */
-    record Exchange(Event request, List<Event> sent) {
+    /** A request that arrived, with its number and its echo, and what the server sent for it. */
+    record Exchange(Event request, int number, Object echo, List<Event> sent) {
 
         NodeId client() {
             return request.from();
         }
 
-        String number() {
-            return part(REQUEST, request, 1);
-        }
-
-        String echo() {
-            return part(REQUEST, request, 2);
+        /** The text of an {@code EchoOk} that names this number and holds the echo as it came. */
+        String echoOk(int named) {
+            return Canon.text(new EchoOk(named, echo));
         }
     }
 
-    /** A right server is done after some hundred; clients of one that answers nobody ask for ever. */
+    /** A right server is done after some hundred; clients of one that answers none ask forever. */
     private static final long EVENTS = 2_000, MANY_EVENTS = 6_000;
     /** In the odd world a client on its own makes so many calls, where the trial has this length. */
     private static final int MANY = 150, LONG_RUN = 4;
-    private static final Pattern REQUEST = Pattern.compile("Echo\\(msgId=(-?\\d+), echo=(.*)\\)", Pattern.DOTALL),
-            ANSWER = Pattern.compile("EchoOk\\(inReplyTo=(-?\\d+), echo=(.*)\\)", Pattern.DOTALL);
 
     private final Outcome<Node<?>> outcome;
     private final int clients;
@@ -63,24 +60,32 @@ final class Echoing {
         nodes.add(trial.nodes());
         Draws draws = trial.draws(1 + world.ordinal());
         boolean isLong = world == World.ODD && clients == 1 && trial.length() == LONG_RUN;
+        var says = new ArrayList<List<Object>>();
         for (int i = 0; i < clients; i++) {
-            List<Object> says = said(world, isLong ? MANY : trial.length(), draws);
-            nodes.add(() -> new Asker(says, Duration.ofMillis(60)));
+            List<Object> all = said(world, isLong ? MANY : trial.length(), draws);
+            says.add(all);
+            nodes.add(() -> new Asker(all, Duration.ofMillis(60)));
         }
         outcome = trial.run(trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20))).withLoss(0.2)
                 .withDuplication(0.1).withEvents(isLong ? MANY_EVENTS : EVENTS), nodes);
         for (Event e : trace().events()) {
-            if (e.node() == null || e.node().index() != 0) continue;
-            if (e.kind() == Kind.DELIVER) exchanges.add(new Exchange(e, new ArrayList<>()));
+            // What a server sends itself is its own business.
+            if (e.node() == null || e.node().index() != 0 || e.isMessage() && e.from().equals(e.to())) continue;
+            if (e.kind() == Kind.DELIVER) exchanges.add(exchange(e, says.get(e.from().index() - 1)));
             else if (e.kind() == Kind.SEND && !exchanges.isEmpty()) askedFor(e).sent().add(e);
         }
     }
 
+    private static Exchange exchange(Event request, List<Object> says) {
+        int number = (int) request.message().number("msgId");
+        return new Exchange(request, number, says.get(number - 1), new ArrayList<>());
+    }
+
     /** The request that this answers. It may have come a while ago; if none fits, it is the one that the server heard last. */
     private Exchange askedFor(Event sent) {
-        String number = number(sent);
+        Integer named = named(sent);
         for (Exchange x : exchanges.reversed()) {
-            if (x.sent().isEmpty() && x.client().equals(sent.to()) && x.number().equals(number)) return x;
+            if (x.sent().isEmpty() && x.client().equals(sent.to()) && named != null && x.number() == named) return x;
         }
         return exchanges.getLast();
     }
@@ -106,27 +111,26 @@ final class Echoing {
     }
 
     private static Object odd(Draws draws) {
-        return switch (draws.nextInt(4)) {
+        return switch (draws.nextInt(7)) {
             case 0 -> draws.nextInt(100) + 0.5;
             case 1 -> draws.chance(0.5);
             case 2 -> Map.of("number", draws.nextInt(10));
+            case 3 -> -5_000_000_000L - draws.nextInt(10);
+            case 4 -> "\"Two\"\nlines, " + draws.nextInt(10);
+            case 5 -> List.of(List.of(), "", draws.nextInt(10));
             default -> null;
         };
     }
 
-    /** The number that an answer names; empty if the message is no {@code EchoOk}. */
-    static String number(Event sent) {
-        return part(ANSWER, sent, 1);
-    }
-
-    /** What an answer says back. */
-    static String echo(Event sent) {
-        return part(ANSWER, sent, 2);
-    }
-
-    private static String part(Pattern pattern, Event e, int group) {
-        var found = pattern.matcher(e.payload());
-        return found.matches() ? found.group(group) : "";
+    /** The number that an answer names; null if the message is no {@code EchoOk}. */
+    static Integer named(Event sent) {
+        MessageText message = sent.message();
+        if (!message.type().equals("EchoOk") || !message.has("inReplyTo")) return null;
+        try {
+            return Integer.valueOf(message.text("inReplyTo"));
+        } catch (NumberFormatException e) {
+            return null;                                            // a type of the learner's own, with the same name
+        }
     }
 
     Trace trace() {
@@ -137,7 +141,15 @@ final class Echoing {
         return exchanges;
     }
 
-    /** Whether an answer must be there by now: the run ended by itself, or long after the request. */
+    /** The request that the client sent because this one was not answered; null if there is none. */
+    Event again(Exchange exchange) {
+        for (Event e : trace().ofKind(Kind.SEND)) {
+            if (e.seq() > exchange.request().seq() && exchange.client().equals(e.from())) return e;
+        }
+        return null;
+    }
+
+    /** Whether an answer must be there by now: the run ended on its own, or long after the request. */
     boolean isDue(Exchange exchange) {
         return outcome.ending() == Outcome.Ending.QUIET || 2 * exchange.request().time() < trace().end();
     }
@@ -153,7 +165,7 @@ final class Echoing {
         return false;
     }
 
-    boolean answerLost() {
+    boolean responseLost() {
         return trace().ofKind(Kind.DROP).stream().anyMatch(e -> e.type().equals("EchoOk"));
     }
 }

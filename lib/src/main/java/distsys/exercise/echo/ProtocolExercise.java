@@ -8,11 +8,15 @@ import distsys.exercise.echo.Dialogue.Fate;
 import distsys.exercise.echo.Dialogue.Request;
 import distsys.exercise.echo.Dialogue.Sort;
 import distsys.exercise.echo.Dialogue.Turn;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
+import distsys.trace.Plural;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -23,46 +27,19 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What Maelstrom's protocol asks of a node.
  */
+@Asks(id = "02-protocol", title = "02 · the protocol", type = Speaker.class, answer = "MySpeaker",
+        explanation = "An error code is a statement about the world. A definite one says that nothing happened and nothing will, so the "
+                + "client may send its request again as if for the first time. A node that does not know must say so. Every protocol in "
+                + "this course rests on that difference.",
+        visible = @Runs(seeds = 60, length = 10, nodes = {1, 2}), submission = @Runs(seeds = 400, length = 20, nodes = {1, 2, 3}))
 public final class ProtocolExercise implements Exercise {
 
-    @Override public String id() {
-        return "02-protocol";
-    }
-
-    @Override public String title() {
-        return "02 · the protocol";
-    }
-
-    @Override public Class<?> type() {
-        return Speaker.class;
-    }
-
-    @Override public String answer() {
-        return "MySpeaker";
-    }
-
-    @Override public String explanation() {
-        return "An error code is a statement about the world: a definite one says that nothing happened and never will, so the client "
-                + "may do it again as if for the first time. Who does not know must say so. Every protocol of this course rests on "
-                + "that difference.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 10, 1, 2);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 20, 1, 2, 3);
-    }
-
-    /** Timeout and crash: nobody knows whether it happened. */
-    private static final Set<Long> INDEFINITE = Set.of(0L, 13L);
     private static final Set<Sort> MALFORMED = Set.of(Sort.ECHO_BARE, Sort.UNKNOWN_TYPE, Sort.NO_TYPE, Sort.INIT_AGAIN);
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "init comes once. How do you know that it has come?",
-            "me is null until then. A second init is a request that makes no sense: code 12."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "The first init is answered with init_ok", mutant = "WrongWelcome"),
+            @Rule(value = "Any later init is malformed", mutant = "InitTwice")})
     @DisplayName("The first init is answered with init_ok, and no other one is")
     void initOnce(Trials<Speaker> trials) {
         trials.each(trial -> {
@@ -72,62 +49,67 @@ public final class ProtocolExercise implements Exercise {
                 if (r.sort != Sort.INIT && r.sort != Sort.INIT_AGAIN) continue;
                 boolean welcome = r.answers.stream().anyMatch(e -> e.type().equals("init_ok"));
                 if (welcome == (r.sort == Sort.INIT)) continue;
-                throw broken(welcome ? "A second init is answered with init_ok." : "The node does not begin.", r
-                        + (welcome ? " came when the node had its name already." : " was not answered with init_ok."))
-                        .expected(welcome ? "an error" : "init_ok", welcome ? "init_ok" : r.answers.isEmpty() ? "no answer"
+                throw broken(welcome ? "A second init is answered with init_ok." : "The first init is not answered with init_ok.", r
+                        + (welcome ? " came when the node already had its name." : " is the first message that the node gets."))
+                        .expected(welcome ? "an error" : "init_ok", welcome ? "init_ok" : r.answers.isEmpty() ? "no response"
                         : r.answers.getFirst().type()).in(run.trace(), r.heard);
             }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A client knows which request an answer is for by in_reply_to only. Is it in every answer, errors included?",
-            "When the store's answer comes, whose request was it for? And when it comes after you have said that it is late?",
-            "A request without msg_id wants no answer."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A response names the request in in_reply_to", mutant = "WithoutReplyTo"),
+            @Rule(value = "echo_ok has the same echo", mutant = "EchoesTexts"),
+            @Rule(value = "A request without msg_id gets no response", mutant = "AnswersUnasked"),
+            @Rule(value = "The client is answered when the store has answered", mutant = "DropsResponses"),
+            @Rule(value = "The response goes to the client whose request the store has answered", mutant = "AnswersTheOldest"),
+            @Rule(value = "The client is answered when the store is late", mutant = "SaysNothing"),
+            @Rule(value = "A response from the store that no client waits for any more is ignored", mutant = "AnswersAfterAll")})
     @DisplayName("Each request is answered once, by a message that names it in in_reply_to; an echo comes back as it was sent")
     void answeredOnce(Trials<Speaker> trials) {
         trials.each(trial -> {
             var run = Dialogue.of(trial);
             for (Turn t : run.turns()) {
-                if (t.sort() == Sort.NO_NUMBER) trial.saw("a request that wants no answer");
-                if (t.sort() == Sort.STORE_AFTER_ALL) trial.saw("an answer of the store that comes too late");
+                if (t.sort() == Sort.STORE_AFTER_ALL) trial.saw("a response from the store that comes too late");
+                if (t.sort() != Sort.NO_NUMBER) continue;
+                trial.saw("a request that wants no response");
+                if (t.said().isEmpty()) continue;
+                throw broken("A request without msg_id is answered.", "After " + t.line() + " the node wrote " + t.said().getFirst() + ".")
+                        .expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
             }
             for (var a : run.astray()) {
-                throw broken("An answer to nothing.", run.me() + " told " + a.envelope().dest() + " " + a.envelope().body()
-                        + (a.envelope().inReplyTo() == null ? ", which has no in_reply_to, a whole number."
-                        : ", which names no request of it."))
+                throw broken("A response belongs to no request.", run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
+                        + (a.envelope().inReplyTo() == null ? ", which has no whole number as in_reply_to."
+                        : ", but " + a.envelope().dest() + " has sent no request with that number."))
                         .upTo(run.trace(), a.said());
             }
             for (Request r : run.requests()) {
                 if (r.answers.size() != 1) throw broken(r.answers.isEmpty() ? "A request is not answered."
-                        : "A request is answered twice.", r + " was sent " + r.answers.size() + " answers.")
-                        .expected("one answer", r.answers.size()).in(run.trace(), r.heard);
+                        : "A request is answered twice.", r + " got " + Plural.of(r.answers.size(), "response") + ".")
+                        .expected("one response", r.answers.size()).in(run.trace(), r.heard);
                 Envelope e = r.answers.getFirst();
                 if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")
                         && r.envelope.body().get("echo").equals(e.body().get("echo"))) continue;
-                throw broken("The echo is not what was said.", r + " was answered with " + e.body() + ".")
+                throw broken("The echo is not what was sent.", r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
+                        + ".")
                         .upTo(run.trace(), r.answeredAt.getFirst());
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Every line that hear returns goes to stdout, and stdout is for messages. What is for you goes to System.err.",
-            "An envelope's src is the node's own name. Before init it has none, so it says nothing."})
-    @DisplayName("On stdout there are messages only: own src, a dest that exists, a body with a type")
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "Every line that goes out is a message", mutant = "LogsOnStdout"),
+            @Rule(value = "Its src is the node's name", mutant = "WrongName")})
+    @DisplayName("Only messages go to stdout: src is the node's own name, dest exists, and the body has a type")
     void messagesOnly(Trials<Speaker> trials) {
         trials.ifNever("did your node write a line").each(trial -> {
             var run = Dialogue.of(trial);
             for (Turn t : run.turns()) {
                 for (String line : t.said()) {
                     trial.acted();
-                    Envelope e = line == null ? null : Envelope.read(line);
-                    String wrong = e == null || line.contains("\n") ? "is no message" : !e.src().equals(run.me()) ? "has the src "
-                            + e.src() + ", not the node's own name, " + run.me()
-                            : !run.exists(e.dest()) ? "goes to " + e.dest() + ", which does not exist" : e.type().isEmpty()
-                            ? "has a body without type" : "";
+                    String wrong = wrong(run, line);
                     if (wrong.isEmpty()) continue;
                     throw broken("A line on stdout breaks the protocol.", "After " + t.line() + " the node wrote " + line + ", which "
                             + wrong + ".").upTo(run.trace(), t.heard());
@@ -136,13 +118,21 @@ public final class ProtocolExercise implements Exercise {
         });
     }
 
+    private static String wrong(Dialogue run, String line) {
+        Envelope e = Envelope.read(line);
+        if (e == null || line.contains("\n")) return "is no message";
+        if (!e.src().equals(run.me())) return "has the src " + e.src() + ", not the node's own name, " + run.me();
+        if (!run.exists(e.dest())) return "goes to " + e.dest() + ", which does not exist";
+        return e.type().isEmpty() ? "has a body without type" : "";
+    }
+
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Code 10: I do not know this type. Code 12: I know it, but something is missing.",
-            "Whom could you answer if the line is no JSON, or has no body?",
-            "Envelope.read(line) is null for a line that is no envelope. e.body().containsKey(\"echo\") says whether there is something "
-            + "to echo."})
-    @DisplayName("What is malformed gets the right code: 10 an unknown type, 12 a missing part, silence what is no message at all")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A type that the node does not know gets error 10", mutant = "UnknownIsMalformed"),
+            @Rule(value = "A request without a type gets error 12", mutant = "MissingIsUnknown"),
+            @Rule(value = "An echo request with nothing to echo gets error 12", mutant = "EchoesNothing"),
+            @Rule(value = "A line that is no envelope gets no response", mutant = "AnswersNoise")})
+    @DisplayName("A malformed request gets error 12, an unknown type error 10, and a line that is no message nothing")
     void malformed(Trials<Speaker> trials) {
         trials.ifNever("did your node answer a malformed request").each(trial -> {
             var run = Dialogue.of(trial);
@@ -153,7 +143,7 @@ public final class ProtocolExercise implements Exercise {
                         .expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
             }
             for (Request r : run.requests()) {
-                // that there is no answer is another property
+                // that there is no response is another property
                 if (!MALFORMED.contains(r.sort) || r.answers.isEmpty()) continue;
                 trial.saw("a malformed request");
                 trial.acted();
@@ -161,51 +151,70 @@ public final class ProtocolExercise implements Exercise {
                 long code = r.sort == Sort.UNKNOWN_TYPE ? 10 : 12;
                 if (r.sort == Sort.INIT_AGAIN && !e.type().equals("error")) continue;                   // so is this
                 if (e.type().equals("error") && Long.valueOf(code).equals(e.body().get("code"))) continue;
-                throw broken("A malformed request gets the wrong answer.", r.envelope.src() + " asked " + r.envelope.body()
-                        + " and was told " + e.body() + ".")
-                        .expected("error, code " + code, e.type() + (e.body().containsKey("code") ? ", code " + e.body().get("code") : ""))
-                        .upTo(run.trace(), r.answeredAt.getFirst());
+                String headline = e.body().get("code") instanceof String ? "A code is no number."
+                        : code == 10 ? "An unknown type gets the wrong response." : "A malformed request gets the wrong response.";
+                throw broken(headline, r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body() + ".")
+                        .expected("error, code " + code, kind(e)).upTo(run.trace(), r.answeredAt.getFirst());
             }
         });
     }
 
     @Order(5)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "The store does not answer. Has the value been set? What do you know, and which code says just that?",
-            "Definite codes (11, 12, 14, 20, 22 …) say: it has not happened, and never will. 0 says: no answer in time, I do not know.",
-            "What the store refuses has certainly not happened, and its code says why: pass it on."})
-    @DisplayName("A code tells the truth: the store's own for what it refused, 0 or 13 for what nobody knows, cas_ok only for what is done")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "What the store refuses gets an error with the store's code", mutant = "OneReason"),
+            @Rule(value = "cas_ok is only for what the store has done", mutant = "RefusalIsDone"),
+            @Rule(value = "If the store is late, the code says that it may or may not have happened", mutant = "LateIsDefinite"),
+            @Rule(value = "A compare-and-set is passed on to the store as it came", mutant = "SwapsFromAndTo")})
+    @DisplayName("A code tells the truth: the store's own for a refusal, 0 or 13 for what no node knows, and cas_ok only for what is done")
     void codes(Trials<Speaker> trials) {
         trials.ifNever("did your node answer a compare-and-set").each(trial -> {
             var run = Dialogue.of(trial);
             for (Request r : run.requests()) {
-                if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("A compare-and-set does not reach the store as it was asked for.", r
+                if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("A compare-and-set does not reach the store as it was sent.", r
                         + " was passed on as " + (r.passedOn == null ? "nothing" : r.passedOn.body()) + ".")
                         .expected("type cas, " + asked(r), r.passedOn == null ? "no message to " + Dialogue.STORE : r.passedOn.type()
                         + ", " + asked(r.passedOn.body())).in(run.trace(), r.heard);
                 if (r.fate == Fate.NONE || r.answers.isEmpty()) continue;
                 trial.acted();
                 trial.saw(r.fate == Fate.DONE ? "a compare-and-set that is done" : r.fate == Fate.REFUSED ? "a refusal" : "a silent store");
-                Envelope e = r.answers.getFirst();
-                Object code = e.body().get("code");
-                boolean error = e.type().equals("error");
-                boolean right = switch (r.fate) {
-                    case DONE -> e.type().equals("cas_ok");
-                    case REFUSED -> error && r.refusal.equals(code);
-                    default -> error && code instanceof Long c && INDEFINITE.contains(c);
-                };
-                if (right) continue;
-                String happened = switch (r.fate) {
-                    case DONE -> "was carried out by the store";
-                    case REFUSED -> "was refused by the store with code " + r.refusal;
-                    default -> "was passed to the store, and no answer came in time: it may have been carried out";
-                };
-                throw broken("The answer is not true.", r + " " + happened + "; " + r.envelope.src() + " was told " + e.body() + ".")
-                        .expected(r.fate == Fate.DONE ? "cas_ok" : r.fate == Fate.REFUSED ? "an error with code " + r.refusal
-                        : "an error with code 0 or 13",
-                                error ? "error, code " + code : e.type()).upTo(run.trace(), r.answeredAt.getFirst());
+                if (!isTrue(r)) throw untrue(r).upTo(run.trace(), r.answeredAt.getFirst());
             }
         });
+    }
+
+    private static boolean isTrue(Request r) {
+        Envelope e = r.answers.getFirst();
+        Object code = e.body().get("code");
+        boolean error = e.type().equals("error");
+        return switch (r.fate) {
+            case DONE -> e.type().equals("cas_ok");
+            case REFUSED -> error && r.refusal.equals(code);
+            default -> error && code instanceof Long c && isIndefinite(c);
+        };
+    }
+
+    /** Timeout, crash, and what a node defines itself: it may have happened, or may yet. */
+    private static boolean isIndefinite(long code) {
+        return code == 0 || code == 13 || code >= 1000;
+    }
+
+    private static Violation untrue(Request r) {
+        Envelope e = r.answers.getFirst();
+        String got = kind(e);
+        return switch (r.fate) {
+            case DONE -> broken("What was done is not acknowledged.", r + " was carried out by the store; " + r.envelope.src() + " got "
+                    + e.body() + ".").expected("cas_ok", got);
+            case REFUSED -> broken("A refusal is not passed on.", r + " was refused by the store with code " + r.refusal + "; "
+                    + r.envelope.src() + " got " + e.body() + ".").expected("an error with code " + r.refusal, got);
+            default -> broken("The node claims to know what it cannot know.", r + " was passed on to the store, and no response came in "
+                    + "time: it may have been carried out. " + r.envelope.src() + " got " + e.body() + ".")
+                    .expected("an error with code 0 or 13", got);
+        };
+    }
+
+    private static String kind(Envelope e) {
+        Object code = e.body().get("code");
+        return e.type() + (code == null ? "" : code instanceof String ? ", and as its code the text \"" + code + "\"" : ", code " + code);
     }
 
     private static boolean isPassedOn(Request r) {

@@ -5,10 +5,12 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.echo.Reading;
 import distsys.algo.echo.Results;
 import distsys.algo.echo.Targets;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Draws;
 import org.junit.jupiter.api.DisplayName;
@@ -17,80 +19,62 @@ import org.junit.jupiter.api.Order;
 /**
  * Say what a table of results says.
  *
- * <p>What a reading must say: the gravest thing that a table shows.
+ * <p>What a reading must say: the most serious thing that a table shows.
  */
+@Asks(id = "02-results", title = "02 · reading results", type = Reading.class, answer = "MyReading",
+        explanation = "Lost, stale and never read are three things. A lost value was known, and is gone. A stale one arrived late, which "
+                + "costs only latency. If a value was never read, you cannot tell. And a table in which no value became stable has shown "
+                + "nothing, good or bad.",
+        visible = @Runs(seeds = 80, length = 4, nodes = 1), submission = @Runs(seeds = 600, length = 8, nodes = 1))
 public final class ResultsExercise implements Exercise {
 
-    @Override public String id() {
-        return "02-results";
-    }
-
-    @Override public String title() {
-        return "02 · reading results";
-    }
-
-    @Override public Class<?> type() {
-        return Reading.class;
-    }
-
-    @Override public String answer() {
-        return "MyReading";
-    }
-
-    @Override public String explanation() {
-        return "Lost, stale and never read are three things. What is lost was known, and is gone; what is stale came late, and costs "
-                + "latency only; of what was never read nobody can tell. And a table in which nothing became stable has shown nothing, "
-                + "good or bad.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(80, 4, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(600, 8, 1);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Which of the columns speaks of a value that was known and is gone?",
-            "Stale values were seen late, and of never-read ones nobody can tell: neither is lost."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "A stale value is not lost", mutant = "StaleIsLost"),
+            @Rule(value = "A value that was never read is not lost", mutant = "NeverReadIsLost"),
+            @Rule(value = "A lost value is the most serious failure", mutant = "UnknownFirst")})
     @DisplayName("It says \"lost\" if and only if a value was lost")
     void lost(Trials<Reading> trials) {
         judge(trials, "lost");
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "What would a test show in which no value ever was to be seen?",
-            "Nothing lost and nothing stable is no pass: nothing was tested."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "If no value became stable, nothing was shown", mutant = "NothingIsWell"),
+            @Rule(value = "A stale value became stable late, but it did", mutant = "StaleIsUnknown"),
+            @Rule(value = "Nothing shown is more serious than low availability", mutant = "AvailabilityFirst")})
     @DisplayName("It says \"unknown\" if and only if nothing was lost and nothing became stable")
     void unknown(Trials<Reading> trials) {
         judge(trials, "unknown");
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A share of all requests: what is in the denominator?",
-            "A request of unknown fate (info) did not succeed, as far as its client knows.",
-            "In Java 9 / 10 is 0. And at least means that just as much will do."})
-    @DisplayName("It says \"availability\" if and only if nothing graver is wrong and too few of all requests succeeded")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "All requests count, including those of unknown fate", mutant = "WithoutInfo"),
+            @Rule(value = "A request of unknown fate has not succeeded", mutant = "InfoIsOk"),
+            @Rule(value = "The fraction is compared exactly", mutant = "Rounds"),
+            @Rule(value = "Just as many as the target are enough", mutant = "JustEnough"),
+            @Rule(value = "Low availability is more serious than many messages", mutant = "MessagesFirst")})
+    @DisplayName("It says \"availability\" if and only if nothing more serious is wrong and too few of all requests succeeded")
     void availability(Trials<Reading> trials) {
         judge(trials, "availability");
     }
 
     @Order(4)
-    @Property(kind = Kind.BUDGET, points = 1, hints = {"Fewer than n means that n itself is too many."})
-    @DisplayName("It says \"messages\" if and only if nothing graver is wrong and there were not fewer messages a request than asked for")
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "The messages per request must be below the target", mutant = "JustAsMany"),
+            @Rule(value = "Too many messages are more serious than latency", mutant = "LatencyFirst")})
+    @DisplayName("It says \"messages\" if and only if nothing more serious is wrong and the messages per request are not below the target")
     void messages(Trials<Reading> trials) {
         judge(trials, "messages");
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "There are two targets of latency. A good median says nothing of the slowest value.",
-            "Less than n means that n itself is too slow."})
-    @DisplayName("It says \"latency\" if and only if only the median or the slowest value is too slow")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "The slowest value counts as well as the median", mutant = "MedianOnly"),
+            @Rule(value = "The median counts as well as the slowest value", mutant = "SlowestOnly"),
+            @Rule(value = "Both must be below their targets", mutant = "JustAsSlow")})
+    @DisplayName("It says \"latency\" if and only if nothing else is wrong and the median or the slowest value is not below its target")
     void latency(Trials<Reading> trials) {
         judge(trials, "latency");
     }
@@ -102,17 +86,18 @@ public final class ResultsExercise implements Exercise {
                 boolean whole = i < trial.length();
                 Targets asked = whole ? asked(draws, 1, 0.99, 0.9, 0.5) : asked(fine, 0.999, 0.995, 0.975, 0.625);
                 Results results = drawn(whole ? draws : fine, asked);
+                if (!isClear(results, asked)) continue;
                 String truth = truth(results, asked), said = trial.make().failed(results, asked);
                 trial.saw(truth);
                 if (word.equals(truth) == word.equals(said)) continue;
-                throw broken("That is not what the table says.", results + ", asked for: " + asked + ".").expected(truth, said);
+                throw broken("That is not what the table says.", results + ", and the targets are " + asked + ".").expected(truth, said);
             }
         });
     }
 
     private static Targets asked(Draws draws, double... shares) {
-        return new Targets(shares[draws.nextInt(shares.length)], 20 + draws.nextInt(11), 400 + draws.nextInt(7) * 100,
-                600 + draws.nextInt(15) * 100);
+        int median = 400 + draws.nextInt(7) * 100;
+        return new Targets(shares[draws.nextInt(shares.length)], 20 + draws.nextInt(11), median, median + (1 + draws.nextInt(12)) * 100);
     }
 
     /** Numbers near the targets, on both sides and on them: a table a week has more of those than chance would give. */
@@ -129,6 +114,15 @@ public final class ResultsExercise implements Exercise {
 
     private static int near(Draws draws, int value) {
         return value - 1 + draws.nextInt(3);
+    }
+
+    /** Whether the fraction is on one side of its target however it is computed: that 0.9 is no exact double is no matter here. */
+    private static boolean isClear(Results r, Targets asked) {
+        int all = r.ok() + r.fail() + r.info();
+        double target = asked.okFraction();
+        boolean below = (double) r.ok() / all < target;
+        return below == r.ok() < target * all && below == 100.0 * r.ok() / all < 100 * target
+                && below == (double) (all - r.ok()) / all > 1 - target;
     }
 
     private static String truth(Results r, Targets asked) {

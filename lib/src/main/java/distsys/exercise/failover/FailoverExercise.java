@@ -5,10 +5,11 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.failover.Controller;
 import distsys.exercise.failover.Service.Lead;
 import distsys.exercise.failover.Service.Weather;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.trace.Times;
 import java.time.Duration;
@@ -16,40 +17,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** A controller that names another primary, and loses nothing that was confirmed. */
+@Asks(id = "59-failover", title = "59 · a controller that fences", type = Controller.class, answer = "MyController",
+        explanation = "The old primary may be alive, and nobody can ask it. But it needs one of the two others to confirm anything. "
+                + "When both obey a new epoch, it is harmless, and what it had confirmed is in one of their logs. What is left "
+                + "open: the controller itself may fail.",
+        visible = @Runs(seeds = 25, length = 1, nodes = 1), submission = @Runs(seeds = 250, length = 1, nodes = 1))
 public final class FailoverExercise implements Exercise {
 
     /** A second after the last sign of life somebody else must lead: patience, and some messages. */
     private static final Duration SOON = Duration.ofSeconds(1);
-
-    @Override public String id() {
-        return "59-failover";
-    }
-
-    @Override public String title() {
-        return "59 · a controller that fences";
-    }
-
-    @Override public Class<?> type() {
-        return Controller.class;
-    }
-
-    @Override public String answer() {
-        return "MyController";
-    }
-
-    @Override public String explanation() {
-        return "The old primary may be alive, and nobody can ask it. But it needs one of the two others to confirm anything. When both "
-                + "obey a new epoch, it is harmless, and what it had confirmed is in one of their logs. What is left open: the "
-                + "controller itself may fail.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(25, 1, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(250, 1, 1);
-    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, hints = {

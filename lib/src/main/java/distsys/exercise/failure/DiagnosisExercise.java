@@ -4,11 +4,14 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.failure.Answer;
 import distsys.algo.failure.Diagnosis;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.trace.Plural;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -18,70 +21,44 @@ import org.junit.jupiter.api.Order;
  *
  * <p>What a diagnosis must say: the smallest class that explains all of what was seen.
  */
+@Asks(id = "14-diagnosis", title = "14 · the diagnosis", type = Diagnosis.class, answer = "MyDiagnosis",
+        explanation = "The classes are nested, so one strong symptom decides: a single wrong answer makes the failure Byzantine, however "
+                + "many answers are missing. And a crash is always a guess: if the next answer does arrive, it was an omission.",
+        visible = @Runs(seeds = 60, length = 6, nodes = 2), submission = @Runs(seeds = 400, length = 12, nodes = 2))
 public final class DiagnosisExercise implements Exercise {
 
-    @Override public String id() {
-        return "14-diagnosis";
-    }
-
-    @Override public String title() {
-        return "14 · the diagnosis";
-    }
-
-    @Override public Class<?> type() {
-        return Diagnosis.class;
-    }
-
-    @Override public String answer() {
-        return "MyDiagnosis";
-    }
-
-    @Override public String explanation() {
-        return "The classes are nested, so one strong symptom decides: a single wrong answer makes it Byzantine, however many are missing. "
-                + "And a crash is always a guess, for the next answer may still come: then it was an omission.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 6, 2);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 2);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Which answers make an accusation at all?",
-            "A wrong answer decides, whatever else is missing or late: only the largest class allows it."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A wrong answer is a Byzantine failure, whatever else is late or missing", mutant = "LateFirst"),
+            @Rule(value = "Nothing but a wrong answer is one", mutant = "Paranoid")})
     @DisplayName("It says \"byzantine\" if and only if some answer is wrong")
     void byzantine(Trials<Diagnosis> trials) {
         judge(trials, "byzantine");
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "An answer that comes after the bound did come: it is not missing.",
-            "Late and missing answers together are a timing failure: what is missing can be taken for infinitely late, but what is late "
-            + "not for missing."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A right answer after more than boundMillis is a timing failure, whatever is missing", mutant = "MissingFirst"),
+            @Rule(value = "An answer after exactly boundMillis is in time", mutant = "JustTooLate"),
+            @Rule(value = "The bound is the one that is passed", mutant = "OneBound")})
     @DisplayName("It says \"timing\" if and only if all answers are right and some are late")
     void timing(Trials<Diagnosis> trials) {
         judge(trials, "timing");
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Was there an answer after the silence? To a later question?",
-            "After a crash nothing comes, ever. So compare the last question that was answered with the first that was not."})
-    @DisplayName("It says \"omission\" if and only if answers are missing, a later one is not, and all are right and in time")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "A missing answer before one that arrived is an omission", mutant = "SilenceIsDeath"))
+    @DisplayName("It says \"omission\" if and only if an answer is missing, one to a later question is not, and all are right and in time")
     void omission(Trials<Diagnosis> trials) {
         judge(trials, "omission");
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Silence to the end, and not one thing wrong before it.",
-            "A process may be silent from the first question on: then there are no answers at all."})
-    @DisplayName("It says \"crash\" if and only if it falls silent for good, and nothing else was wrong")
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "Answers that are missing from some question on, up to the last one, are a crash", mutant = "LooksBetween"),
+            @Rule(value = "Answers can overtake each other", mutant = "InOrder")})
+    @DisplayName("It says \"crash\" if and only if the answers are missing from some question on, and nothing else is wrong")
     void crash(Trials<Diagnosis> trials) {
         judge(trials, "crash");
     }
@@ -92,12 +69,24 @@ public final class DiagnosisExercise implements Exercise {
             String truth = seen.truth();
             trial.saw(truth);
             if (seen.overtaken()) trial.saw("an answer that overtook another");
+            if (seen.isJustInTime()) trial.saw("an answer just in time");
             String said = trial.make().of(seen.questions(), seen.bound(), seen.answers());
             if (word.equals(truth) == word.equals(said)) return;
-            throw broken("That is another class.", seen.questions() + " questions, bound " + seen.bound() + " ms, answers: "
-                    + told(seen) + ".")
+            throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(seen.questions(), "question")
+                    + ", bound " + seen.bound() + " ms. Answers in the order of arrival: " + told(seen) + ".")
                     .expected(truth, said).in(seen.trace());
         });
+    }
+
+    private static String named(String diagnosis) {
+        return switch (diagnosis) {
+            case "none" -> "no failure";
+            case "crash" -> "a crash";
+            case "omission" -> "an omission";
+            case "timing" -> "a timing failure";
+            case "byzantine" -> "a Byzantine failure";
+            case null, default -> "anything else";
+        };
     }
 
     private static String told(Examination seen) {
@@ -106,6 +95,6 @@ public final class DiagnosisExercise implements Exercise {
     }
 
     private static String told(Answer a) {
-        return "to " + a.question() + " after " + a.millis() + " ms" + (a.right() ? "" : " (wrong)");
+        return "to question " + a.question() + " after " + a.millis() + " ms" + (a.right() ? "" : " (wrong)");
     }
 }

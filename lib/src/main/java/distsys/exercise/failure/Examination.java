@@ -20,8 +20,10 @@ import java.util.function.Supplier;
 /** A process under examination in which something goes wrong, or nothing; what it answered, and what that is. */
 final class Examination {
 
-    /** In milliseconds. Answers to later questions can come first where it is longer than the 100 ms between two questions. */
-    private static final List<Integer> BOUNDS = List.of(50, 120, 500, 500);
+    /** In milliseconds. Longer ones than the 100 ms between two questions leave an answer time to be overtaken. */
+    private static final List<Integer> BOUNDS = List.of(50, 120, 600, 1_000);
+    /** The longest delay of a message, so that questions arrive in order: else a crash could leave a gap before an answer. */
+    private static final int LONGEST = 45;
 
     private static final int SUSPECT = 1;
 
@@ -31,9 +33,13 @@ final class Examination {
 
     private Examination(Trial<Diagnosis> trial) {
         questions = 3 + trial.length();
-        bound = trial.draws(2).pick(BOUNDS);
+        Draws draws = trial.draws(2);
+        bound = draws.pick(BOUNDS);
+        // Where every message takes half of it, every answer comes after exactly that time.
+        var latency = draws.nextInt(4) == 0 ? Distribution.constant(Duration.ofMillis(bound / 2))
+                : Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(Math.min(LONGEST, bound * 2 / 5)));
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Examiner(questions), Suspect::new);
-        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(bound * 2 / 5)))
+        var settings = trial.settings().withLatency(latency)
                 .withFaults(faults(trial.draws(1))).withUntil(Duration.ofMillis(100L * questions + 1_500 + 4L * bound));
         Outcome<Node<?>> outcome = trial.run(settings, nodes);
         trace = outcome.trace();
@@ -47,19 +53,33 @@ final class Examination {
     /** Up to three faults; what they lead to is read off the answers, for some meet no question. */
     private List<Fault> faults(Draws draws) {
         var faults = new ArrayList<Fault>();
+        int silentFrom = questions + 1;
         for (int i = draws.nextInt(4); i > 0; i--) {
             int first = 1 + draws.nextInt(questions);
-            Duration from = Duration.ofMillis(100L * first - 40), until = Duration.ofMillis(100L * (first + 1 + draws.nextInt(2)) - 40);
-            switch (draws.nextInt(7)) {
-                case 0 -> faults.add(new Fault.Crash(from, null, SUSPECT));
+            Duration from = before(first), until = before(first + 1 + draws.nextInt(2));
+            switch (draws.nextInt(8)) {
+                case 0 -> {
+                    faults.add(new Fault.Crash(from, null, SUSPECT));
+                    silentFrom = Math.min(silentFrom, first);
+                }
                 case 1 -> faults.add(new Fault.Crash(from, until, SUSPECT));
                 case 2 -> faults.add(new Fault.Cut(from, until, List.of(0), List.of(SUSPECT), draws.chance(0.5)));
-                case 3 -> faults.add(new Fault.Slow(from, until, SUSPECT, Duration.ofMillis(bound + 10 + draws.nextInt(200))));
-                case 4 -> faults.add(new Fault.Pause(from, until, SUSPECT));
+                case 3, 4 -> faults.add(new Fault.Slow(from, until, SUSPECT, Duration.ofMillis(bound + 10 + draws.nextInt(200))));
+                case 5 -> faults.add(new Fault.Pause(from, until, SUSPECT));
                 default -> faults.add(new Fault.Byzantine(from, until, SUSPECT, Lie.LIE));
             }
         }
+        // The last answer but one comes last, and still in time.
+        if (bound > 500 && silentFrom > 2 && draws.chance(0.7)) {
+            faults.add(new Fault.Lag(before(silentFrom - 2), before(silentFrom - 1), List.of(SUSPECT), List.of(0),
+                    Duration.ofMillis(200 + draws.nextInt(200))));
+        }
         return faults;
+    }
+
+    /** When no question is on its way, and this one is the next. */
+    private static Duration before(int question) {
+        return Duration.ofMillis(100L * question - 40);
     }
 
     Trace trace() {
@@ -70,7 +90,7 @@ final class Examination {
         return questions;
     }
 
-    /** Within so many milliseconds a process without failure answers; a message takes two fifths of it at most. */
+    /** A process without failures answers after at most so many milliseconds. */
     int bound() {
         return bound;
     }
@@ -79,7 +99,12 @@ final class Examination {
         return answers;
     }
 
-    /** Whether an answer came before that to an earlier question. */
+    /** Whether an answer took exactly as long as it may. */
+    boolean isJustInTime() {
+        return answers.stream().anyMatch(a -> a.millis() == bound);
+    }
+
+    /** Whether an answer arrived before that to an earlier question. */
     boolean overtaken() {
         for (int i = 1; i < answers.size(); i++) if (answers.get(i).question() < answers.get(i - 1).question()) return true;
         return false;

@@ -3,8 +3,8 @@ package distsys.exercise.fallacies;
 import distsys.algo.fallacies.Forger;
 import distsys.algo.fallacies.Gate;
 import distsys.algo.fallacies.Office;
-import distsys.algo.fallacies.Registry;
 import distsys.algo.fallacies.Report.There;
+import distsys.algo.fallacies.Report.Where;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/** A registry, an office, two gates, a forger, and some tills under test; read off the trace: what was booked, and what must not be. */
+/** A registry, an office, three gates, a forger, and some tills under test; read off the trace: what was booked, and what must not be. */
 final class Reporting {
 
     /** What else happens in a run, each in its own world so that a failure has one reason. */
@@ -33,7 +34,7 @@ final class Reporting {
         /** Letters come that no office wrote, and true ones twice; messages get lost. */ FORGED,
         /**
          * Messages get lost and doubled; at some time the first gate goes and the second takes over, which speaks another version and holds
-         * less.
+         * less; in half of the runs a third one follows, which speaks the first one's version again and holds more.
          */
         MOVING
     }
@@ -41,8 +42,7 @@ final class Reporting {
     /** A line in the books. */
     record Entry(Event event, NodeId till, int number, long cents) {}
 
-    private static final int REGISTRY = 0, OFFICE = 1, GATE = 2, NEXT = 3, FORGER = 4, TILLS = 5;
-    private static final int MOST = 3, MOST_NEXT = 2;
+    private static final int GATE = 2, NEXT = 3, LAST = 4, TILLS = 6;
     private static final List<String> SECRETS = List.of("pepper", "salt", "sugar");
     /** A right till is done after some hundred; one that never ends is cut here. */
     private static final long EVENTS = 4_000;
@@ -52,55 +52,72 @@ final class Reporting {
     /** So many alarms after the last booking show that nothing more will come of them. */
     private static final int ALARMS_TO_SEE = 6;
     /** One sale in five is one whose cents do not fit into 32 bits. */
-    private static final int LARGE = 30_000_000;
+    private static final int LARGE = 30_000_000, LARGEST = 40_000_000;
 
     private final Outcome<Node<?>> outcome;
     private final List<List<Integer>> sales = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
     private final World world;
+    /** Where the office and the forger are: 1 or 5, so that a till cannot know a letter by its sender. */
+    private final int officeAt, forgerAt;
+    /** How many sales a message to the first gate can hold. */
+    private final int most;
 
     private Reporting(Trial<Node<?>> trial, World world) {
         this.world = world;
         Draws draws = trial.draws(1);
         for (int i = 0; i < trial.size(); i++) sales.add(drawn(trial.length(), draws));
         int version = world == World.MOVING ? 1 + draws.nextInt(2) : 1;
-        Duration moves = world == World.MOVING ? Duration.ofMillis(5 + draws.nextInt(95)) : null;
+        Duration first = Duration.ofMillis(5 + draws.nextInt(95)), second = first.plusMillis(50 + draws.nextInt(250));
+        boolean movesAgain = trial.draws(4).chance(0.5);
+        List<Duration> moves = world != World.MOVING ? List.of() : movesAgain ? List.of(first, second) : List.of(first);
+        most = 2 + draws.nextInt(4);
         boolean losesMany = world == World.MOVING && trial.draws(3).nextInt(4) == 0;
         String secret = trial.draws(2).pick(SECRETS);
-        NodeId office = NodeId.of(OFFICE);
+        officeAt = trial.draws(5).chance(0.5) ? 1 : 5;
+        forgerAt = 6 - officeAt;
+        NodeId office = NodeId.of(officeAt);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        nodes.add(() -> new Registry(moves, new There(NodeId.of(GATE), MOST), new There(NodeId.of(NEXT), MOST_NEXT)));
-        nodes.add(() -> new Office(secret));
-        nodes.add(() -> new Gate(office, version, MOST));
-        nodes.add(() -> new Gate(office, 3 - version, MOST_NEXT));
+        nodes.add(() -> new Directory(moves, List.of(new There(NodeId.of(GATE), most), new There(NodeId.of(NEXT), most - 1),
+                new There(NodeId.of(LAST), most + 1))));
+        nodes.add(() -> new Gate(office, version, most));
+        nodes.add(() -> new Gate(office, 3 - version, most - 1));
+        nodes.add(() -> new Gate(office, version, most + 1));
         List<NodeId> tills = new ArrayList<>();
         for (int i = 0; i < trial.size(); i++) tills.add(NodeId.of(TILLS + i));
-        nodes.add(() -> new Forger(Duration.ofMillis(7), world == World.FORGED ? 25 : 0, tills));
+        int letters = world == World.FORGED ? 25 : 0;
+        Supplier<Node<?>> writes = () -> new Office(secret), forges = () -> new Forger(Duration.ofMillis(7), letters, tills);
+        nodes.add(1, officeAt == 1 ? writes : forges);
+        nodes.add(officeAt == 1 ? forges : writes);
         for (List<Integer> ofTill : sales) nodes.add(trial.nodes(secret, ofTill));
         outcome = trial.run(losesMany ? network(trial.settings(), moves).withLoss(MANY).withEvents(EVENTS_OF_MANY)
                 : network(trial.settings(), moves), nodes);
-        for (Event e : trace().ofKind(Kind.LOG)) if (e.node().index() == OFFICE) read(e);
+        for (Event e : trace().ofKind(Kind.LOG)) if (e.node().index() == officeAt) read(e);
     }
 
     static Reporting of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Reporting(trial, world));
     }
 
-    private Settings network(Settings calm, Duration moves) {
+    private Settings network(Settings calm, List<Duration> moves) {
         Settings all = calm.withEvents(EVENTS);
         return switch (world) {
-            case CALM -> all;
+            // From till to gate to office to till: at most 30 ms, and on every other network just that.
+            case CALM -> calm.seed() % 2 == 0 ? all : all.withLatency(Distribution.constant(Duration.ofNanos(9_900_000)));
             case FORGED -> all.withLoss(0.1).withDuplication(0.1)
                     .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(6)));
             case MOVING -> all.withLoss(0.1).withDuplication(0.1)
                     .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(6)))
-                    .withFaults(List.of(new Fault.Crash(moves, null, GATE)));
+                    .withFaults(IntStream.range(0, moves.size())
+                            .<Fault>mapToObj(i -> new Fault.Crash(moves.get(i), null, GATE + i)).toList());
         };
     }
 
     private static List<Integer> drawn(int length, Draws draws) {
         var amounts = new ArrayList<Integer>();
-        for (int i = 0; i < length; i++) amounts.add(draws.chance(0.2) ? LARGE + draws.nextInt(1_000) : 1 + draws.nextInt(100));
+        for (int i = 0; i < length; i++) {
+            amounts.add(draws.chance(0.2) ? LARGE + draws.nextInt(LARGEST - LARGE + 1) : 1 + draws.nextInt(100));
+        }
         return List.copyOf(amounts);
     }
 
@@ -166,7 +183,7 @@ final class Reporting {
 
     /** The fewest that will do: one question, and full messages. */
     long fewest(NodeId till) {
-        return 1 + (sales(till).size() + MOST - 1) / MOST;
+        return 1 + (sales(till).size() + most - 1) / most;
     }
 
     List<NodeId> tills() {
@@ -183,19 +200,45 @@ final class Reporting {
         return trace().ofKind(Kind.SEND).stream().anyMatch(e -> e.type().equals("Speak"));
     }
 
-    /** Whether the second gate passed something on: the move came while there was work to do. */
-    boolean moved() {
-        return trace().ofKind(Kind.SEND).stream().anyMatch(e -> e.node().index() == NEXT && e.type().equals("Enter"));
+    /** Whether this gate, 2 or 3, passed something on: the move came while there was work to do. */
+    boolean moved(int gate) {
+        return trace().ofKind(Kind.SEND).stream().anyMatch(e -> e.node().index() == GATE - 1 + gate && e.type().equals("Enter"));
     }
 
     /** Whether a forged letter came to a till before its sales were booked. */
     boolean forgedInTime() {
         long last = entries.isEmpty() ? Long.MAX_VALUE : entries.getLast().event().seq();
-        return trace().ofKind(Kind.DELIVER).stream().anyMatch(e -> e.from().index() == FORGER && e.seq() < last);
+        return trace().ofKind(Kind.DELIVER).stream().anyMatch(e -> e.from().index() == forgerAt && e.seq() < last);
     }
 
     /** Whether some sale is worth more cents than 32 bits hold. */
     boolean large() {
         return sales.stream().anyMatch(ofTill -> ofTill.stream().anyMatch(amount -> amount >= LARGE));
+    }
+
+    /** A registry whose gates move more than once. */
+    private static final class Directory extends Node<Object> {
+
+        private record Move() {}
+
+        private final List<Duration> moves;
+        private final List<There> gates;
+        private int open;
+
+        Directory(List<Duration> moves, List<There> gates) {
+            this.moves = moves;
+            this.gates = gates;
+        }
+
+        @Override protected void start() {
+            if (!moves.isEmpty()) after(moves.getFirst(), new Move());
+        }
+
+        @Override protected void receive(NodeId from, Object msg) {
+            if (msg instanceof Where) send(from, gates.get(open));
+            if (!(msg instanceof Move)) return;
+            open++;
+            if (open < moves.size()) after(moves.get(open).minus(moves.get(open - 1)), msg);
+        }
     }
 }

@@ -3,6 +3,7 @@ package distsys.exercise.gfs;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.gfs.Chunk;
+import distsys.algo.gfs.Data;
 import distsys.algo.gfs.Primary;
 import distsys.algo.gfs.Primary.Done;
 import distsys.algo.gfs.Primary.Failed;
@@ -10,10 +11,12 @@ import distsys.algo.gfs.Primary.NextChunk;
 import distsys.exercise.gfs.Appends.Answer;
 import distsys.exercise.gfs.Appends.Attempt;
 import distsys.exercise.gfs.Appends.Wrote;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import distsys.trace.Times;
@@ -27,48 +30,24 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Ghemawat, Gobioff and Leung, "The Google File System", 2003, §3.3.
  */
+@Asks(id = "20-append", title = "20 · the primary of a record append", type = Primary.class, answer = "MyPrimary",
+        explanation = "A record that failed is neither removed nor repaired: the client sends it again, and it goes to the end once "
+                + "more. So a primary needs no memory of what went wrong, and the file has gaps and duplicates. What is left open: a "
+                + "secondary that never answers. Then the client gives up after a while and asks the master, which chooses another "
+                + "primary.",
+        visible = @Runs(seeds = 40, length = 10, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 14, nodes = {1, 2, 3, 5}))
 public final class AppendExercise implements Exercise {
 
     private static final String WROTE = "did your primary write anything";
     /** A message and its answer take no longer, with the least that a run waits. */
     private static final Duration SOON = Duration.ofMillis(7);
 
-    @Override public String id() {
-        return "20-append";
-    }
-
-    @Override public String title() {
-        return "20 · the primary of a record append";
-    }
-
-    @Override public Class<?> type() {
-        return Primary.class;
-    }
-
-    @Override public String answer() {
-        return "MyPrimary";
-    }
-
-    @Override public String explanation() {
-        return "A record that failed is neither removed nor repaired: the client sends it again, and it goes to the end once more. So a "
-                + "primary needs no memory of what went wrong, and the file has gaps and duplicates. What is left open: a secondary that "
-                + "never answers. Then the client gives up after a while and asks the master, which chooses another primary.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 10, 1, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 14, 1, 2, 3, 5);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "The client waits for Done, Failed or NextChunk. Who knows when all secondaries have said something?",
-            "forward(…) returns a Mutation, and stored(…) gets the same one from each secondary. A map from it to the client and the "
-                    + "number of answers that are missing will do."})
-    @DisplayName("Each append has one answer, and it is Done if the record fits and all disks write")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Each append gets exactly one answer", mutant = "Twice"),
+            @Rule(value = "Done(data, offset) when all three have the record, whatever else is being written", mutant = "OneByOne"),
+            @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")})
+    @DisplayName("Each append gets one answer: Done if the record fits and all disks write")
     void answers(Trials<Primary> trials) {
         trials.each(trial -> {
             var run = Appends.of(trial);
@@ -76,28 +55,43 @@ public final class AppendExercise implements Exercise {
             for (Attempt a : run.attempts) {
                 if (a.answers().size() != 1) {
                     boolean none = a.answers().isEmpty();
-                    throw broken(none ? "A client waits for ever." : "A client got two answers.", a.client() + " asked " + a.primary()
+                    throw broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
                             + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
                             : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
                             .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
                             .toNanos()));
                 }
                 Answer answer = a.answers().getFirst();
+                if (!a.data().equals(named(answer.message()))) {
+                    throw broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                            + " to append " + a.data().name() + ", and got " + answer.message() + ".")
+                            .expected(a.data(), named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+                }
                 if (!(answer.message() instanceof Failed)) continue;
                 boolean led = run.leads(a.primary(), a.at()) && run.leads(a.primary(), answer.at());
                 trial.saw(led ? "a disk that refuses" : "a primary without a lease");
                 if (!led || run.refuses(null, a.at(), answer.at())) continue;
-                throw broken("An append failed without need.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
-                        + " to append " + a.data().name() + ". It had the lease, and all disks were writing; the answer was Failed.")
+                throw broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                        + " to append " + a.data().name() + ". It had the lease, and no disk refused to write, but the answer was Failed.")
                         .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
             }
         });
     }
 
+    /** The record that an answer is about; null if it says none. */
+    private static Data named(Object answer) {
+        return switch (answer) {
+            case Done(var data, _) -> data;
+            case Failed(var data) -> data;
+            case NextChunk(var data) -> data;
+            default -> null;
+        };
+    }
+
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Done is a promise about three disks. Which of them had the record when your primary said so?",
-            "Wait for stored(…) from every secondary, and say Done only if ok was true each time. Answers to two attempts may mix."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The record goes to the same place on the two others, and the answer waits for both", mutant = "Majority"),
+            @Rule(value = "An answer to one attempt says nothing about another attempt", mutant = "Mixed")})
     @DisplayName("Done means: all three replicas have the record at that offset, and keep it")
     void everywhere(Trials<Primary> trials) {
         trials.ifNever("did your primary say Done").each(trial -> {
@@ -127,10 +121,10 @@ public final class AppendExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Where does your primary's replica end at this moment? length(chunk) knows.",
-            "A record that failed on one replica is still on the others. The next one goes behind it, also if it is the same again."})
-    @DisplayName("Whatever the primary writes goes to the end of its replica, a second attempt too")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A record goes to the end of your replica", mutant = "Reuses"),
+            @Rule(value = "A second attempt is treated like any other record, even if the first one succeeded", mutant = "Remembers")})
+    @DisplayName("Whatever the primary writes goes to the end of its replica, even a second attempt")
     void end(Trials<Primary> trials) {
         trials.ifNever(WROTE).each(trial -> {
             var run = Appends.of(trial);
@@ -141,14 +135,24 @@ public final class AppendExercise implements Exercise {
                 throw broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
                         + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event());
             }
+            for (Attempt a : run.attempts) {
+                if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof Done(_, int offset))) continue;
+                Duration sent = run.sent(a, a.answers().getFirst());
+                if (!has(run, a.primary(), a, offset, a.at()) || run.appended(a, offset, sent)) continue;
+                throw broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
+                        + a.data().name() + ". The answer was Done, at block " + offset + " of chunk " + a.chunk()
+                        + ", but there it had been before, and " + a.primary() + " wrote nothing.")
+                        .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+            }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A chunk has Chunk.BLOCKS blocks. How many are left, and what becomes of them if the record needs more?",
-            "Data.padding(n) is a record of n empty blocks. Write and forward it like any other; nobody waits for its answers."})
-    @DisplayName("NextChunk is said where a record does not fit, and then all three replicas are padded to the end")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "NextChunk(data) is only for a record that does not fit", mutant = "OffByOne"),
+            @Rule(value = "The rest of the chunk is padded on all three replicas", mutant = "PadsAlone"),
+            @Rule(value = "NextChunk(data) does not wait for the others", mutant = "WaitsForPadding")})
+    @DisplayName("NextChunk is the immediate answer if a record does not fit, and all three replicas are padded to the end")
     void fills(Trials<Primary> trials) {
         trials.ifNever("did your primary say NextChunk").each(trial -> {
             var run = Appends.of(trial);
@@ -156,7 +160,12 @@ public final class AppendExercise implements Exercise {
                 if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
                 trial.acted();
                 trial.saw("a record that does not fit");
-                Duration sent = run.sent(a, a.answers().getFirst());
+                Duration sent = run.sent(a, a.answers().getFirst()), came = run.came(a);
+                if (sent.compareTo(came) > 0) {
+                    throw broken("NextChunk comes late.", a.primary() + " received " + a.data().name() + " at " + Times.text(came)
+                            + ", and did not say NextChunk until " + Times.text(sent) + ".")
+                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+                }
                 int before = run.at(a.primary(), a.chunk(), sent.minusNanos(1)).length();
                 if (before + a.data().blocks() <= Chunk.BLOCKS) {
                     throw broken("There was room.", a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
@@ -166,6 +175,7 @@ public final class AppendExercise implements Exercise {
                 for (NodeId replica : run.replicas()) {
                     int length = run.at(replica, a.chunk(), sent.plus(SOON)).length();
                     if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, sent.plus(SOON))) continue;
+                    if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
                     throw broken("A replica was not padded.", a.primary() + " said NextChunk at " + Times.text(sent) + ". A little later "
                             + replica + " had " + length + " blocks in chunk " + a.chunk() + ".")
                             .expected(Chunk.BLOCKS, length).upTo(run.trace, run.trace.lastBy(sent.plus(SOON).toNanos()));
@@ -175,10 +185,10 @@ public final class AppendExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The master may have made another chunkserver the primary. How would yours know?",
-            "leads(chunk) is true as long as the lease lasts. Ask before anything is written; without it the answer is Failed."})
-    @DisplayName("Without a lease nothing is written")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "If the lease has expired, nothing is written", mutant = "ForEver"),
+            @Rule(value = "If the lease has expired, the answer is Failed(data), even if the chunk is full", mutant = "RoomFirst")})
+    @DisplayName("Without a lease nothing is written, and the answer is Failed")
     void lease(Trials<Primary> trials) {
         trials.ifNever(WROTE).each(trial -> {
             var run = Appends.of(trial);
@@ -188,8 +198,15 @@ public final class AppendExercise implements Exercise {
                 Duration time = Duration.ofNanos(w.event().time());
                 if (!run.follows(w.node(), time)) continue;
                 throw broken("A chunkserver without a lease wrote.", w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
-                        + ". " + (w.node().index() == 1 ? "Its lease had run out by " + Times.text(run.changes.plusMillis(3)) + "."
+                        + ". " + (w.node().index() == 1 ? "Its lease had expired by " + Times.text(run.changes.plusMillis(3)) + "."
                         : "It had no lease yet.")).upTo(run.trace, w.event());
+            }
+            for (Attempt a : run.attempts) {
+                if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
+                Duration sent = run.sent(a, a.answers().getFirst());
+                if (!run.follows(a.primary(), sent)) continue;
+                throw broken("A chunkserver without a lease decided.", a.primary() + " said NextChunk at " + Times.text(sent)
+                        + " without a lease.").expected("Failed", "NextChunk").upTo(run.trace, run.trace.lastBy(sent.toNanos()));
             }
         });
     }

@@ -29,12 +29,15 @@ import java.util.regex.Pattern;
 
 /**
  * A few clients append to the same file on three chunkservers of the learner's class, one of which has a disk that is full for a while. The
- * first is the primary of all chunks until its lease runs out, then the second is. Who wrote what and when is read off the trace.
+ * first is the primary of all chunks until its lease expires, then the second is. Now and then a client appends a record again that is
+ * there already. Who wrote what and when is read off the trace.
  */
 final class Appends {
 
-    /** So many chunks there are: far more than can be filled. */
+    /** How many chunks there are: far more than can be filled. */
     private static final int CHUNKS = 30;
+    /** The number of the first chunk in half of the runs; it is 0 in the others. */
+    private static final int LARGE = 1_000;
     /** Between two leases lies more time than any message takes. */
     private static final Duration GAP = Duration.ofMillis(20);
     static final Duration END = Duration.ofSeconds(3);
@@ -49,7 +52,7 @@ final class Appends {
      * A replica was changed.
      *
      * @param length how many blocks it had before
-     * @param orders whether it did so of its own accord, as a primary does, and not because another one told it to
+     * @param orders whether it did so on its own initiative, as a primary does, and not because the primary told it to
      */
     record Wrote(Event event, NodeId node, int chunk, Data data, int offset, int length, boolean orders) {}
 
@@ -57,9 +60,11 @@ final class Appends {
     private static final class Granter extends Node<Object> {
         private record Change() {}
 
+        private final int first;
         private final Duration lasts;
 
-        Granter(Duration lasts) {
+        Granter(int first, Duration lasts) {
+            this.first = first;
             this.lasts = lasts;
         }
 
@@ -71,7 +76,7 @@ final class Appends {
         private void grant(int primary, int version, int millis) {
             var secondaries = new ArrayList<>(members().subList(1, 4));
             secondaries.remove(members().get(primary));
-            for (int chunk = 0; chunk < CHUNKS; chunk++) {
+            for (int chunk = first; chunk < first + CHUNKS; chunk++) {
                 send(members().get(primary), new Lease(chunk, version, List.copyOf(secondaries), millis));
             }
         }
@@ -81,7 +86,10 @@ final class Appends {
         }
     }
 
-    /** Appends some records, each until that has succeeded. When the primary changes it hears of it too early or too late. */
+    /**
+     * Appends some records, each until that has succeeded, and some of them once more after that, as a client does whose answer was lost.
+     * When the primary changes it hears of it too early or too late.
+     */
     private static final class Customer extends Node<Object> {
         private record Next() {}
 
@@ -89,9 +97,11 @@ final class Appends {
         private final Duration moves;
         private final List<Attempt> attempts = new ArrayList<>();
         private int number, chunk;
+        private boolean again;
         private Data data;
 
-        Customer(int records, Duration moves) {
+        Customer(int first, int records, Duration moves) {
+            chunk = first;
             this.records = records;
             this.moves = moves;
         }
@@ -111,12 +121,17 @@ final class Appends {
             attempts.getLast().answers.add(new Answer(message, now()));
             if (attempts.getLast().answers.size() > 1) return;              // one too many: the check will say so
             switch (message) {
-                case Done done -> data = null;
+                case Done done -> {
+                    again = !again && random().chance(0.2);
+                    if (!again) data = null;
+                }
                 case NextChunk next -> chunk++;
                 case Failed failed -> { }
                 default -> throw new IllegalArgumentException("a client does not understand " + message);
             }
-            if (data != null || number < records) after(random().delay(Duration.ZERO, Duration.ofMillis(8)), new Next());
+            // Half of them try again immediately, while the answers to the first attempt may still be on their way to the primary.
+            Duration pause = random().delay(Duration.ZERO, Duration.ofMillis(8));
+            if (data != null || number < records) after(random().chance(0.5) ? Duration.ofNanos(1) : pause, new Next());
         }
     }
 
@@ -129,15 +144,16 @@ final class Appends {
 
     private Appends(Trial<Primary> trial) {
         Keyed draws = trial.draws(1);
+        int first = draws.chance(0.5) ? LARGE : 0;
         changes = Duration.ofMillis(20 + draws.nextInt(15 * trial.length()));
         Duration fills = Duration.ofMillis(10 + draws.nextInt(15 * trial.length()));
         full = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        nodes.add(() -> new Granter(changes));
+        nodes.add(() -> new Granter(first, changes));
         for (int i = 0; i < 3; i++) nodes.add(trial.nodes());
         for (int i = 0; i < trial.size(); i++) {
             Duration moves = changes.plusMillis(draws.nextInt(50) - 10);
-            nodes.add(() -> new Customer(trial.length(), moves));
+            nodes.add(() -> new Customer(first, trial.length(), moves));
         }
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3));
         Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFaults(List.of(full)).withUntil(END), nodes);
@@ -206,6 +222,22 @@ final class Appends {
             if (over && later && w.node.equals(node) && w.chunk == attempt.chunk) return Duration.ofNanos(w.event.time());
         }
         return END;
+    }
+
+    /** When the primary received this attempt; at the end if it has not. */
+    Duration came(Attempt attempt) {
+        for (Event e : trace.ofKind(Kind.DELIVER)) {
+            boolean asked = attempt.client.equals(e.from()) && attempt.primary.equals(e.node()) && e.type().equals("Append");
+            if (asked && trace.event(e.cause()).time() == attempt.at.toNanos()) return Duration.ofNanos(e.time());
+        }
+        return END;
+    }
+
+    /** Whether the primary itself wrote the record there in reply to this attempt. */
+    boolean appended(Attempt attempt, int offset, Duration by) {
+        return writes.stream().anyMatch(w -> w.orders && w.node.equals(attempt.primary) && w.chunk == attempt.chunk
+                && w.data.equals(attempt.data) && w.offset == offset && w.event.time() >= attempt.at.toNanos()
+                && w.event.time() <= by.toNanos());
     }
 
     /** When this answer was sent. */

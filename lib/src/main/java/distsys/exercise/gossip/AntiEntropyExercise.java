@@ -4,10 +4,12 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.exercise.gossip.Town.Fate;
 import distsys.exercise.gossip.Town.Story;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -17,62 +19,40 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Write a node that keeps a copy of what all have: push-pull anti-entropy with digests. */
+@Asks(id = "30-anti-entropy", title = "30 · the copy that repairs itself", type = Node.class, answer = "Gossiper",
+        explanation = "No node remembers what it has told the others, so it cannot remember that wrongly. What is left to get right: "
+                + "which of two items is newer, and that a deletion is an item, too. Still open: deletions that are kept forever fill "
+                + "the database, and digests grow with it. The paper has dormant death certificates for the one, "
+                + "and Merkle trees help with the other.",
+        visible = @Runs(seeds = 30, length = 4, nodes = {3, 6, 10}), submission = @Runs(seeds = 200, length = 6, nodes = {3, 6, 10}))
 public final class AntiEntropyExercise implements Exercise {
 
-    @Override public String id() {
-        return "30-anti-entropy";
-    }
-
-    @Override public String title() {
-        return "30 · the copy that repairs itself";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "Gossiper";
-    }
-
-    @Override public String explanation() {
-        return "Nobody remembers who was told what, so nothing can be remembered wrongly. What is left to get right: which of two "
-                + "items is newer, and that a deletion is an item, too. Still open: deletions that are kept for ever fill the database, "
-                + "and digests grow with it. The paper has dormant death certificates for the one, and Merkle trees help with the other.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(30, 4, 3, 6, 10);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(200, 6, 3, 6, 10);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A digest says two things at once: what the other has, and by its gaps what it lacks.",
-            "Answer a Digest with Items: what is newer with you, and in wanted the keys that are newer with the other. Who gets "
-                    + "wanted keys sends their items.",
-            "Clients write at any time. So take an item only if it is newer than what you have when it arrives."})
-    @DisplayName("When two have talked, both have the newest of everything")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Answer a digest with what is newer on your side, including keys that the digest does not name",
+                    mutant = "KnownOnly"),
+            @Rule(value = "Ask in wanted for the keys that are newer on the other side", mutant = "NeverAsks"),
+            @Rule(value = "Send the items that the other node wants", mutant = "NeverSendsBack"),
+            @Rule(value = "Send a death certificate like any other item", mutant = "HidesDeaths"),
+            @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")})
+    @DisplayName("When two nodes have talked, both have the newest item of every key")
     void bothWays(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var met = Encounter.of(trial);
             if (!met.happened()) {
-                throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls nobody.",
-                        "In 2.9 s it sent its only peer no Digest.").expected("a Digest every second", "none").in(met.trace());
+                throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
+                        "In 2.9 s it did not send its only peer a Digest.").expected("a Digest every second", "none").in(met.trace());
             }
             trial.saw(met.wasCalled() ? "a call to your node" : "a call from your node");
             String who = met.wasCalled() ? "n1 sent your node its digest" : "Your node sent n1 its digest, and n1 answered with Items";
             if (!met.owed().isEmpty()) {
-                throw broken("The other still lacks something.", who + ". 0.4 s later n1 has not been sent what it lacked of " + met.owed()
-                        + ".")
+                throw broken("The other node still lacks something.", who + ". 0.4 s later n1 has not been sent what it lacked of "
+                        + met.owed() + ".")
                         .expected("items of " + met.owed(), "none").in(met.trace());
             }
             if (!met.missed().isEmpty()) {
-                throw broken("Your node still lacks something.", who + ". 0.4 s later your node has not the newest of " + met.missed()
-                        + ".")
+                throw broken("Your node still lacks something.", who + ". 0.4 s later your node does not have the newest of "
+                        + met.missed() + ".")
                         .expected("the newest of " + met.missed(), "something older, or nothing").in(met.trace());
             }
             if (!met.undone().isEmpty()) {
@@ -84,17 +64,18 @@ public final class AntiEntropyExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Clocks may be a minute apart. What else tells the later of two writes at different nodes, if the second node knew the "
-                    + "first value?",
-            "The new item's number is one more than that of the item it replaces; 1 if there is none."})
-    @DisplayName("What was written last, when all knew the value before, is read everywhere")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A new value is newer than the one that the node has, whoever wrote that", mutant = "OwnNumbers"),
+            @Rule(value = "No clock decides which value is newer", mutant = "ByTheClock"),
+            @Rule(value = "A value that is written after a deletion is newer than the death certificate", mutant = "ForgetsDeath")})
+    @DisplayName("The last value written is read everywhere, if all nodes knew the one before")
     void newest(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var town = Town.of(trial);
             for (Story story : town.stories()) {
-                if (story.fate() != Fate.ONCE && story.fate() != Fate.AGAIN) continue;
+                if (story.fate() == Fate.DELETED || story.fate() == Fate.TWICE_AT_ONCE) continue;
                 if (story.fate() == Fate.AGAIN) trial.saw("a value that is replaced");
+                if (story.fate() == Fate.REVIVED) trial.saw("a value after a deletion");
                 int node = town.differs(story.key(), story.last());
                 if (node >= 0) throw wrong("An old value has won.", town, story, node);
             }
@@ -103,16 +84,15 @@ public final class AntiEntropyExercise implements Exercise {
 
     private static Violation wrong(String headline, Town town, Story story, int node) {
         Event write = town.written(story);
-        return broken(headline, "At " + Times.text(write.time()) + " a client let " + story.key() + " have " + story.last() + " at "
-                + write.node()
-                + ". " + Town.QUIET.toSeconds() + " s later n" + node + " says " + town.said(node, story.key()) + ".")
+        return broken(headline, "At " + Times.text(write.time()) + " a client " + (story.last() == null ? "deleted " + story.key()
+                : "set " + story.key() + " to " + story.last()) + " at " + write.node() + ". At "
+                + Times.text(Town.END.toNanos()) + " n" + node + " says " + town.said(node, story.key()) + ".")
                 .expected(story.last(), town.said(node, story.key())).in(town.trace(), write);
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Who has not heard of a deletion still has the old value. What does it see in the digest of one who has deleted it?",
-            "Do not remove the key. Keep an item whose value is null: it has a number, and it wins like any other."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A deleted key keeps an item: a death certificate with the value null", mutant = "Removes")})
     @DisplayName("What was deleted stays deleted")
     void deleted(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -127,10 +107,9 @@ public final class AntiEntropyExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Two items may have the same number. Which of the two wins must not depend on who has which.",
-            "Item.isNewerThan and Version.compareTo look at the writer, too, when the numbers are equal."})
-    @DisplayName("Of two values written at the same time all keep the same one")
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "If two items have the same number, the writer decides, on every node alike", mutant = "NoTieBreak")})
+    @DisplayName("If two values are written at the same time, all nodes keep the same one")
     void agree(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var town = Town.of(trial);
@@ -141,7 +120,7 @@ public final class AntiEntropyExercise implements Exercise {
                 int node = town.differs(story.key(), first);
                 if (first != null && node < 0) continue;
                 Event write = town.written(story);
-                throw broken("The copies differ for ever.", "At " + Times.text(write.time()) + " two clients wrote " + story.key()
+                throw broken("The copies differ forever.", "At " + Times.text(write.time()) + " two clients wrote " + story.key()
                         + " at two nodes. Half a minute later n0 "
                         + "says " + town.said(0, story.key()) + (node < 0 ? "." : ", and n" + node + " says "
                                 + town.said(node, story.key()) + "."))
@@ -152,35 +131,43 @@ public final class AntiEntropyExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 1, hints = {
-            "What does a call cost when both have the same?",
-            "Begin with a Digest, not with Items, and answer it only if there is something to send or to ask for."})
-    @DisplayName("When all have the same, digests are all that is sent")
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "A node calls with a digest, not with its items", mutant = "SendsAll"),
+            @Rule(value = "A node that has nothing to send and nothing to ask for does not answer a digest", mutant = "AlwaysAnswers"),
+            @Rule(value = "The answer to a digest holds only items that are newer", mutant = "SendsTheRest")})
+    @DisplayName("Nodes send only items that the other one lacks, and only digests when all have the same")
     void frugal(Trials<Node<?>> trials) {
         trials.ifNever("did one of your nodes call another").each(trial -> {
+            var met = Encounter.of(trial);
+            if (!met.surplus().isEmpty()) {
+                throw broken("Items are sent that no node needs.", "Your node knew which versions n1 has, and sent it items of "
+                        + met.surplus() + ", which n1 has in the same version or a later one.")
+                        .expected("only newer items", "items of " + met.surplus()).in(met.trace());
+            }
             var town = Town.of(trial);
             if (town.trace().events().stream().anyMatch(e -> e.type().equals("Digest"))) trial.acted();
             Event sent = town.needless();
             if (sent == null) return;
-            throw broken("Items are sent that nobody needs.", "For " + (Town.QUIET.toSeconds() - 3) + " s nobody has written anything. At "
-                    + Times.text(sent.time()) + " " + sent.node() + " sends " + sent.to() + " Items all the same.").expected("no Items",
+            throw broken("Items are sent that no node needs.", "The last write was at " + Times.text(town.lastWrite().toNanos()) + ". At "
+                    + Times.text(sent.time()) + " " + sent.node() + " still sends " + sent.to() + " Items.").expected("no Items",
                             "Items")
                     .in(town.trace(), sent);
         });
     }
 
     @Order(6)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "Whom does each node call in the first second? And in the second?",
-            "anyPeer() draws anew each time, and each node has draws of its own."})
-    @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all or is called by all")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "Each node calls a random node, not the one that all the others call", mutant = "SameOrder"),
+            @Rule(value = "A node calls one other node per round", mutant = "CallsAll"),
+            @Rule(value = "A node calls a different node from round to round", mutant = "Neighbour")})
+    @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all the others or is called by all")
     void mixes(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var crowd = Crowd.of(trial);
             var criers = crowd.criers();
             if (!criers.isEmpty()) {
                 Event call = criers.get(criers.firstKey());
-                throw broken("One node calls everybody.", "At " + Times.text(call.time()) + " " + call.node()
+                throw broken("One node calls all the others.", "At " + Times.text(call.time()) + " " + call.node()
                         + " has called more than half of " + Crowd.NODES + " nodes within a second. If all do so, twice the nodes send "
                         + "four times the messages.")
                         .expected("a call a second", "more than " + Crowd.NODES / 2).in(crowd.trace(), call);
@@ -188,14 +175,13 @@ public final class AntiEntropyExercise implements Exercise {
             var rushes = crowd.rushes();
             if (rushes.size() > Crowd.ROUNDS / 2) {
                 Event call = rushes.get(rushes.lastKey());
-                throw broken("All call the same node.", "In " + rushes.size() + " of " + Crowd.ROUNDS + " seconds more than half of "
+                throw broken("All nodes call the same one.", "In " + rushes.size() + " of " + Crowd.ROUNDS + " seconds more than half of "
                         + Crowd.NODES + " nodes call the same one; at " + Times.text(call.time()) + " that is " + call.to() + ".")
                         .expected("calls that spread", "a rush").in(crowd.trace(), call);
             }
             if (crowd.know() >= Crowd.NODES) return;
-            throw broken("The news is slow.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later " + crowd.know() + " of "
-                    + Crowd.NODES
-                    + " nodes know it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());
+            throw broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
+                    + crowd.know() + " of " + Crowd.NODES + " nodes have it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());
         });
     }
 }

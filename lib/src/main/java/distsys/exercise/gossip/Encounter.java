@@ -25,9 +25,9 @@ final class Encounter {
 
     /**
      * A key is with one of the two only, the same with both, or newer with one. Or it is newer with us until clients write it at the node
-     * under test, while our answer is on its way.
+     * under test, while our answer is on its way. Or clients have deleted it there, and we have the old value.
      */
-    private enum Place { THEIRS, OURS, SAME, THEIRS_IS_NEWER, OURS_IS_NEWER, OVERTAKEN }
+    private enum Place { THEIRS, OURS, SAME, THEIRS_IS_NEWER, OURS_IS_NEWER, OVERTAKEN, DELETED }
 
     /** What our node does: writes to the other as a client would, waits until it is called, and then answers, or calls itself. */
     private static final class Peer extends Node<Object> {
@@ -42,6 +42,8 @@ final class Encounter {
         private final List<String> asked = new ArrayList<>();
         /** What the node under test ought to send, and has not yet. */
         private final TreeSet<String> owed = new TreeSet<>();
+        /** What the node under test sent, though ours had the same or something newer. */
+        private final TreeSet<String> surplus = new TreeSet<>();
         /** What clients have written while our answer was on its way. */
         private final TreeSet<String> overtaken = new TreeSet<>();
         private boolean met, asking;
@@ -56,6 +58,7 @@ final class Encounter {
                 if (place == Place.OURS) return;
                 send(OTHER, new Sync.Write(key, key + "-1"));
                 if (place == Place.THEIRS_IS_NEWER) send(OTHER, new Sync.Write(key, key + "-2"));
+                if (place == Place.DELETED) send(OTHER, new Sync.Write(key, null));
             });
         }
 
@@ -72,7 +75,7 @@ final class Encounter {
                 }
                 case Sync.Answer(Object value) when asking -> read.put(asked.get(read.size()), value);
                 case Sync _ -> { }                              // answers to writes, and further calls
-                default -> throw new IllegalArgumentException("not a word of Sync");
+                default -> { }
             }
         }
 
@@ -80,17 +83,19 @@ final class Encounter {
             met = true;
             places.forEach((key, place) -> {
                 Version v = versions.get(key);
+                if (v == null && place == Place.DELETED) return;                    // another property judges lost deletions
                 if (v == null && place != Place.OURS) v = new Version(1, OTHER);    // it says nothing of a key that it has
                 switch (place) {
                     case OURS -> items.put(key, new Item(key + "-ours", 1, id()));
                     case SAME -> items.put(key, new Item(key + "-1", v.number(), v.by()));
                     case OURS_IS_NEWER, OVERTAKEN -> items.put(key, new Item(key + "-ours", v.number() + 1, id()));
-                    case THEIRS_IS_NEWER -> items.put(key, new Item(key + "-1", v.number() - 1, v.by()));
+                    case THEIRS_IS_NEWER, DELETED -> items.put(key, new Item(key + "-1", v.number() - 1, v.by()));
                     case THEIRS -> { }
                 }
-                boolean isOwed = place == Place.THEIRS || place == Place.THEIRS_IS_NEWER;
+                boolean isOwed = place == Place.THEIRS || place == Place.THEIRS_IS_NEWER || place == Place.DELETED;
                 if (isOwed) owed.add(key);
-                expected.put(key, isOwed ? key + (place == Place.THEIRS ? "-1" : "-2") : items.get(key).value());
+                if (place == Place.DELETED) expected.put(key, null);
+                else expected.put(key, isOwed ? key + (place == Place.THEIRS ? "-1" : "-2") : items.get(key).value());
             });
             var mine = new TreeMap<String, Version>();
             items.forEach((key, item) -> mine.put(key, item.version()));
@@ -101,6 +106,9 @@ final class Encounter {
 
         private void take(SortedMap<String, Item> theirs, List<String> wanted) {
             owed.removeIf(key -> theirs.containsKey(key) && Objects.equals(theirs.get(key).value(), expected.get(key)));
+            for (String key : theirs.keySet()) {
+                if (met && List.of(Place.SAME, Place.OURS, Place.OURS_IS_NEWER).contains(places.get(key))) surplus.add(key);
+            }
             if (wanted.isEmpty()) return;
             var sent = only(Place.values());
             sent.keySet().retainAll(wanted);
@@ -166,6 +174,11 @@ final class Encounter {
     /** Keys of which our node was not sent what it lacked. */
     List<String> owed() {
         return List.copyOf(peer.owed);
+    }
+
+    /** Keys whose items our node was sent for nothing. */
+    List<String> surplus() {
+        return List.copyOf(peer.surplus);
     }
 
     /** Keys of which the node under test still has something old, or nothing, after the conversation. */

@@ -32,6 +32,7 @@ final class Town {
         /** Written once. */ ONCE,
         /** Written again when all have the first value. */ AGAIN,
         /** Deleted when all have it. */ DELETED,
+        /** Deleted when all have it, and written again at the same node. */ REVIVED,
         /** Written at two nodes before either can know of the other. */ TWICE_AT_ONCE
     }
 
@@ -41,7 +42,10 @@ final class Town {
      */
     static final Duration QUIET = Duration.ofSeconds(15);
 
-    private static final Duration LATER = QUIET.plusSeconds(2), END = LATER.plus(QUIET);
+    private static final Duration LATER = QUIET.plusSeconds(2);
+
+    /** When every key is read at every node. */
+    static final Duration END = LATER.plus(QUIET);
 
     /** A key's fate, its last value, and when and where that was written. */
     record Story(String key, Fate fate, Object last, Duration at, int node) {}
@@ -82,7 +86,7 @@ final class Town {
                     var asked = waiting.getOrDefault(from, new ArrayDeque<>()).poll();
                     if (asked instanceof Sync.Read(String key)) read.computeIfAbsent(from, _ -> new TreeMap<>()).put(key, value);
                 }
-                default -> throw new IllegalArgumentException("a client is told answers only");
+                default -> { }
             }
         }
     }
@@ -90,7 +94,9 @@ final class Town {
     private Town(Trial<Node<?>> trial) {
         Draws draws = trial.draws(1);
         var orders = new ArrayList<Order>();
-        for (int i = 0; i < trial.length(); i++) plan("k" + i, Fate.values()[draws.nextInt(4)], trial.size(), draws, orders);
+        for (int i = 0; i < trial.length(); i++) {
+            plan("k" + i, Fate.values()[draws.nextInt(Fate.values().length)], trial.size(), draws, orders);
+        }
         for (int node = 0; node < trial.size(); node++) {
             for (String key : stories.keySet()) orders.add(new Order(END, node, new Sync.Read(key)));
         }
@@ -116,6 +122,10 @@ final class Town {
         if (fate == Fate.ONCE) {
             stories.put(key, new Story(key, fate, key + "-old", at, first));
             return;
+        }
+        if (fate == Fate.REVIVED) {
+            orders.add(new Order(then, second, new Sync.Write(key, null)));
+            then = then.plusMillis(1);
         }
         Object value = fate == Fate.DELETED ? null : key + "-new";
         orders.add(new Order(then, second, new Sync.Write(key, value)));
@@ -154,7 +164,12 @@ final class Town {
     /** When the last write of a story reached its node. */
     Event written(Story story) {
         return trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Write") && e.node().index() == story.node()
-                && e.payload().contains("\"" + story.key() + "\"")).reduce((a, b) -> b).orElseThrow();
+                && e.message().text("key").equals(story.key())).reduce((a, b) -> b).orElseThrow();
+    }
+
+    /** When a client wrote for the last time. */
+    Duration lastWrite() {
+        return stories.values().stream().map(Story::at).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
     }
 
     /** The first items that one node sent another when all had been equal for long; null if there are none. */

@@ -6,11 +6,14 @@ import distsys.algo.hat.AtomicServer;
 import distsys.algo.hat.PageReader.Seen;
 import distsys.algo.hat.Write;
 import distsys.exercise.hat.Pages.Held;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.trace.Event;
 import distsys.trace.Times;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -20,46 +23,21 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Bailis et al., "Highly available transactions", 2013, §5.1.2.
  */
+@Asks(id = "53-atomic-view", title = "53 · transactions that are seen whole", type = AtomicServer.class, answer = "MyServer",
+        explanation = "No write is shown before every server has its whole transaction. So a reader that has seen one part can get the "
+                + "rest from any server, without waiting. The price is age: while one server is cut off, readers see nothing new, "
+                + "and writers do not see their own writes. One question is left open: a server that never comes back has to be "
+                + "struck off the list, and that takes agreement.",
+        visible = @Runs(seeds = 60, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 4}))
 public final class AtomicViewExercise implements Exercise {
 
-    @Override public String id() {
-        return "53-atomic-view";
-    }
-
-    @Override public String title() {
-        return "53 · transactions that are seen whole";
-    }
-
-    @Override public Class<?> type() {
-        return AtomicServer.class;
-    }
-
-    @Override public String answer() {
-        return "MyServer";
-    }
-
-    @Override public String explanation() {
-        return "Nothing is shown before every server has it. So whoever has seen a part can have the rest from any server, and none has "
-                + "to wait. The price is age: while one server is cut off, nobody sees anything new, and writers do not see their own "
-                + "writes. What is left open: a server that never comes back. Somebody has to strike it off the list, and that takes "
-                + "agreement.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 6, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 10, 2, 3, 4);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "The reader had seen one write of this transaction. Which server showed it, and what did this server have at that moment?",
-            "A transaction may be shown when every server has said that it has all of it.",
-            "The server that is asked may have the write and not know yet that all others have it. If the reader wants at least this "
-                    + "transaction, the write can be given to this reader all the same."})
-    @DisplayName("Who has seen one write of a transaction sees the others, too")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A transaction is shown only when every server has all of it", mutant = "WholeHere"),
+            @Rule(value = "tellAll says that all writes of a transaction are here, not only one", mutant = "NoSiblings"),
+            @Rule(value = "You are also told about your own calls of tellAll", mutant = "AllButOne"),
+            @Rule(value = "A reader who has seen a transaction gets its write of this key, or a later one", mutant = "IgnoresAtLeast")})
+    @DisplayName("A reader who has seen one write of a transaction sees the others, too")
     void whole(Trials<AtomicServer> trials) {
         trials.ifNever("did a reader see a transaction of several keys").each(trial -> {
             var pages = Pages.of(trial);
@@ -73,53 +51,55 @@ public final class AtomicViewExercise implements Exercise {
                 trial.acted();
                 if (!s.isTorn()) continue;
                 Write known = s.because();
-                throw broken("A transaction was seen half done.", "Transaction " + known.transaction() + " wrote "
-                        + String.join(" and ", known.keys()) + ". A reader had seen its " + known.key() + ", and at "
-                        + Times.text(s.asked()) + " asked " + s.server() + " for " + s.key() + ". It got "
-                        + (s.write() == null ? "nothing." : "that of transaction " + s.write().transaction() + "."))
-                        .expected("transaction " + known.transaction() + " or later", s.write() == null ? "nothing" : "transaction "
-                                + s.write().transaction()).upTo(pages.trace, pages.event(s));
-            }
-        });
-    }
-
-    @Order(2)
-    @Property(kind = Kind.LIVENESS, points = 3, hints = {
-            "What was your server waiting for when it was asked?",
-            "read(…) has to call answer(…) each time, before it returns, with what the server has now."})
-    @DisplayName("Each server answers at once, even if it is cut off from the others")
-    void answers(Trials<AtomicServer> trials) {
-        trials.each(trial -> {
-            var pages = Pages.of(trial);
-            for (Seen s : pages.seen) {
-                if (s.answered() != null) continue;
-                throw broken("A reader got no answer.", s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
-                        + (s.because() == null ? "" : ", of transaction " + s.atLeast() + " or later") + ". No answer came within "
-                        + Times.text(Pages.PATIENCE) + ", and the way there and back takes less.")
+                String got = s.write() == null ? "nothing" : "the write of transaction " + s.write().transaction();
+                throw broken("Half of a transaction was seen.", "Transaction " + known.transaction() + " wrote "
+                        + String.join(", ", known.keys()) + ". A reader had seen its write of " + known.key() + ". At "
+                        + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + ".")
+                        .expected("the write of transaction " + known.transaction() + ", or a later one", got)
                         .upTo(pages.trace, pages.event(s));
             }
         });
     }
 
+    @Order(2)
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+            @Rule(value = "Every read is answered before read(…) returns", mutant = "Waits"),
+            @Rule(value = "That is so even while some servers cannot reach each other", mutant = "Locks"),
+            @Rule(value = "A key that holds nothing yet is answered with null", mutant = "SilentIfEmpty")})
+    @DisplayName("Every read is answered before read(…) returns, even if the server is cut off from the others")
+    void answers(Trials<AtomicServer> trials) {
+        trials.each(trial -> {
+            var pages = Pages.of(trial);
+            Event read = pages.unanswered();
+            if (read == null) return;
+            var asked = read.message();
+            throw broken("A read was not answered.", read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
+                    + (asked.number("atLeast") == 0 ? "" : ", of transaction " + asked.number("atLeast") + " or a later one")
+                    + ". read(…) has to call answer(…) once before it returns, with what is here.").upTo(pages.trace, read);
+        });
+    }
+
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 3, hints = {
-            "All messages have arrived by then. Which of them did this server not count?",
-            "Messages overtake each other. Another server's word on a transaction can come before its writes, and an older transaction can "
-                    + "be complete after a later one."})
-    @DisplayName("In the end each server shows the latest write of each key")
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+            @Rule(value = "Messages overtake each other: another server may have a transaction before its writes come here",
+                    mutant = "ForgetsEarly"),
+            @Rule(value = "Of two writes of a key, the one with the larger transaction number is the later one", mutant = "LastToCome"),
+            @Rule(value = "Eventually every server shows the latest write of each key", mutant = "AllOrNothing")})
+    @DisplayName("Eventually every server shows the latest write of each key")
     void shows(Trials<AtomicServer> trials) {
         trials.each(trial -> {
             var pages = Pages.of(trial);
             for (Held h : pages.held) {
                 int latest = pages.last.getOrDefault(h.key(), 0), shown = h.write() == null ? 0 : h.write().transaction();
                 if (shown == latest) continue;
-                throw broken("A write did not become visible.", "The last transaction to write " + h.key() + " was number " + latest
-                        + ". When all messages had arrived, " + h.server() + " still showed "
-                        + (shown == 0 ? "nothing." : "that of number " + shown + ".")).expected(latest, shown).in(pages.trace);
+                String got = shown == 0 ? "nothing" : "the write of transaction " + shown;
+                throw broken("The latest write is not shown.", "All messages had arrived, and " + h.server() + " still showed " + got
+                        + " for " + h.key() + ".").expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got)
+                        .in(pages.trace);
             }
             if (pages.held.size() == trial.size() * Pages.KEYS.size()) return;
             throw broken("A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
-                    + trial.size() * Pages.KEYS.size() + " questions were answered.").in(pages.trace);
+                    + trial.size() * Pages.KEYS.size() + " reads were answered.").in(pages.trace);
         });
     }
 }

@@ -25,14 +25,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Transactions that write one to three keys, one after the other, and two readers who look at all keys. In half of the runs a server is
- * cut off from others for a while: what is sent meanwhile arrives later. Clients reach every server all the time.
+ * Transactions that write one to three keys, one after the other, and two readers who look at all keys. In half of the runs one or two
+ * servers are cut off from others for a while: what is sent in the meantime arrives later. Clients reach every server all the time.
  */
 final class Pages {
 
     static final List<String> KEYS = List.of("x", "y", "z");
     private static final Duration FAR = Duration.ofMillis(10);
-    /** The way there and the way back take no longer. */
+    /** A round trip takes no longer. */
     static final Duration PATIENCE = FAR.multipliedBy(2).plusMillis(1);
     /** When all messages have arrived: nothing is held back after {@link #FREE}. */
     private static final Duration FREE = Duration.ofMillis(300), END = Duration.ofMillis(450);
@@ -80,10 +80,11 @@ final class Pages {
 
     private Pages(Trial<AtomicServer> trial) {
         Draws draws = trial.draws(1);
-        int servers = trial.size();
-        for (int number = 1; number <= trial.length(); number++) {
+        int servers = trial.size(), first = draws.pick(List.of(1, 1_000)), step = draws.pick(List.of(1, 7));
+        for (int i = 1; i <= trial.length(); i++) {
+            int number = first + step * (i - 1);
             List<String> keys = draws.shuffled(KEYS).subList(0, draws.pick(List.of(1, 2, 2, 2, 3)));
-            Duration at = Duration.ofMillis(15L * number + draws.nextInt(15));
+            Duration at = Duration.ofMillis(15L * i + draws.nextInt(15));
             for (String key : keys) {
                 last.put(key, number);
                 orders.add(new Order(at, draws.nextInt(servers), new Write(number, key, draws.nextInt(100), keys)));
@@ -102,6 +103,10 @@ final class Pages {
             } else {
                 // Of what one server has, one other does not hear: it knows less than all others do.
                 faults.add(new Fault.Clog(at, until, one, List.of(draws.pick(others))));
+            }
+            if (draws.chance(0.3)) {
+                int other = draws.pick(others);
+                faults.add(new Fault.Clog(Duration.ofMillis(draws.nextInt(100)), FREE, List.of(other), List.of(alone)));
             }
         }
         var readers = new PageReader[2];
@@ -125,6 +130,20 @@ final class Pages {
     /** Whether somebody had this written. */
     boolean isReal(Write write) {
         return orders.stream().anyMatch(o -> o.write.equals(write));
+    }
+
+    /** The first read that its server did not answer once, and before it did anything else; null if there is none. */
+    Event unanswered() {
+        Event read = null;
+        int answers = 0;
+        for (Event e : trace.events()) {
+            if (e.kind() == Kind.SEND && e.type().equals("Holds")) answers++;
+            if (!e.kind().runsHandler()) continue;
+            if (read != null && answers != 1) return read;
+            read = e.type().equals("Read") ? e : null;
+            answers = 0;
+        }
+        return read != null && answers != 1 ? read : null;
     }
 
     /** The last event that has to do with this question: the answer, or the question where there is none. */

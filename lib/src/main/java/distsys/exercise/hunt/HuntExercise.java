@@ -7,11 +7,12 @@ import distsys.algo.hunt.LockService;
 import distsys.algo.hunt.Plan;
 import distsys.algo.hunt.Stay;
 import distsys.algo.hunt.Worker;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -26,6 +27,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** A test that must tell right lock services from faulty ones. */
+@Asks(id = "71-hunt", title = "71 · tests that find five faults", type = Hunter.class, answer = "MyHunter",
+        explanation = "A test finds what it lets happen and what it looks at. So the plans bring crashes, losses and repetitions, each "
+                + "also alone, and the judge has a sentence for each promise.",
+        visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 public final class HuntExercise implements Exercise {
 
     /** What a plan and a seed have made of a service. */
@@ -33,35 +38,6 @@ public final class HuntExercise implements Exercise {
 
     private static final int RUNS = 100;
     private static final Duration END = Duration.ofSeconds(6);
-
-    @Override public String id() {
-        return "71-hunt";
-    }
-
-    @Override public String title() {
-        return "71 · tests that find five faults";
-    }
-
-    @Override public Class<?> type() {
-        return Hunter.class;
-    }
-
-    @Override public String answer() {
-        return "MyHunter";
-    }
-
-    @Override public String explanation() {
-        return "A test finds what it lets happen and what it looks at. So the plans bring crashes, losses and repetitions, each also "
-                + "alone, and the judge has a sentence for each promise.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(1, 1, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1, 1, 1);
-    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, hints = {

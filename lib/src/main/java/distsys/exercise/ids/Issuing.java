@@ -1,6 +1,5 @@
 package distsys.exercise.ids;
 
-import distsys.algo.ids.Asker;
 import distsys.algo.ids.Issuer;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
@@ -9,6 +8,7 @@ import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Some machines under test, none of which reaches another, an asker before each; read off the trace: which ids were given out. */
+/** Some machines under test, none of which reaches another, a client before each; read off the trace: which ids were given out. */
 final class Issuing {
 
     /** What else happens in a run, each in its own world so that a failure has one reason. */
@@ -29,34 +29,51 @@ final class Issuing {
         /** Machines crash, and start again. */ CRASHES,
         /** Clocks are set back, or forth and back. */ CLOCKS,
         /** Both, and both at once. */ ALL,
-        /** One machine gives out more than a thousand ids, and then crashes some hundred times. */ LONG
+        /** One machine gives out more than a thousand ids, and then crashes a thousand times. */ LONG
     }
 
     /** An id that was given out twice, and both times. */
     record Twice(String id, Event first, Event second) {}
 
-    private static final Duration GAP = Duration.ofMillis(5);
-    /** In the long world: how long the first life is, how many follow, and how long each of those is; in milliseconds. */
-    private static final int FIRST_LIFE = 1_200, LIVES = 300, LIFE = 3;
+    /** A sync that is one too many, the machine's syncs until then, and its starts and ids, which say how many are allowed. */
+    record Waste(Event sync, int syncs, int starts, int ids) {
+
+        int allowed() {
+            return 2 * starts + ids / 10;
+        }
+    }
+
+    /** Milliseconds from one request to the next, on average. */
+    private static final int GAP = 5;
+    /** What happens to a machine does not depend on the others: so many are enough, unless their names are in question. */
+    private static final int FEW = 4;
+    /**
+     * In the long world: how long the first life is, how many follow, and how long each of those is; in milliseconds. Lives whose names are
+     * drawn are found out by their pairs, so one run of a thousand lives shows as much as ten of three hundred.
+     */
+    private static final int FIRST_LIFE = 1_200, LIVES = 1_000, LIFE = 1;
+    /** Events of a long run, and how many of them are shown. */
+    private static final int EVENTS = 60_000, SHOWN = 25;
 
     private final int machines;
     private final List<Fault> faults;
     private final Trace trace;
 
     private Issuing(Trial<Issuer> trial, World world) {
-        boolean isLong = world == World.LONG;
-        machines = isLong ? 1 : trial.size();
+        boolean isLong = world == World.LONG, sameMoment = world == World.CLOCKS || world == World.ALL;
+        machines = isLong ? 1 : world == World.CALM ? trial.size() : Math.min(trial.size(), FEW);
         int wishes = isLong ? FIRST_LIFE + LIVES * LIFE : 6 + 2 * trial.length();
-        Duration gap = isLong ? Duration.ofMillis(1) : GAP;
+        int least = isLong || !sameMoment ? 1 : 0, most = isLong ? 1 : 2 * GAP - least;
         Draws draws = trial.draws(1 + world.ordinal());
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < machines; i++) nodes.add(trial.nodes());
-        for (int i = 0; i < machines; i++) nodes.add(() -> new Asker(machines, gap, wishes));
-        // Askers and machines are next to each other: a wish is there within a millisecond.
-        var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
-        Duration end = gap.multipliedBy(2L * wishes).plusMillis(100);
+        for (int i = 0; i < machines; i++) nodes.add(() -> new Client(machines, least, most, wishes));
+        // Clients and machines are next to each other.
+        var near = Distribution.constant(Duration.ofNanos(500_000));
+        Duration end = Duration.ofMillis((long) most * wishes + 100);
         faults = isLong ? manyCrashes() : faults(world, wishes, draws);
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFaults(faults).withUntil(end), nodes);
+        Settings settings = trial.settings().withLatency(near).withFaults(faults).withUntil(end);
+        Outcome<Node<?>> outcome = trial.run(machines, isLong ? settings.withEvents(EVENTS) : settings, nodes);
         trace = outcome.trace();
     }
 
@@ -81,7 +98,7 @@ final class Issuing {
     private List<Fault> faults(World world, int wishes, Draws draws) {
         var faults = new ArrayList<Fault>();
         for (int i = 0; i < machines; i++) faults.add(new Fault.Partition(Duration.ZERO, null, List.of(i, machines + i)));
-        int time = (int) GAP.toMillis() * wishes;
+        int time = GAP * wishes;
         for (int i = 0; i < machines; i++) {
             if (world == World.CALM || draws.chance(0.4)) continue;
             int at = 10 + draws.nextInt(time);
@@ -91,7 +108,7 @@ final class Issuing {
                 faults.add(new Fault.Crash(Duration.ofMillis(at), Duration.ofMillis(first), i));
                 if (draws.chance(0.3)) {
                     faults.add(new Fault.Crash(Duration.ofMillis(at + 25), Duration.ofMillis(second), i));
-                    // Both starts see the same time, to the nanosecond: whoever names a life by its start has two of one name.
+                    // Both starts see the same time, to the nanosecond: a generator that names a life by its start has two with one name.
                     if (world == World.ALL) {
                         faults.add(new Fault.ClockJump(Duration.ofMillis(at + 27), i, Duration.ofMillis(first - second)));
                     }
@@ -109,24 +126,49 @@ final class Issuing {
         return trace;
     }
 
-    /** The answers that hold an id, in order. */
-    private List<Event> given() {
-        return trace.ofKind(Kind.SEND).stream().filter(e -> isMachine(e.node()) && e.type().equals("GenerateOk")).toList();
+    /** The end of the trace, up to this event. */
+    Trace ending(Event last) {
+        var events = trace.events().stream().filter(e -> e.seq() <= last.seq() && e.seq() > last.seq() - SHOWN).toList();
+        return new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), last.seq() + 1);
+    }
+
+    /** The responses that hold an id, in order. */
+    List<Event> given() {
+        return trace.ofKind(Kind.SEND).stream().filter(this::gives).toList();
+    }
+
+    private boolean gives(Event e) {
+        return e.kind() == Kind.SEND && isMachine(e.node()) && e.type().equals("GenerateOk") && e.message().has("id");
     }
 
     private boolean isMachine(NodeId node) {
         return node != null && node.index() < machines;
     }
 
-    /** The text of the id in an answer. */
-    private static String id(Event given) {
-        String payload = given.payload(), key = "id=";
-        return payload.substring(payload.indexOf(key) + key.length(), payload.length() - 1);
+    /** The id in such a response. */
+    static String id(Event given) {
+        return given.message().text("id");
     }
 
-    /** All ids, in order. */
-    List<String> ids() {
-        return given().stream().map(Issuing::id).toList();
+    /** How often this machine had started by then. */
+    int starts(Event until) {
+        return (int) trace.events().stream().filter(e -> e.seq() <= until.seq() && until.node().equals(e.node()) && isStart(e)).count();
+    }
+
+    /** How many ids the machine had given out in the life to which this one belongs, this one included. */
+    int idsOfLife(Event given) {
+        int ids = 0;
+        for (Event e : trace.events()) {
+            if (!given.node().equals(e.node())) continue;
+            if (isStart(e)) ids = 0;
+            if (gives(e)) ids++;
+            if (e.equals(given)) break;
+        }
+        return ids;
+    }
+
+    private static boolean isStart(Event e) {
+        return e.kind() == Kind.START || e.kind() == Kind.RESTART;
     }
 
     /** The first id that was given out before; null if there is none. */
@@ -144,29 +186,27 @@ final class Issuing {
         Map<NodeId, Event> open = new TreeMap<>();
         for (Event e : trace.events()) {
             if (!isMachine(e.node())) continue;
-            // An answer is sent in the handler of its wish, so before the next handler of this machine runs.
+            // A response is sent in the handler of its wish, so before the next handler of this machine runs.
             if (open.containsKey(e.node()) && (e.kind().runsHandler() || e.kind() == Kind.CRASH)) return open.get(e.node());
             if (e.kind() == Kind.DELIVER && e.type().equals("Generate")) open.put(e.node(), e);
-            if (e.kind() == Kind.SEND && e.type().equals("GenerateOk")) open.remove(e.node());
+            if (gives(e)) open.remove(e.node());
         }
         return open.isEmpty() ? null : open.values().iterator().next();
     }
 
     /** The first sync that is one too many for so many starts and ids of its machine; null if there is none. */
-    Event wasteful() {
-        Map<NodeId, Integer> allowed = new TreeMap<>();     // in tenths of a sync
+    Waste wasteful() {
+        Map<NodeId, Waste> machines = new TreeMap<>();
         for (Event e : trace.events()) {
             if (!isMachine(e.node())) continue;
-            if (e.kind() == Kind.START || e.kind() == Kind.RESTART) allowed.merge(e.node(), 20, Integer::sum);
-            if (e.kind() == Kind.SEND && e.type().equals("GenerateOk")) allowed.merge(e.node(), 1, Integer::sum);
-            if (e.kind() == Kind.SYNC && allowed.merge(e.node(), -10, Integer::sum) < 0) return e;
+            Waste w = machines.getOrDefault(e.node(), new Waste(null, 0, 0, 0));
+            if (isStart(e)) w = new Waste(e, w.syncs(), w.starts() + 1, w.ids());
+            if (gives(e)) w = new Waste(e, w.syncs(), w.starts(), w.ids() + 1);
+            if (e.kind() == Kind.SYNC) w = new Waste(e, w.syncs() + 1, w.starts(), w.ids());
+            if (w.syncs() > w.allowed()) return w;
+            machines.put(e.node(), w);
         }
         return null;
-    }
-
-    /** How many times this machine had synced by then. */
-    long syncs(Event until) {
-        return trace.ofKind(Kind.SYNC).stream().filter(e -> e.node().equals(until.node()) && e.seq() <= until.seq()).count();
     }
 
     /** Whether some machine gave out ids both before a crash and after it. */

@@ -14,6 +14,7 @@ import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.time.Duration;
@@ -24,15 +25,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Some word counters, and a crawler that brings them pages and asks for all words in the end. */
 final class Index {
 
-    private static final Pattern DELTA = Pattern.compile("word=\"([^\"]*)\", by=(-?\\d{1,9}), ticket=\"(.*?)\"\\)");
-    private static final List<String> WORDS = List.of("ann", "bob", "likes", "tea"), URLS = List.of("a.org", "b.org", "c.org");
+    private static final List<String> WORDS = List.of("ann", "bob", "likes", "tea");
+    /** Written without a space, version 11 of the first and version 1 of the second look alike. */
+    private static final List<String> URLS = List.of("a.org/1", "a.org/11", "b.org");
+    /** From one version that is crawled to the next. */
+    private static final List<Integer> STEPS = List.of(1, 1, 10, 100);
+    /** So much of a ticket is shown. */
+    private static final int LONGEST = 60;
+    /** On some pages a word is there so many times. */
+    private static final int MANY = 200;
 
     private final Trace trace;
     private final List<Page> pages;
@@ -72,16 +78,23 @@ final class Index {
         return trial.once("lossy", () -> new Index(trial, versions(trial), 0.3));
     }
 
-    /** What changes in this run: as many versions as it is long, of pages with up to four words. */
+    /**
+     * What changes in this run: as many versions as it is long, of pages with up to four words, or with one word very often. Some return to
+     * their first text.
+     */
     private static List<Page> versions(Trial<WordCounter> trial) {
         Draws draws = trial.draws(1);
         var latest = new TreeMap<String, Integer>();
         var pages = new ArrayList<Page>();
+        var texts = new TreeMap<String, List<String>>();
         for (int i = 0; i < trial.length(); i++) {
             String url = URLS.get(draws.nextInt(URLS.size()));
             var text = new ArrayList<String>();
             for (int words = draws.nextInt(5); words > 0; words--) text.add(WORDS.get(draws.nextInt(WORDS.size())));
-            pages.add(new Page(url, latest.merge(url, 1, Integer::sum), String.join(" ", text)));
+            if (draws.chance(0.2)) text.addAll(Collections.nCopies(MANY, WORDS.getLast()));
+            List<String> before = texts.computeIfAbsent(url, _ -> new ArrayList<>());
+            before.add(!before.isEmpty() && draws.chance(0.3) ? before.getFirst() : String.join(" ", text));
+            pages.add(new Page(url, latest.merge(url, draws.pick(STEPS), Integer::sum), before.getLast()));
         }
         return pages;
     }
@@ -134,11 +147,11 @@ final class Index {
 
     private Violation wrong(String word, int right, Integer count, Map<String, Page> newest) {
         var texts = new ArrayList<String>();
-        newest.forEach((url, page) -> texts.add(url + " says “" + page.text() + "”"));
-        String detail = "In the end " + String.join(", ", texts) + ". So “" + word + "” is there " + Plural.of(right, "time") + ", and ";
-        if (count == null) return broken("A word has no count.", detail + "nobody answered how often.").in(trace);
+        newest.forEach((url, page) -> texts.add(url + " has " + (page.text().isEmpty() ? "no words" : page.words())));
+        String detail = "At the end " + String.join(", ", texts) + ". So “" + word + "” occurs " + Plural.of(right, "time") + ", and ";
+        if (count == null) return broken("A word has no count.", detail + "no machine said how often.").in(trace);
         Event answer = trace.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Count")
-                && e.payload().contains("word=\"" + word + "\",")).findFirst().orElseThrow();
+                && e.message().has("word") && e.message().text("word").equals(word)).findFirst().orElseThrow();
         return broken("A word is counted wrongly.", detail + answer.node() + " said " + count + "." + sameTicket(word))
                 .expected(right, count).upTo(trace, answer);
     }
@@ -147,12 +160,14 @@ final class Index {
     private String sameTicket(String word) {
         var first = new TreeMap<String, String>();
         for (Event add : told()) {
-            Matcher delta = DELTA.matcher(add.payload());
-            if (!delta.find()) continue;
-            String ticket = delta.group(3), told = "“" + delta.group(1) + "” by " + delta.group(2);
+            if (!add.message().has("delta")) continue;
+            MessageText delta = add.message().part("delta");
+            if (!delta.names().containsAll(List.of("word", "by", "ticket"))) continue;
+            String ticket = delta.text("ticket"), told = "“" + delta.text("word") + "” by " + delta.text("by");
             String before = first.putIfAbsent(add.to() + " " + ticket, told);
             if (before == null || !(before + told).contains("“" + word + "”")) continue;
-            return " Two deltas had the ticket “" + ticket + "”: " + before + " and " + told + ".";
+            String shown = ticket.length() > LONGEST ? ticket.substring(0, LONGEST) + " …" : ticket;
+            return " Two deltas had the ticket “" + shown + "”: " + before + " and " + told + ".";
         }
         return "";
     }

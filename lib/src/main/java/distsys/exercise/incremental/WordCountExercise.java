@@ -4,10 +4,12 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.incremental.Page;
 import distsys.algo.incremental.WordCounter;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
 import distsys.trace.Plural;
@@ -20,44 +22,20 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Peng, Dabek, "Large-scale Incremental Processing Using Distributed Transactions and Notifications", 2010, §1 and §3.1.
  */
+@Asks(id = "24-word-count", title = "24 · counting what has changed", type = WordCounter.class, answer = "MyCounter",
+        explanation = "The previous version of a page turns a new one into a difference. The version number tells whether a page is "
+                + "news. A ticket makes a difference count once, however often it arrives. Sums may be added in any order, so no "
+                + "machine has to wait for another. What is left open: a crash between two of these steps. Then what you remember and "
+                + "what you still have to tell must be written together, and that is what a transaction is for.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 4}))
 public final class WordCountExercise implements Exercise {
 
-    @Override public String id() {
-        return "24-word-count";
-    }
-
-    @Override public String title() {
-        return "24 · counting what has changed";
-    }
-
-    @Override public Class<?> type() {
-        return WordCounter.class;
-    }
-
-    @Override public String answer() {
-        return "MyCounter";
-    }
-
-    @Override public String explanation() {
-        return "What a page said before turns a new version into a difference. Its version number tells whether it is new. A ticket makes "
-                + "a difference count once, however often it comes. Sums may be added in any order, so nobody has to wait for anybody. "
-                + "What is left open: a crash between two of these steps. Then what you remember and what you still have to tell must be "
-                + "written together, and that is what a transaction is for.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 10, 2, 3, 4);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 3, hints = {
-            "Which words did the page have before this version? Which of them has it lost?",
-            "The difference is page.times(word) minus the old page’s times(word), for the words of both versions."})
-    @DisplayName("Pages change, and in the end each word has the right count")
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+            @Rule(value = "A word counts as often as it occurs on all pages", mutant = "CountsPages"),
+            @Rule(value = "Words that a new version no longer has count no more", mutant = "NewWordsOnly"),
+            @Rule(value = "An empty text means that the page is gone", mutant = "LeavesOutEmpty")})
+    @DisplayName("Pages change, and at the end each word has the right count")
     void counts(Trials<WordCounter> trials) {
         trials.each(trial -> {
             Index index = Index.calm(trial);
@@ -67,10 +45,10 @@ public final class WordCountExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Look at the versions of one page, in the order in which they came.",
-            "Remember the newest version of each page. Leave out what is not newer, also if the text is the same."})
-    @DisplayName("A page that comes again, or after a newer version, changes nothing")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A version that you know changes nothing, even if its text was not new", mutant = "SameText"),
+            @Rule(value = "A version older than the one you know changes nothing", mutant = "AnotherIsNewer")})
+    @DisplayName("A page that is crawled again, or arrives after a newer version, changes nothing")
     void again(Trials<WordCounter> trials) {
         trials.each(trial -> {
             Index index = Index.again(trial);
@@ -87,10 +65,11 @@ public final class WordCountExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "An answer was lost, so a delta was sent again. How does the machine that counts the word notice?",
-            "Each delta needs a ticket that no other has: not one of another page, another version, another word or another machine."})
-    @DisplayName("Messages are lost and sent again, and each delta is added once")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A delta that arrives twice is added once", mutant = "AddsAll"),
+            @Rule(value = "A delta that is overtaken by a later one is added, too", mutant = "InOrder"),
+            @Rule(value = "Each delta has a ticket of its own", mutant = "OwnNumbers")})
+    @DisplayName("Messages are lost and sent again, and each delta is added exactly once")
     void once(Trials<WordCounter> trials) {
         trials.each(trial -> {
             Index index = Index.lossy(trial);
@@ -100,10 +79,10 @@ public final class WordCountExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "Of a long page one word has changed. Who needs to hear of it?",
-            "Tell nothing where the difference is 0."})
-    @DisplayName("Only what has changed is told: one delta for each word whose number on the page is another one")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "Tell only what has changed", mutant = "Zeros"),
+            @Rule(value = "One delta for each word whose number on the page is different now", mutant = "AllOver")})
+    @DisplayName("Only what has changed is told: one delta for each word whose number on the page is different now")
     void onlyChanges(Trials<WordCounter> trials) {
         trials.ifNever("did your machine tell a delta").each(trial -> {
             Index index = Index.calm(trial);
@@ -111,8 +90,9 @@ public final class WordCountExercise implements Exercise {
             int changes = index.changes();
             if (!told.isEmpty()) trial.acted();
             if (told.size() <= changes) return;
-            throw broken("More was told than had changed.", Plural.of(changes, "number") + " changed on all pages together, and "
-                    + Plural.of(told.size(), "delta") + " were told.").expected(changes, told.size()).upTo(index.trace(), told.getLast());
+            throw broken("More was told than had changed.", "Over all pages and versions, a word's number changed "
+                    + Plural.of(changes, "time") + ", and the machines told " + Plural.of(told.size(), "delta") + ".")
+                    .expected(changes, told.size()).upTo(index.trace(), told.getLast());
         });
     }
 }

@@ -1,46 +1,23 @@
 package distsys.exercise.kv;
 
 import distsys.algo.replica.Replica;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part A of lab 60: what a client asks for is done, and done once. The Raft paper, §8. */
+@Asks(id = "60-kv-once", title = "60 A · done once", type = Replica.class, answer = "MyStore",
+        explanation = "A request may stand in the log twice, and that does no harm: all servers see the second one at the same place, "
+                + "and pass it over. So the table of who was answered what is no cache of the leader's. It is part of the state on "
+                + "which all agree.",
+        visible = @Runs(seeds = 12, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 8, nodes = {3, 5}))
 public final class KvOnceExercise implements Exercise {
-
-    @Override public String id() {
-        return "60-kv-once";
-    }
-
-    @Override public String title() {
-        return "60 A · done once";
-    }
-
-    @Override public Class<?> type() {
-        return Replica.class;
-    }
-
-    @Override public String answer() {
-        return "MyStore";
-    }
-
-    @Override public String explanation() {
-        return "A request may stand in the log twice, and that does no harm: all servers see the second one at the same place, and pass it "
-                + "over. So the table of who was answered what is no cache of the leader's. It is part of the state on which all agree.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(12, 4, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(60, 8, 3, 5);
-    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 6, hints = {

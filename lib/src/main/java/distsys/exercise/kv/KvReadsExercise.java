@@ -1,46 +1,22 @@
 package distsys.exercise.kv;
 
 import distsys.algo.replica.Replica;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part B of lab 60: reads that are never old. The Raft paper, §8. */
+@Asks(id = "60-kv-reads", title = "60 B · reads that are never old", type = Replica.class, answer = "MyStore",
+        explanation = "A server cannot know alone that it still leads: the others may have elected another one since it heard of them. "
+                + "A read that goes through the log asks them. It costs an entry; lesson 45 has two ways to read that cost less.",
+        visible = @Runs(seeds = 12, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 6, nodes = {3, 5}))
 public final class KvReadsExercise implements Exercise {
-
-    @Override public String id() {
-        return "60-kv-reads";
-    }
-
-    @Override public String title() {
-        return "60 B · reads that are never old";
-    }
-
-    @Override public Class<?> type() {
-        return Replica.class;
-    }
-
-    @Override public String answer() {
-        return "MyStore";
-    }
-
-    @Override public String explanation() {
-        return "A server cannot know alone that it still leads: the others may have elected another one since it heard of them. A read "
-                + "that goes through the log asks them. It costs an entry; lesson 45 has two ways to read that cost less.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(12, 4, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(60, 6, 3, 5);
-    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 7, hints = {

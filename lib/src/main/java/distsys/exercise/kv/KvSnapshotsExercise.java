@@ -3,10 +3,11 @@ package distsys.exercise.kv;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.replica.Replica;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -15,40 +16,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part C of lab 60: a store that fits into a snapshot. The Raft paper, §7 and §8. */
+@Asks(id = "60-kv-snapshots", title = "60 C · a store in a snapshot", type = Replica.class, answer = "MyStore",
+        explanation = "Whatever decides what a command does must be in the snapshot: not only the data, but also who was answered "
+                + "what. One answer for each client is enough, because a client asks for the next thing only when it has heard of "
+                + "the last. What is left open here: clients that never come back keep their row for ever.",
+        visible = @Runs(seeds = 10, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 50, length = 8, nodes = {3, 5}))
 public final class KvSnapshotsExercise implements Exercise {
 
     /** Characters that a disk may have more after 160 commands than after eight: some keys, some entries that are still open. */
     private static final int MORE = 600;
-
-    @Override public String id() {
-        return "60-kv-snapshots";
-    }
-
-    @Override public String title() {
-        return "60 C · a store in a snapshot";
-    }
-
-    @Override public Class<?> type() {
-        return Replica.class;
-    }
-
-    @Override public String answer() {
-        return "MyStore";
-    }
-
-    @Override public String explanation() {
-        return "Whatever decides what a command does must be in the snapshot: not only the data, but also who was answered what. One "
-                + "answer for each client is enough, because a client asks for the next thing only when it has heard of the last. What "
-                + "is left open here: clients that never come back keep their row for ever.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(10, 4, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(50, 8, 3, 5);
-    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 7, hints = {

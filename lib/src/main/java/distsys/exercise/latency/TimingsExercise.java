@@ -3,13 +3,16 @@ package distsys.exercise.latency;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.latency.Timings;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
+import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,88 +23,99 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Percentiles of several servers. */
+@Asks(id = "11-percentiles", title = "11 · percentiles that can be added up", type = Timings.class, answer = "MyTimings",
+        explanation = "Counts can be added, percentiles cannot. If each bucket is a few percent wider than the last one, a few hundred of "
+                + "them reach from a tenth of a millisecond to minutes.",
+        visible = @Runs(seeds = 60, length = 10, nodes = 1), submission = @Runs(seeds = 600, length = 30, nodes = 1))
 public final class TimingsExercise implements Exercise {
 
-    private static final double[] ASKED = {10, 50, 90, 99, 100};
-    private static final double TOLERANCE = 0.05;
+    private static final double[] ASKED = {2.5, 10, 50, 90, 99, 99.9, 100};
+    private static final double TOLERANCE = 0.05, SHORTEST = 0.1, LONGEST = 100_000;
     private static final int MOST = 500;
-
-    @Override public String id() {
-        return "11-percentiles";
-    }
-
-    @Override public String title() {
-        return "11 · percentiles that can be added up";
-    }
-
-    @Override public Class<?> type() {
-        return Timings.class;
-    }
-
-    @Override public String answer() {
-        return "MyTimings";
-    }
-
-    @Override public String explanation() {
-        return "Counts can be added, percentiles cannot. If each class of times goes a few percent further than the last one, a few "
-                + "hundred of them reach from a tenth of a millisecond to minutes.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 10, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(600, 30, 1);
-    }
+    /** Twice as many requests, so many times: billions. */
+    private static final int DOUBLED = 30;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Do not keep the times: count how many fell into each class. Let a class reach from one time to a time a few percent later, "
-            + "so that short and long ones are equally exact.",
-            "The class of a time is the whole part of log(time) / log(1.04). And back again: exp(class · log(1.04))."})
-    @DisplayName("Percentiles are right within 5 %")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "Percentiles are accurate to within 5%", mutant = "Wide"),
+            @Rule(value = "That holds for short times, from 0.1 ms", mutant = "Even"),
+            @Rule(value = "It also holds for long times, up to 100,000 ms", mutant = "Capped"),
+            @Rule(value = "The percentage can be any number, such as 99.9", mutant = "WholePercents")})
+    @DisplayName("Percentiles are accurate to within 5%")
     void exact(Trials<Timings> trials) {
         trials.each(trial -> {
             var times = times(trial, 0, false);
             Timings timings = trial.make();
             for (double time : times) timings.answered(time);
-            compare(timings, times, 0, "One server has answered " + times.size() + " requests.");
+            compare(timings, times, 0, "One server has answered " + Plural.of(times.size(), "request") + ".");
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "The p99 of ten servers is not the mean of their p99. Which numbers can be added?",
-                    "counts() is all that another server hears: at most 500 numbers."})
-    @DisplayName("Three servers put together say the same as one")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The counts of several servers give the percentiles of all their requests", mutant = "Averages"),
+            @Rule(value = "The counts include the requests that were given up", mutant = "KeepsToItself"),
+            @Rule(value = "The counts include those that were added", mutant = "OnlyOwn"),
+            @Rule(value = "There are at most 500 pairs of numbers, whatever the times are", mutant = "TooFine"),
+            @Rule(value = "A count can be greater than an int", mutant = "IntRank")})
+    @DisplayName("Servers that are combined give the same percentiles as one server with all their requests")
     void together(Trials<Timings> trials) {
-        trials.each(trial -> {
+        trials.andOnce(TimingsExercise::everyTime).each(trial -> {
             var all = new ArrayList<Double>();
             Timings sum = trial.make();
+            int lost = 0;
             for (int server = 0; server < 3; server++) {
                 var times = times(trial, server, true);
                 Timings timings = server == 0 ? sum : trial.make();
                 for (double time : times) timings.answered(time);
                 all.addAll(times);
-                if (server == 0) continue;
-                Map<Integer, Long> counts = timings.counts();
-                if (counts == null || counts.size() > MOST) {
-                    throw broken("That is too much to send.", "A server has answered " + times.size() + " requests.")
-                            .expected("at most " + MOST + " counts", counts == null ? null : counts.size() + " counts");
-                }
-                sum.add(Collections.unmodifiableMap(new LinkedHashMap<>(counts)));
+                int more = trial.draws(10 + server).nextInt(1 + times.size() / 4);
+                for (int i = 0; i < more; i++) timings.givenUp();
+                lost += more;
+                if (server > 0) sum.add(told(timings, times.size()));
             }
             trial.saw("servers that differ");
-            compare(sum, all, 0, "Three servers have answered " + all.size() + " requests in all, one of them slowly.");
+            String requests = Plural.of(all.size(), "request") + " and gave up " + lost;
+            compare(sum, all, lost, "Three servers together answered " + requests + ".");
+            Timings next = trial.make();
+            next.add(told(sum, all.size()));
+            compare(next, all, lost, "Three servers together answered " + requests + ". A fourth one was told their combined counts.");
+            for (int i = 0; i < DOUBLED; i++) {
+                Timings twice = trial.make();
+                Map<Integer, Long> counts = told(next, all.size());
+                twice.add(counts);
+                twice.add(counts);
+                next = twice;
+            }
+            compare(next, all, lost, "Many servers, each with the same times, together had " + String.format(Locale.ROOT, "%,d",
+                    (all.size() + (long) lost) << DOUBLED) + " requests.");
         });
     }
 
+    /** A request of each time, a percent apart. */
+    private static void everyTime(Trial<Timings> trial) {
+        var times = new ArrayList<Double>();
+        for (double time = SHORTEST; time < LONGEST; time *= 1.01) times.add(time);
+        Timings timings = trial.make(), other = trial.make();
+        for (double time : times) timings.answered(time);
+        timings.givenUp();
+        other.add(told(timings, times.size()));
+        compare(other, times, 1, "A server answered " + times.size() + " requests, with times from 0.1 to 100,000 ms, and gave up one.");
+    }
+
+    /** What a server tells another one: a copy, as it would arrive there. */
+    private static Map<Integer, Long> told(Timings timings, int requests) {
+        Map<Integer, Long> counts = timings.counts();
+        if (counts != null && counts.size() <= MOST) return Collections.unmodifiableMap(new LinkedHashMap<>(counts));
+        throw broken("That is too much to send.", "A server has answered " + Plural.of(requests, "request") + ".")
+                .expected("at most " + MOST + " pairs", counts == null ? null : counts.size() + " pairs");
+    }
+
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Who gives up after 1 s leaves no time behind, and was among the slowest. Leave it out, and the service looks quick.",
-                    "It counts as slower than all others."})
-    @DisplayName("Requests that were given up count, too")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A request that was given up counts", mutant = "LeavesOut"),
+            @Rule(value = "It was slower than every request that was answered", mutant = "ASecond")})
+    @DisplayName("A request that was given up counts as slower than all others")
     void givenUp(Trials<Timings> trials) {
         trials.each(trial -> {
             var times = times(trial, 0, false);
@@ -109,34 +123,47 @@ public final class TimingsExercise implements Exercise {
             Timings timings = trial.make();
             for (double time : times) timings.answered(time);
             for (int i = 0; i < lost; i++) timings.givenUp();
-            compare(timings, times, lost, "One server has answered " + times.size() + " requests, and " + lost + " were given up.");
+            compare(timings, times, lost, "One server has answered " + Plural.of(times.size(), "request") + " and given up " + lost + ".");
         });
     }
 
-    /** Mostly quick, now and then a hundred times slower; the second server of several is slow altogether. */
+    /** Mostly quick, now and then a hundred times slower, and the second server of several slow altogether; or anything that is allowed. */
     private static List<Double> times(Trial<Timings> trial, int server, boolean several) {
         Keyed draws = trial.draws(server);
+        boolean usual = trial.draws(20).chance(0.5);
         var times = new ArrayList<Double>();
         for (int i = 0; i < 20 * trial.length() / (several ? 1 + server : 1); i++) {
             double scale = draws.nextInt(20) == 0 ? 400 : server == 1 ? 30 : 4;
-            times.add(0.1 + scale * -StrictMath.log(1 - draws.nextDouble()));
+            double time = usual ? SHORTEST - scale * StrictMath.log(1 - draws.nextDouble())
+                    : SHORTEST * StrictMath.pow(LONGEST / SHORTEST, draws.nextInt(17) / 16.0);
+            times.add(Math.min(time, LONGEST));
         }
         return times;
     }
 
     private static void compare(Timings timings, List<Double> times, int lost, String told) {
         List<Double> sorted = times.stream().sorted().toList();
-        int all = sorted.size() + lost;
         for (double percent : ASKED) {
-            int rank = (int) Math.ceil(percent / 100 * all - 1e-9);
-            double right = rank > sorted.size() ? Double.POSITIVE_INFINITY : sorted.get(rank - 1), got = timings.percentile(percent);
-            boolean fits = Double.isInfinite(right) ? got == right : Math.abs(got - right) <= TOLERANCE * right;
-            if (fits) continue;
-            throw broken("The " + (int) percent + "th percentile is wrong.", told).expected(words(right), words(got));
+            int all = sorted.size() + lost, rank = (int) ((Math.round(percent * 10) * all + 999) / 1_000);
+            double right = at(sorted, rank), got = timings.percentile(percent);
+            // With doubles, 99.9 / 100 * 1,000 can be a little more than 999. Then the next one is right, too.
+            boolean isMore = percent / 100 * all > rank || percent * all / 100 > rank;
+            if (fits(got, right) || isMore && fits(got, at(sorted, rank + 1))) continue;
+            String which = percent == Math.rint(percent) ? "" + (int) percent : "" + percent;
+            throw broken("The " + which + "th percentile is " + (got < right ? "too low." : got > right ? "too high." : "wrong."), told)
+                    .expected(words(right) + (Double.isInfinite(right) ? ", since that request was given up" : ""), words(got));
         }
     }
 
+    private static double at(List<Double> sorted, int rank) {
+        return rank > sorted.size() ? Double.POSITIVE_INFINITY : sorted.get(rank - 1);
+    }
+
+    private static boolean fits(double got, double right) {
+        return Double.isInfinite(right) ? got == right : Math.abs(got - right) <= TOLERANCE * right;
+    }
+
     private static String words(double millis) {
-        return Double.isInfinite(millis) ? "infinity: it was given up" : String.format(Locale.ROOT, "%.2f ms", millis);
+        return Double.isInfinite(millis) ? "infinity" : String.format(Locale.ROOT, "%.2f ms", millis);
     }
 }

@@ -41,6 +41,6 @@ final class Duty {
     }
 
     String name() {
-        return begins.node() + ", which had partition " + partition + " from " + offset + " on,";
+        return begins.node() + ", which had partition " + partition + " from offset " + offset + " on,";
     }
 }

@@ -16,6 +16,7 @@ import distsys.run.Outcome;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,27 +29,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A group of the consumers to be judged. One comes later than the others, and in half of the runs one crashes. What each did with each
- * partition is read off the trace: a learner's node may live in another process.
+ * A group of the consumers to be judged. One comes later than the others, and in half of the runs one crashes, or two.
+ * What each did with each partition is read off the trace: a learner's node may live in another process.
  */
 final class Shift {
 
-    static final int PARTITIONS = 4;
-    /** When all is to be done that was sent: by then the broker has missed whoever crashed. */
-    private static final Duration END = Duration.ofMillis(1_500);
+    /** When everything that was sent has to be done: by then the broker has noticed all crashes. */
+    private static final Duration END = Duration.ofMillis(2_000);
 
     private static final Pattern HAS = Pattern.compile("has partition (\\d{1,9}) from (\\d{1,9})");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Pattern ASKED = Pattern.compile("is asked for partition (\\d{1,9})");
-    private static final Pattern SAID = Pattern.compile("\\w+\\(partition=(\\d{1,9})(?:, offset=(-?\\d{1,18}))?\\b.*");
 
     /** Sends messages of 100 to 300 bytes, up to eight at a time. */
     private static final class Sender extends Node<Sender.Next> {
         record Next() {}
 
-        private final transient int total;
+        private final transient int partitions, total;
         private int sent;
 
-        Sender(int total) {
+        Sender(int partitions, int total) {
+            this.partitions = partitions;
             this.total = total;
         }
 
@@ -59,11 +60,12 @@ final class Shift {
         @Override protected void receive(NodeId from, Next next) {
             var texts = new ArrayList<String>();
             for (int n = 1 + random().nextInt(8); n > 0 && sent < total; n--) texts.add("m" + sent++);
-            send(members().getFirst(), new Publish(random().nextInt(PARTITIONS), texts, 100 + random().nextInt(201)));
+            send(members().getFirst(), new Publish(random().nextInt(partitions), texts, 100 + random().nextInt(201)));
             start();
         }
     }
 
+    private final int partitions;
     private final Trace trace;
     private final Broker broker;
     private final List<Duty> duties = new ArrayList<>();
@@ -72,15 +74,21 @@ final class Shift {
     private Shift(Trial<LogConsumer> trial) {
         Draws draws = trial.draws(1);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        nodes.add(() -> new Broker(PARTITIONS));
-        nodes.add(() -> new Sender(20 * trial.length()));
+        partitions = 3 + draws.nextInt(5);
+        nodes.add(() -> new Broker(partitions));
+        nodes.add(() -> new Sender(partitions, 20 * trial.length()));
         nodes.addAll(Collections.nCopies(trial.size(), trial.nodes()));
         Duration late = Duration.ofMillis(5 + draws.nextInt(60));
         var faults = new ArrayList<Fault>(List.of(new Fault.Join(late, nodes.size() - 1)));
         if (draws.chance(0.5)) {
             Duration crash = late.plusMillis(5 + draws.nextInt(60));
-            faults.add(new Fault.Crash(crash, draws.chance(0.5) ? crash.plusMillis(50 + draws.nextInt(400)) : null, 2
-                    + draws.nextInt(trial.size())));
+            int first = draws.nextInt(trial.size());
+            faults.add(new Fault.Crash(crash, draws.chance(0.5) ? crash.plusMillis(50 + draws.nextInt(400)) : null, 2 + first));
+            if (draws.chance(0.4)) {                                    // another one crashes, and comes back: one has to be left
+                Duration next = crash.plusMillis(draws.nextInt(200));
+                int second = (first + 1 + draws.nextInt(trial.size() - 1)) % trial.size();
+                faults.add(new Fault.Crash(next, next.plusMillis(20 + draws.nextInt(200)), 2 + second));
+            }
         }
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
         Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFifo(true).withFaults(faults).withUntil(END), nodes);
@@ -126,10 +134,11 @@ final class Shift {
     }
 
     private static void said(Event e, Map<String, Duty> now) {
-        Matcher said = SAID.matcher(e.payload());
-        Duty duty = said.matches() ? now.get(key(e, Integer.parseInt(said.group(1)))) : null;
+        if (!List.of("Poll", "Commit", "Release").contains(e.type())) return;
+        MessageText message = e.message();
+        Duty duty = now.get(e.node() + ":" + (message.has("partition") ? message.text("partition") : ""));
         if (duty == null) return;
-        long offset = said.group(2) == null ? -1 : Long.parseLong(said.group(2));
+        long offset = message.has("offset") && NUMBER.matcher(message.text("offset")).matches() ? message.number("offset") : -1;
         switch (e.type()) {
             case "Poll" -> duty.polls.add(new Said(e, offset));
             case "Commit" -> duty.commits.add(new Said(e, offset));
@@ -140,6 +149,10 @@ final class Shift {
 
     private static String key(Event e, int partition) {
         return e.node() + ":" + partition;
+    }
+
+    int partitions() {
+        return partitions;
     }
 
     Trace trace() {
@@ -155,7 +168,7 @@ final class Shift {
         return broker.log(partition).read(0, Long.MAX_VALUE);
     }
 
-    /** Whether somebody had done this message before this event. */
+    /** Whether a consumer had processed this message before this event. */
     boolean isDone(int partition, Entry message, Event before) {
         return done.stream().anyMatch(d -> d.partition() == partition && d.message().offset() == message.offset()
                 && d.event().seq() < before.seq());

@@ -5,118 +5,114 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.mapreduce.Pair;
 import distsys.algo.mapreduce.UserProgram.Version;
 import distsys.exercise.mapreduce.Shift.World;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Write the master of MapReduce: Dean, Ghemawat 2004, §3.1 to §3.3 and §3.6. Workers and the user's program are given. */
+@Asks(id = "22-master", title = "22 · the master", type = Node.class, answer = "MyMaster",
+        explanation = "Crashes, late tasks and backups have one answer: a task that is not done is given to a free worker. It may be "
+                + "done twice, and only the first result counts. What is left open: the master itself must not fail. The paper's master "
+                + "gives up the job in that case.",
+        visible = @Runs(seeds = 24, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 200, length = 8, nodes = {2, 3, 5}))
 public final class MasterExercise implements Exercise {
 
     private static final String GAVE = "did your master give a worker a task";
-    /** The number of the task is the first one in its text. */
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    /** For so long a worker may be without a task: a master may look for free workers now and then. In nanoseconds. */
+    private static final long IDLE = 1_000_000_000L;
+    /** After this time a second worker may have the task, in nanoseconds. */
+    private static final long LATE = 60_000_000_000L;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINNING = 60;
 
-    @Override public String id() {
-        return "22-master";
-    }
-
-    @Override public String title() {
-        return "22 · the master";
-    }
-
-    @Override public Class<?> type() {
-        return Node.class;
-    }
-
-    @Override public String answer() {
-        return "MyMaster";
-    }
-
-    @Override public String explanation() {
-        return "Crashes, late tasks and backups have one answer: a task that is not done is given to whoever is free. It may be done twice,"
-                + " and only the first result counts. What is left open: the master itself must not fail. The paper's gives up the job "
-                + "then.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(24, 5, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(200, 8, 2, 3, 5);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Who is free, and what is still to be done? Each message from a worker may change one of the two.",
-            "When a reduce task is done, its file has the name that you gave it. new Rename(file, \"out-\" + part) makes it the result.",
-            "Finished comes last: after the last Rename, and once."})
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A worker gets one task after another", mutant = "AllAtOnce"),
+            @Rule(value = "Finished follows when every part of the result has its name", mutant = "Hasty")})
     @DisplayName("With one worker the result is complete when the master says so")
     void alone(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> complete(trial, World.ALONE, Shift.END));
+        trials.ifNever(GAVE).each(trial -> {
+            Shift shift = complete(trial, World.ALONE, Shift.END);
+            List<Event> given = shift.tasks().given(), done = shift.tasks().done();
+            for (int i = 1; i < given.size(); i++) {
+                Event next = given.get(i);
+                if (done.size() >= i && done.get(i - 1).seq() < next.seq()) continue;
+                throw broken("A worker got a task while it had one.", "At " + Times.text(next.time()) + " " + next.to() + " got "
+                        + Tasks.name(next) + ", and it had not yet done all that it had been given before.")
+                        .upTo(shift.trace(), given.get(i - 1), next);
+            }
+        });
     }
 
     @Order(2)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "A worker is free, and map tasks are left. What is it waiting for?",
-            "A task that somebody works on is neither done nor free. Where do you note that?"})
-    @DisplayName("Several workers share the tasks: all have one at once, and no task is given out twice")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "No worker is idle while there is a task for it", mutant = "InRounds"),
+            @Rule(value = "No task is given out twice", mutant = "Twice"),
+            @Rule(value = "A worker that has been silent for less than 20 seconds is not dead", mutant = "Nervous")})
+    @DisplayName("Several workers share the tasks: none of them is idle for long, and no task is given out twice")
     void together(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).each(trial -> {
             Shift shift = complete(trial, World.TOGETHER, Shift.END);
             var known = new TreeMap<String, Event>();
-            for (Event e : shift.given()) {
-                if (e.time() > shift.finished().toNanos()) break;           // then workers say no more that they are alive
-                Event before = known.putIfAbsent(task(e), e);
+            for (Event e : shift.tasks().given()) {
+                if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
+                Event before = known.putIfAbsent(Tasks.name(e), e);
                 if (before == null) continue;
-                throw broken("A task was given out twice.", "At " + Times.text(e.time()) + " " + e.to() + " got " + task(e) + ", on which "
-                        + before.to() + " worked since " + Times.text(before.time()) + ". Nothing had failed, and nobody was slow.")
-                        .upTo(shift.trace(), before, e);
+                throw broken("A task was given out twice.", "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
+                        + before.to() + " had got it at " + Times.text(before.time())
+                        + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e);
             }
-            Event first = shift.done().getFirst();
-            long busy = shift.given().stream().filter(e -> e.seq() < first.seq()).map(Event::to).distinct().count();
-            if (busy >= shift.workers()) return;
-            throw broken("Workers wait, though there is something to do.", "When the first of " + shift.maps() + " map tasks was done, at "
-                    + Times.text(first.time()) + ", only " + busy + " of " + shift.workers() + " workers had been given one.")
-                    .expected(shift.workers(), busy).upTo(shift.trace(), first);
+            noneIdle(shift, shift.tasks().given().getFirst());
+            for (Event e : shift.tasks().done()) noneIdle(shift, e);
         });
     }
 
+    /** From this event on no worker is idle for long while there is a task for it. */
+    private static void noneIdle(Shift shift, Event event) {
+        long from = event.time(), to = from + IDLE;
+        String task = shift.tasks().waiting(from, to);
+        NodeId worker = task.isEmpty() ? null : shift.tasks().idle(from, to);
+        if (worker == null) return;
+        throw broken("A worker is idle while there is a task for it.", "At " + Times.text(from) + " " + worker + " had no task, and " + task
+                + " was waiting. One second later nothing had changed.").upTo(shift.trace(), shift.trace().lastBy(to));
+    }
+
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 4, hints = {
-            "A worker that is silent for 20 seconds is dead. So is one that says Started again: it has nothing of what it had.",
-            "A dead worker had a task, and it had the output of map tasks on its disk. Which of the two can others still get?",
-            "Everybody was dead for a while, or a worker says Failed, and is free. Does each message make your master hand out tasks?"})
-    @DisplayName("Workers crash, some come back with nothing, and in the end the result is complete")
+    @Property(kind = Kind.LIVENESS, points = 4, rules = {
+            @Rule(value = "A worker that has been silent for 20 seconds is dead, and its task is done again", mutant = "KeepsTask"),
+            @Rule(value = "The output of its finished map tasks is lost, and they are done again", mutant = "KeepsMaps"),
+            @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
+            @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
+            @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed")})
+    @DisplayName("Workers crash or are cut off, some come back, and eventually the result is complete")
     void crashes(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).each(trial -> {
             Shift shift = complete(trial, World.CRASHES, Shift.END);
-            long crash = shift.trace().ofKind(distsys.trace.Kind.CRASH).getFirst().time();
-            if (crash < shift.finished().toNanos()) trial.saw("a crash before the end");
+            long end = shift.finished().toNanos();
+            if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
+            if (shift.hadCut(shift.finished())) trial.saw("a worker that is cut off");
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A worker writes its file in two goes, and may crash between them. Under which name?",
-            "Two workers that write to one file both add to it. So does one that crashed half way, and gets the same task again.",
-            "Give each ReduceTask a file of its own, by a number that you count up, and rename the first one that is done."})
-    @DisplayName("Whoever looks at a file of the result sees all of it or nothing, at any time")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A file of the result is complete whenever a reader looks at it", mutant = "NoRename"),
+            @Rule(value = "A task that is done twice is in the result once", mutant = "OneFile")})
+    @DisplayName("At any time, a reader sees either a complete file of the result or no file")
     void whole(Trials<Node<?>> trials) {
         trials.ifNever("was there a file of the result").each(trial -> {
             for (World world : List.of(World.CRASHES, World.SLOW)) {
@@ -128,18 +124,31 @@ public final class MasterExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "It says that it is alive, and it is. How would you notice that its task takes long?",
-            "after(seconds(60), new Late(…)) when you give out a task. Then another worker may have it, too, as soon as one is free."})
-    @DisplayName("A worker that has become very slow does not hold up the others")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A task that has been running for a minute is given to another worker", mutant = "Patient"),
+            @Rule(value = "Not before a minute has passed", mutant = "Impatient"),
+            @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")})
+    @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> complete(trial, World.SLOW, Shift.SOON));
+        trials.ifNever(GAVE).each(trial -> {
+            Shift shift = complete(trial, World.SLOW, Shift.SOON);
+            var last = new TreeMap<String, Event>();
+            for (Event e : shift.tasks().given()) {
+                if (e.time() > shift.finished().toNanos()) break;
+                String task = Tasks.name(e);
+                Event before = last.put(task, e);
+                if (before == null || e.time() - before.time() >= LATE || shift.tasks().hasFailed(task, before.time(), e.time())) continue;
+                throw broken("A task was given out again too early.", "At " + Times.text(before.time()) + " " + before.to() + " got " + task
+                        + ", and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
+                        .expected("a minute in between", Times.text(e.time() - before.time())).upTo(shift.trace(), before, e);
+            }
+        });
     }
 
     /** The run, if its result was complete when the master said so, and that was by this time. */
     private static Shift complete(Trial<Node<?>> trial, World world, Duration by) {
         Shift shift = Shift.of(trial, world);
-        if (!shift.given().isEmpty()) trial.acted();
+        if (!shift.tasks().given().isEmpty()) trial.acted();
         if (shift.isEndless()) {
             throw broken("The nodes talk without end.", "After " + shift.trace().total() + " events, at " + Times.text(shift.trace().end())
                     + ", the run was cut. Here is how it begins.").beginning(shift.trace(), BEGINNING);
@@ -148,7 +157,8 @@ public final class MasterExercise implements Exercise {
         if (finished == null || finished.compareTo(by) > 0) {
             String said = finished == null ? "never said" : "said only at " + Times.text(finished);
             throw broken("The job does not end.", "By " + Times.text(by) + " the result should be complete; the master " + said
-                    + " that it is.").expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
+                    + " that it is." + reason(shift))
+                            .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
                             .in(shift.trace());
         }
         var there = new TreeMap<String, Version>();
@@ -173,8 +183,11 @@ public final class MasterExercise implements Exercise {
                 .upTo(shift.trace(), shift.trace().lastBy(version.at().toNanos()));
     }
 
-    private static String task(Event given) {
-        Matcher number = NUMBER.matcher(given.payload());
-        return (given.type().equals("MapTask") ? "map task " : "reduce task ") + (number.find() ? number.group() : "?");
+    /** What may have held up the job: a task whose input is lost, or the last one that was given out. */
+    private static String reason(Shift shift) {
+        String lost = shift.tasks().lost();
+        if (!lost.isEmpty() || shift.tasks().given().isEmpty()) return lost;
+        Event last = shift.tasks().given().getLast();
+        return " The last task that it gave out was " + Tasks.name(last) + ", to " + last.to() + " at " + Times.text(last.time()) + ".";
     }
 }

@@ -11,8 +11,6 @@ import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.Outcome;
-import distsys.trace.Event;
-import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,8 +24,8 @@ final class Shift {
     /** What else happens. */
     enum World {
         /** There is one worker. */ ALONE,
-        /** There are several. */ TOGETHER,
-        /** They crash, one or all of them, and at least one comes back. */ CRASHES,
+        /** There are several. In half of the runs one of them pauses, but not for long enough to be considered dead. */ TOGETHER,
+        /** They crash, or are cut off until they are considered dead: one or all of them. At least one comes back. */ CRASHES,
         /** One of them becomes ten thousand times slower. */ SLOW
     }
 
@@ -38,8 +36,8 @@ final class Shift {
 
     private static final List<String> WORDS = List.of("be", "do", "is", "not", "or", "question", "that", "the", "to");
     private static final int WORDS_EACH = 6;
-    /** So small that no task takes a minute, whatever else its worker has to do. */
-    private static final long BYTES = 16_000_000;
+    /** A piece of the input has one to seven times as many: so few that no task takes a minute, whatever else its worker has to do. */
+    private static final long BYTES = 4_000_000;
 
     private static final class Count implements Job<Integer> {
         @Override public List<Pair<Integer>> map(String name, String text) {
@@ -55,6 +53,8 @@ final class Shift {
     private final List<List<Pair<Integer>>> right;
     private final Outcome<Node<?>> outcome;
     private final UserProgram user;
+    private final Tasks tasks;
+    private final List<Fault> faults;
 
     private Shift(Trial<Node<?>> trial, World world) {
         Draws draws = trial.draws(1 + world.ordinal());
@@ -65,13 +65,15 @@ final class Shift {
         for (int map = 0; map < maps; map++) {
             var words = new ArrayList<String>();
             for (int w = 0; w < WORDS_EACH; w++) words.add(draws.pick(WORDS));
-            input.add(new Split("text" + map, String.join(" ", words), BYTES));
+            input.add(new Split("text" + map, String.join(" ", words), BYTES * (1 + draws.nextInt(7))));
         }
         right = Sequential.run(new Count(), input, parts);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
         for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), input));
-        outcome = trial.run(trial.settings().withFifo(true).withUntil(END).withFaults(faults(world, draws)), nodes);
+        faults = faults(world, draws);
+        outcome = trial.run(trial.settings().withFifo(true).withUntil(END).withFaults(faults), nodes);
         user = (UserProgram) outcome.nodes().get(1);
+        tasks = new Tasks(outcome.trace(), maps, parts);
     }
 
     static Shift of(Trial<Node<?>> trial, World world) {
@@ -81,10 +83,17 @@ final class Shift {
     private List<Fault> faults(World world, Draws draws) {
         var faults = new ArrayList<Fault>();
         if (world == World.SLOW) {
-            faults.add(new Fault.Straggler(Duration.ofMillis(draws.nextInt(3_000)), null, 2 + draws.nextInt(workers), 10_000));
+            Duration at = Duration.ofMillis(draws.nextInt(draws.chance(0.5) ? 3_000 : 10_000));
+            faults.add(new Fault.Straggler(at, null, 2 + draws.nextInt(workers), 10_000));
+        }
+        if (world == World.TOGETHER && draws.chance(0.5)) {
+            // With the five seconds between two heartbeats the master hears nothing for less than 20.
+            Duration at = Duration.ofMillis(100 + draws.nextInt(3_000));
+            faults.add(new Fault.Pause(at, at.plusMillis(10_000 + draws.nextInt(4_000)), 2 + draws.nextInt(workers)));
         }
         if (world != World.CRASHES) return faults;
         int last = draws.nextInt(workers);                                  // this one comes back
+        if (draws.chance(0.4)) return cuts(last, draws);
         for (int worker = 0; worker < workers; worker++) {
             if (worker != last && draws.chance(0.4)) continue;
             // Half of them while map tasks are done, the others while it is reduced.
@@ -95,12 +104,19 @@ final class Shift {
         return faults;
     }
 
-    Trace trace() {
-        return outcome.trace();
+    /** The master hears nothing of any worker, for so long that all are considered dead. Only one is certain to be back. */
+    private List<Fault> cuts(int last, Draws draws) {
+        var faults = new ArrayList<Fault>();
+        for (int worker = 0; worker < workers; worker++) {
+            Duration at = Duration.ofMillis(400 + draws.nextInt(3_000));
+            if (worker != last && draws.chance(0.5)) faults.add(new Fault.Crash(at, null, 2 + worker));
+            else faults.add(new Fault.Cut(at, at.plusMillis(26_000 + draws.nextInt(30_000)), List.of(0), List.of(2 + worker), false));
+        }
+        return faults;
     }
 
-    int maps() {
-        return maps;
+    Trace trace() {
+        return outcome.trace();
     }
 
     int workers() {
@@ -130,18 +146,18 @@ final class Shift {
         return files;
     }
 
+    /** Whether the network between the master and a worker was cut by this time. */
+    boolean hadCut(Duration by) {
+        return faults.stream().anyMatch(fault -> fault instanceof Fault.Cut cut && cut.at().compareTo(by) < 0);
+    }
+
     /** Whether the nodes talked so much that the run was cut. */
     boolean isEndless() {
         return outcome.ending() == Outcome.Ending.BUDGET;
     }
 
-    /** The tasks that the master gave to workers, in order. */
-    List<Event> given() {
-        return trace().ofKind(Kind.SEND).stream().filter(e -> e.from().index() == 0 && e.type().endsWith("Task")).toList();
-    }
-
-    /** What workers told the master about tasks that they had done. */
-    List<Event> done() {
-        return trace().ofKind(Kind.DELIVER).stream().filter(e -> e.node().index() == 0 && e.type().equals("Done")).toList();
+    /** What the master gave to whom. */
+    Tasks tasks() {
+        return tasks;
     }
 }

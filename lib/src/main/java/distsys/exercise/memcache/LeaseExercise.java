@@ -4,62 +4,67 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.memcache.Cache;
 import distsys.exercise.memcache.Traffic.Said;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.util.ArrayList;
 import java.util.HashMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** A cache that gives leases. Nishtala and others, "Scaling memcache at Facebook", 2013, §3.2.1. */
+@Asks(id = "57-lease", title = "57 · a cache that gives leases", type = Cache.class, answer = "MyCache",
+        explanation = "The lease does two things. Only one server fetches a value, because only one has a token. And what it fetched "
+                + "before a change cannot get in after it, because the deletion has voided the token. The cache needs to know nothing "
+                + "about the database.",
+        visible = @Runs(seeds = 50, length = 8, nodes = 1), submission = @Runs(seeds = 400, length = 12, nodes = 1))
 public final class LeaseExercise implements Exercise {
 
-    /** What a key's lease is: given by this message, not yet used, not voided by a deletion. */
-    private record Lease(Said miss) {
-        boolean over(Event now) {
+    /**
+     * The lease of a key, neither used nor voided by a deletion.
+     *
+     * @param first when its holder got it
+     * @param last  when its holder was given the same token again, which may or may not make the lease last longer
+     */
+    private record Lease(Said first, Said last) {
+        /** The lease after this Miss; {@code before} is null if none was out. */
+        static Lease after(Lease before, Said miss) {
+            boolean again = before != null && before.isFor(miss.other()) && before.last.token() == miss.token();
+            return new Lease(again ? before.first : miss, miss);
+        }
+
+        boolean isFor(NodeId server) {
+            return last.other().equals(server);
+        }
+
+        /** Whether it may be over. */
+        boolean canBeOver(Event now) {
+            return isOver(first, now);
+        }
+
+        /** Whether it is over for certain. */
+        boolean isOver(Event now) {
+            return isOver(last, now);
+        }
+
+        private static boolean isOver(Said miss, Event now) {
             return now.time() - miss.event().time() >= Cache.LEASE.toNanos();
         }
     }
 
-    @Override public String id() {
-        return "57-lease";
-    }
-
-    @Override public String title() {
-        return "57 · a cache that gives leases";
-    }
-
-    @Override public Class<?> type() {
-        return Cache.class;
-    }
-
-    @Override public String answer() {
-        return "MyCache";
-    }
-
-    @Override public String explanation() {
-        return "The lease does two things at once. Only one server fetches a value, for only one has a token. And what it fetched "
-                + "before a change cannot come in after it, for the deletion has voided the token. The cache needs to know nothing of "
-                + "the database.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(50, 8, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 12, 1);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Each call of get(…) sends one of three messages to whoever asks: Hit, Miss or Wait.",
-            "put(…) is called with the token of a Miss. If the lease still holds, the value is there for all who ask next."})
-    @DisplayName("Each question has one answer, and a value that came with a valid token is there until the key is deleted")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "get(…) is always answered: with Hit, Miss or Wait", mutant = "Silent"),
+            @Rule(value = "It is answered with exactly one of them", mutant = "NoElse"),
+            @Rule(value = "A value is accepted if its token is that of a lease that is still valid", mutant = "LastOnly")})
+    @DisplayName("Each get has exactly one answer, and a value that came with a valid token is there until the key is deleted")
     void serves(Trials<Cache> trials) {
         trials.each(trial -> {
             var run = Traffic.of(trial);
@@ -67,35 +72,36 @@ public final class LeaseExercise implements Exercise {
             var values = new HashMap<Integer, Said>();
             Said question = null;
             for (Said said : run.all) {
+                if (question != null && !isAnswer(said)) throw unanswered(run, question);
                 switch (said.type()) {
-                    case "Get" -> {
-                        if (question != null) throw unanswered(run, question);
-                        question = said;
-                    }
+                    case "Get" -> question = said;
                     case "Hit", "Miss", "Wait" -> {
-                        if (question == null || !question.other().equals(said.other())) {
-                            throw broken("An answer to nobody.", "Your cache sent " + said.event().payload() + " to " + said.other()
-                                    + ", which had not asked.")
-                                    .upTo(run.trace, said.event());
+                        if (question == null || !question.other().equals(said.other()) || question.key() != said.key()) {
+                            throw broken("An answer too many.", "At " + Times.text(said.event().time()) + " your cache sent "
+                                    + said.event().payload() + " to " + said.other() + ", which was not waiting for an answer about key "
+                                    + said.key() + ".").upTo(run.trace, said.event());
                         }
                         question = null;
                         Said set = values.get(said.key());
-                        if (said.type().equals("Miss")) leases.put(said.key(), new Lease(said));
+                        if (said.type().equals("Miss")) leases.put(said.key(), Lease.after(leases.get(said.key()), said));
                         if (set == null) continue;
                         trial.saw("a hit");
                         if (said.type().equals("Hit") && said.value() >= set.value()) continue;
                         throw broken("A value is not there.", set.other() + " put " + set.value() + " under key " + said.key() + " at "
                                 + Times.text(set.event().time()) + ", with the token that it had got. At " + Times.text(said.event().time())
-                                + " your cache said " + said.event().payload() + ".").upTo(run.trace, set.event(), said.event());
+                                + " your cache sent " + said.event().payload() + " to " + said.other() + ".")
+                                .upTo(run.trace, set.event(), said.event());
                     }
                     case "Put" -> {
                         Lease lease = leases.get(said.key());
-                        boolean valid = lease != null && lease.miss().token() == said.token() && !lease.over(said.event());
-                        if (valid) values.put(said.key(), said);
+                        Said set = values.get(said.key());
+                        boolean valid = uses(said, lease) && !lease.canBeOver(said.event());
+                        // Whoever got a token twice may put two values, and the older one last.
+                        boolean again = set != null && set.token() == said.token() && said.value() < set.value();
+                        if (valid || again) values.put(said.key(), said);
                         if (valid) leases.remove(said.key());
                     }
                     case "Delete" -> {
-                        if (question != null) throw unanswered(run, question);
                         values.remove(said.key());
                         leases.remove(said.key());
                     }
@@ -107,46 +113,65 @@ public final class LeaseExercise implements Exercise {
     }
 
     private static boolean uses(Said said, Lease lease) {
-        return said.type().equals("Put") && lease != null && lease.miss().token() == said.token();
+        return said.type().equals("Put") && lease != null && lease.last().token() == said.token();
     }
 
     private static Error unanswered(Traffic run, Said question) {
-        return broken("A question without an answer.", question.other() + " asked for key " + question.key() + " at "
-                + Times.text(question.event().time())
-                + ", and your cache said nothing.").upTo(run.trace, question.event());
+        return broken("A get has no answer.", question.other() + " asked for key " + question.key() + " at "
+                + Times.text(question.event().time()) + ", and your cache sent nothing.").upTo(run.trace, question.event());
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "A server reads from the database, the value changes, the key is deleted here, and then the server's old value comes. How "
-                    + "can you tell that it is old?",
-            "A deletion voids the token that is out. A token that you have given once must not be given again."})
-    @DisplayName("After a deletion nobody gets a value from before it")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A value is accepted only with a token", mutant = "TakesAll"),
+            @Rule(value = "It has to be the token of the lease that is out now", mutant = "AnyToken"),
+            @Rule(value = "A deletion ends the lease, too", mutant = "KeepsLease"),
+            @Rule(value = "No two leases of a key have the same token", mutant = "SameToken"),
+            @Rule(value = "After a deletion no server gets an older value", mutant = "Stale")})
+    @DisplayName("After a deletion no server gets a value from before it")
     void fresh(Trials<Cache> trials) {
         trials.ifNever("did your cache send a Hit").each(trial -> {
             var run = Traffic.of(trial);
             var deletions = new HashMap<Integer, Said>();
+            var fetching = new ArrayList<Said>();                           // every Miss whose value has not come yet
             for (Said said : run.all) {
                 if (said.type().equals("Delete")) deletions.merge(said.key(), said, (a, b) -> a.value() > b.value() ? a : b);
+                if (said.type().equals("Put")) fetching.removeIf(miss -> miss.other().equals(said.other()) && isSameToken(miss, said));
+                if (said.type().equals("Miss")) {
+                    for (Said miss : fetching) if (isSameToken(miss, said)) repeats(run, miss, deletions.get(said.key()), said);
+                    fetching.add(said);
+                }
                 if (!said.type().equals("Hit")) continue;
                 trial.acted();
                 Said deletion = deletions.get(said.key());
                 if (deletion == null) continue;
                 trial.saw("a hit after a deletion");
                 if (said.value() >= deletion.value()) continue;
-                throw broken("An old value.", "Value " + deletion.value() + " of key " + said.key()
-                        + " was in the database, and the key was deleted here at "
-                        + Times.text(deletion.event().time()) + ". At " + Times.text(said.event().time()) + " your cache gave "
-                        + said.other() + " the value "
-                        + said.value() + ".").expected(deletion.value() + " or later", said.value())
-                        .upTo(run.trace, deletion.event(), said.event());
+                throw broken("A server got an old value.", "Key " + said.key() + " had changed to " + deletion.value()
+                        + " in the database, and was deleted here at " + Times.text(deletion.event().time()) + ". At "
+                        + Times.text(said.event().time()) + " your cache gave " + said.other() + " the value " + said.value() + ".")
+                        .expected(deletion.value() + " or later", said.value()).upTo(run.trace, deletion.event(), said.event());
             }
         });
     }
 
+    private static boolean isSameToken(Said a, Said b) {
+        return a.key() == b.key() && a.token() == b.token();
+    }
+
+    /** Refuses a token that was given again after a deletion, while its first holder may still bring an old value with it. */
+    private static void repeats(Traffic run, Said first, Said deletion, Said again) {
+        if (deletion == null || deletion.event().seq() < first.event().seq()) return;
+        throw broken("A token was given again.", first.other() + " got token " + first.token() + " for key " + first.key() + " at "
+                + Times.text(first.event().time()) + ". The key was deleted at " + Times.text(deletion.event().time()) + ", and at "
+                + Times.text(again.event().time()) + " " + again.other() + " got the same token. If " + first.other()
+                + " brings its old value now, your cache cannot tell.").upTo(run.trace, first.event(), again.event());
+    }
+
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"Who misses while another server has the lease is told to wait. Is it one lease for each key, or for each server?"})
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Only one server at a time has the lease of a key", mutant = "EachServer"),
+            @Rule(value = "The lease lasts for LEASE", mutant = "ShortLease")})
     @DisplayName("While one server has the lease of a key, no other gets one")
     void alone(Trials<Cache> trials) {
         trials.ifNever("did your cache send a Miss").each(trial -> {
@@ -158,21 +183,22 @@ public final class LeaseExercise implements Exercise {
                 if (said.type().equals("Wait")) trial.saw("a server that has to wait");
                 if (!said.type().equals("Miss")) continue;
                 trial.acted();
-                leases.put(said.key(), new Lease(said));
-                if (lease == null || lease.over(said.event())) continue;
-                throw broken("Two fetch the same value.", lease.miss().other() + " got the lease of key " + said.key() + " at "
-                        + Times.text(lease.miss().event().time())
-                        + ", and " + said.other() + " got one at " + Times.text(said.event().time()) + ".")
-                        .upTo(run.trace, lease.miss().event(), said.event());
+                leases.put(said.key(), Lease.after(lease, said));
+                if (lease == null || lease.canBeOver(said.event()) || lease.isFor(said.other())) continue;
+                throw broken("Two servers fetch the same value.", lease.last().other() + " got the lease of key " + said.key() + " at "
+                        + Times.text(lease.last().event().time()) + ", and " + said.other() + " got one at "
+                        + Times.text(said.event().time()) + ". A lease lasts for " + Times.text(Cache.LEASE) + ".")
+                        .upTo(run.trace, lease.last().event(), said.event());
             }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A lease ends in three ways: its value comes, the key is deleted, or Cache.LEASE has passed, for its holder may have crashed.",
-            "Each key has a lease of its own: who waits for one key must not be kept from another."})
-    @DisplayName("Nobody is told to wait if no lease of that key is out, or when it has lasted for Cache.LEASE")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A lease expires after LEASE, because its holder may have crashed", mutant = "ForEver"),
+            @Rule(value = "Each key has a lease of its own", mutant = "OneForAll"),
+            @Rule(value = "Servers wait only while a lease is out, and a deletion ends it", mutant = "WaitsOn")})
+    @DisplayName("A server is told to wait only while the lease of that key is out, and no longer than Cache.LEASE")
     void replaced(Trials<Cache> trials) {
         trials.ifNever("did your cache answer").each(trial -> {
             var run = Traffic.of(trial);
@@ -183,15 +209,15 @@ public final class LeaseExercise implements Exercise {
                 if (isAnswer(said)) trial.acted();
                 if (said.type().equals("Delete") && leases.remove(said.key()) != null) deletions.put(said.key(), said);
                 if (said.type().equals("Miss")) {
-                    if (lease != null) trial.saw("a lease that ran out");
-                    leases.put(said.key(), new Lease(said));
+                    if (lease != null && lease.canBeOver(said.event())) trial.saw("a lease that ran out");
+                    leases.put(said.key(), Lease.after(lease, said));
                     deletions.remove(said.key());
                 }
                 if (uses(said, lease)) leases.remove(said.key());
-                if (!said.type().equals("Wait") || lease != null && !lease.over(said.event())) continue;
-                throw broken("A server waits for nothing.", said.other() + " was told at " + Times.text(said.event().time())
-                        + " to wait for key " + said.key() + ". "
-                        + why(lease, deletions.get(said.key()))).upTo(run.trace, said.event());
+                if (!said.type().equals("Wait") || lease != null && !lease.isOver(said.event())) continue;
+                throw broken("A server waits for nothing.", "At " + Times.text(said.event().time()) + " " + said.other()
+                        + " was told to wait for key " + said.key() + ". " + why(lease, deletions.get(said.key())))
+                        .upTo(run.trace, said.event());
             }
         });
     }
@@ -200,10 +226,10 @@ public final class LeaseExercise implements Exercise {
         return said.type().equals("Hit") || said.type().equals("Miss") || said.type().equals("Wait");
     }
 
-    /** Why nobody had to wait: the lease is over, was ended by this deletion, or there was none. */
+    /** Why no server had to wait: the lease is over, was ended by this deletion, or there was none. */
     private static String why(Lease lease, Said deletion) {
         if (lease != null) {
-            return lease.miss().other() + " had got the lease at " + Times.text(lease.miss().event().time()) + ", longer than "
+            return lease.last().other() + " had got its lease at " + Times.text(lease.last().event().time()) + ", more than "
                     + Times.text(Cache.LEASE) + " before.";
         }
         return deletion == null ? "No lease of this key was out."

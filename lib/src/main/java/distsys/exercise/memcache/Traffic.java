@@ -11,12 +11,12 @@ import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Web servers read and change a few keys through one cache of the learner's class. Everything is read off the trace, in the order in which
@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
 final class Traffic {
 
     private static final Duration END = Duration.ofSeconds(3);
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
     /** A message that the cache got or sent, and the web server at the other end. What it has no number for is 0. */
     record Said(Event event, String type, NodeId other, int key, long value, long token) {}
@@ -62,6 +61,7 @@ final class Traffic {
     final Trace trace;
     /** What the cache got and sent, in order. */
     final List<Said> all = new ArrayList<>();
+
     private Traffic(Trial<Cache> trial) {
         Keyed draws = trial.draws(1);
         int keys = 1 + draws.nextInt(2), webs = 2 + draws.nextInt(3);
@@ -71,6 +71,11 @@ final class Traffic {
         for (int i = 0; i < webs; i++) nodes.add(() -> new Visitor(keys, trial.length()));
         var faults = new ArrayList<Fault>();
         if (draws.nextInt(2) == 0) faults.add(new Fault.Crash(Duration.ofMillis(5 + draws.nextInt(12)), null, 2));
+        if (draws.nextInt(3) == 0) {
+            // What a server has asked for comes only when its lease is over.
+            Duration at = Duration.ofMillis(5 + draws.nextInt(30));
+            faults.add(new Fault.Clog(at, at.plus(Cache.LEASE).plusMillis(draws.nextInt(60)), List.of(0), List.of(3)));
+        }
         trace = trial.run(trial.settings().withUntil(END).withFaults(faults)
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(8))), nodes).trace();
         read();
@@ -85,11 +90,15 @@ final class Traffic {
         for (Event e : trace.events()) {
             boolean got = e.kind() == Kind.DELIVER && cache.equals(e.to()), sent = e.kind() == Kind.SEND && cache.equals(e.from());
             if (!got && !sent) continue;
-            var numbers = NUMBER.matcher(e.payload()).results().mapToLong(m -> Long.parseLong(m.group())).toArray();
-            boolean valued = e.type().equals("Hit") || e.type().equals("Put"), leased = e.type().equals("Miss") || e.type().equals("Put");
-            long value = e.type().equals("Delete") ? written(e) : valued ? numbers[1] : 0;
-            all.add(new Said(e, e.type(), got ? e.from() : e.to(), (int) numbers[0], value, leased ? numbers[numbers.length - 1] : 0));
+            MessageText message = e.message();
+            if (!message.has("key")) continue;
+            long value = e.type().equals("Delete") ? written(e) : number(message, "value");
+            all.add(new Said(e, e.type(), got ? e.from() : e.to(), (int) message.number("key"), value, number(message, "token")));
         }
+    }
+
+    private static long number(MessageText message, String field) {
+        return message.has(field) ? message.number(field) : 0;
     }
 
     /** The value whose writing led to this deletion: the web server had just heard it from the database. */
@@ -97,7 +106,7 @@ final class Traffic {
         for (long seq = deletion.cause(); ; seq--) {
             Event e = trace.event(seq);
             if (e.node() == null || !e.node().equals(deletion.from()) || !e.kind().runsHandler()) continue;
-            return NUMBER.matcher(e.payload()).results().skip(1).findFirst().map(m -> Long.parseLong(m.group())).orElseThrow();
+            return e.message().number("value");
         }
     }
 }

@@ -25,6 +25,8 @@ import java.util.function.Supplier;
 /** A run of some servers that want texts delivered, of which one may crash; and what each has delivered. */
 final class Deliveries {
 
+    static final Duration END = Duration.ofSeconds(5);
+
     /** A server has delivered this text. */
     record Delivery(String text, Event event) {}
 
@@ -33,6 +35,7 @@ final class Deliveries {
     /** The server that crashed, or null. */
     final NodeId crashed;
     final TreeMap<NodeId, List<Delivery>> deliveries = new TreeMap<>();
+    /** What any server has wanted, even one that crashed afterwards. */
     final Set<String> wanted = new TreeSet<>();
     /** Whether the run was cut because the servers talk without end. */
     final boolean endless;
@@ -56,7 +59,7 @@ final class Deliveries {
             List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(trial.size(), trial.nodes()));
             nodes.add(Agreement::new);
             int crashes = trial.size() > 2 && draws.nextInt(2) == 0 ? draws.nextInt(trial.size()) : -1;
-            var settings = trial.settings().withUntil(Duration.ofSeconds(5))
+            var settings = trial.settings().withUntil(END)
                     .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(40)));
             if (crashes >= 0) {
                 settings = settings.withFaults(List.of(new Fault.Crash(Duration.ofMillis(5 + draws.nextInt(120)), null, crashes)));
@@ -73,20 +76,5 @@ final class Deliveries {
     /** The servers that did not crash. */
     List<NodeId> alive() {
         return servers.stream().filter(server -> !server.equals(crashed)).toList();
-    }
-
-    /** All texts that a server which did not crash wanted, or was told. */
-    Set<String> knownToTheLiving() {
-        var known = new TreeSet<String>();
-        for (Event e : trace.events()) {
-            if (!alive().contains(e.node())) continue;
-            if (e.kind() == Kind.DELIVER && e.type().equals("Told")) {
-                known.add(e.payload().replaceFirst("(?s)Told\\(text=\"(.*)\"\\)", "$1"));
-            }
-            if (e.kind() == Kind.LOG && LogLine.of(e).text().startsWith(Orderer.WANTS)) {
-                known.add(LogLine.of(e).text().substring(Orderer.WANTS.length()));
-            }
-        }
-        return known;
     }
 }

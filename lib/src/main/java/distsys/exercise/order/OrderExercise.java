@@ -3,13 +3,14 @@ package distsys.exercise.order;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.order.Orderer;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
-import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.List;
 import java.util.TreeSet;
@@ -20,43 +21,18 @@ import org.junit.jupiter.api.Order;
  * Total order broadcast from consensus. Chandra and Toueg, "Unreliable failure detectors for reliable distributed systems", 1996, section
  * 7.
  */
+@Asks(id = "48-total-order", title = "48 · one order for all", type = Orderer.class, answer = "MyOrderer",
+        explanation = "Places are agreed on one at a time, and delivered in order. If a text does not get a place, it is proposed for the "
+                + "next one, by every server that knows it. So it does not matter if the server that wanted it crashes.",
+        visible = @Runs(seeds = 60, length = 1, nodes = {2, 3, 4}), submission = @Runs(seeds = 600, length = 1, nodes = {2, 3, 4}))
 public final class OrderExercise implements Exercise {
 
-    private static final String DELIVERED = "did a server deliver anything";
-
-    @Override public String id() {
-        return "48-total-order";
-    }
-
-    @Override public String title() {
-        return "48 · one order for all";
-    }
-
-    @Override public Class<?> type() {
-        return Orderer.class;
-    }
-
-    @Override public String answer() {
-        return "MyOrderer";
-    }
-
-    @Override public String explanation() {
-        return "Places are agreed on one by one, and delivered in their order. Who loses a place tries again for the next, and everybody "
-                + "proposes what anybody wants.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(60, 1, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(600, 1, 2, 3, 4);
-    }
+    private static final String DELIVERED = "did a server deliver a text";
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "decided(5, …) may come before decided(4, …). When may you deliver what stands at 5?",
-            "Deliver nothing that has no place yet."})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A text is delivered when its place is decided, not when a server hears of it", mutant = "AtOnce"),
+            @Rule(value = "Texts are delivered by place, in whatever order the decisions arrive", mutant = "AsTheyCome")})
     @DisplayName("All servers deliver in the same order")
     void same(Trials<Orderer> trials) {
         trials.ifNever(DELIVERED).each(trial -> {
@@ -68,10 +44,9 @@ public final class OrderExercise implements Exercise {
                     List<String> one = run.of(a), other = run.of(b);
                     for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
                         if (one.get(i).equals(other.get(i))) continue;
-                        Event later = run.deliveries.get(b).get(i).event();
-                        throw broken("Two orders.", a + " delivers " + one.subList(0, i + 1) + ", " + b + " delivers "
+                        throw broken("Two orders.", a + " delivers " + one.subList(0, i + 1) + ", and " + b + " delivers "
                                 + other.subList(0, i + 1) + ".")
-                                .upTo(run.trace, later);
+                                .upTo(run.trace, run.deliveries.get(a).get(i).event(), run.deliveries.get(b).get(i).event());
                     }
                 }
             }
@@ -79,8 +54,10 @@ public final class OrderExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"Two servers may have proposed the same text, for two places. Both may have won."})
-    @DisplayName("Each text is delivered once, and only if somebody wanted it")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Each text is delivered once, even if it has two places", mutant = "Twice"),
+            @Rule(value = "Only a text that a server has wanted is delivered", mutant = "DeliversFillers")})
+    @DisplayName("Each text is delivered once, and only if a server wanted it")
     void once(Trials<Orderer> trials) {
         trials.ifNever(DELIVERED).each(trial -> {
             var run = Deliveries.of(trial);
@@ -89,10 +66,10 @@ public final class OrderExercise implements Exercise {
                 var seen = new TreeSet<String>();
                 for (Deliveries.Delivery d : run.deliveries.getOrDefault(server, List.of())) {
                     if (!run.wanted.contains(d.text())) {
-                        throw broken("Nobody wanted that.", server + " delivers " + d.text() + ".").upTo(run.trace, d.event());
+                        throw broken("No server wanted that.", server + " delivers " + d.text() + ".").upTo(run.trace, d.event());
                     }
                     if (seen.add(d.text())) continue;
-                    throw broken("A text comes twice.", server + " delivers " + d.text() + " a second time, at "
+                    throw broken("A text is delivered twice.", server + " delivers " + d.text() + " a second time, at "
                             + Times.text(d.event().time()) + ".")
                             .upTo(run.trace, d.event());
                 }
@@ -101,22 +78,23 @@ public final class OrderExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 4, hints = {
-            "Your text was proposed for place 3, and another one was decided. What becomes of yours?",
-            "If you propose for place 7 and nobody for 6, then 7 waits for ever. For which place do you propose?",
-            "A server that wants something may crash when it has told others. They know of it: they can propose it, too."})
-    @DisplayName("What a living server knows of is delivered by all that live")
+    @Property(kind = Kind.LIVENESS, points = 4, rules = {
+            @Rule(value = "A text that does not get its place is proposed for another one", mutant = "GivesUp"),
+            @Rule(value = "No place is left out", mutant = "Holes"),
+            @Rule(value = "The others are told of a text as soon as it is wanted", mutant = "TellsNoServer"),
+            @Rule(value = "A server proposes the texts of others, too", mutant = "OnlyOwn")})
+    @DisplayName("Every text that a server wanted is delivered on all servers that stay up")
     void all(Trials<Orderer> trials) {
         trials.each(trial -> {
             var run = Deliveries.of(trial);
-            if (run.endless) throw broken("The servers talk without end.", "The run was cut.").beginning(run.trace, 60);
+            if (run.endless) throw broken("The servers talk without end.", "This is how the run begins.").beginning(run.trace, 60);
             for (NodeId server : run.alive()) {
-                var missing = run.knownToTheLiving();
+                var missing = new TreeSet<>(run.wanted);
                 missing.removeAll(run.of(server));
                 if (missing.isEmpty()) continue;
-                throw broken("A text is never delivered.", server + " has not delivered " + missing
-                        + ", nearly five seconds after somebody wanted it"
-                        + (run.crashed == null ? "." : ". " + run.crashed + " crashed.")).in(run.trace);
+                String crash = run.crashed == null ? "." : ". " + run.crashed + " had crashed.";
+                throw broken("A text is never delivered.", "When the run ended, after " + Times.text(Deliveries.END) + ", " + server
+                        + " had not delivered " + missing + crash).in(run.trace);
             }
         });
     }

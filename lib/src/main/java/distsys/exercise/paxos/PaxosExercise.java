@@ -3,118 +3,116 @@ package distsys.exercise.paxos;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.paxos.Member;
-import distsys.exercise.paxos.Synod.Choice;
+import distsys.exercise.paxos.Synod.Claim;
+import distsys.exercise.paxos.Synod.Deed;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.trace.Times;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Single-decree Paxos. Lamport, "Paxos made simple", 2001, §2.2. */
+@Asks(id = "42-paxos", title = "42 · one value, chosen once", type = Member.class, answer = "MyPaxos",
+        explanation = "Any two majorities share a server. So a proposer that has promises from a majority has heard of every value that "
+                + "may already be chosen, and proposes that one. The promise keeps lower ballots from slipping in afterwards.",
+        visible = @Runs(seeds = 120, length = 4, nodes = {3, 4, 5}), submission = @Runs(seeds = 1_200, length = 6, nodes = {3, 4, 5}))
 public final class PaxosExercise implements Exercise {
 
+    /** So many events of a run without end are shown. */
+    private static final int BEGINNING = 60;
     private static final String SAID = "did a server say that a value is chosen";
 
-    @Override public String id() {
-        return "42-paxos";
-    }
-
-    @Override public String title() {
-        return "42 · one value, chosen once";
-    }
-
-    @Override public Class<?> type() {
-        return Member.class;
-    }
-
-    @Override public String answer() {
-        return "MyPaxos";
-    }
-
-    @Override public String explanation() {
-        return "Any two majorities share a server. So whoever asks a majority hears of every value that may have been chosen, and asks "
-                + "for that one. The promise sees to it that no older ballot gets through behind his back.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(120, 4, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1_200, 6, 3, 4, 5);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Prepare to all, Promise from a majority, Accept to all, Accepted from a majority: then chosen(value).",
-            "Promises and acceptances of an older ballot of yours may still come. Compare the ballots."})
+    @Property(kind = Kind.LIVENESS, points = 2, rules =
+            @Rule(value = "The proposer sends Accept to all servers once a majority has promised", mutant = "AsksItself"))
     @DisplayName("While nothing fails, a value is chosen")
     void works(Trials<Member> trials) {
         trials.each(trial -> {
             var synod = Synod.of(trial, false);
-            if (synod.choices.isEmpty()) {
-                throw broken("Nothing is chosen.", "No server failed, and no message was lost.")
-                        .expected("a server says chosen(…)", "nothing").in(synod.trace);
+            if (synod.claims.isEmpty()) {
+                throw broken("Nothing is chosen.", "No server failed, no message was lost, and in " + Times.text(Synod.END)
+                        + " no server called chosen(…). This is how the run begins.").beginning(synod.trace, BEGINNING);
             }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "The later proposer heard of a vote in its promises. Which value must it ask for, and if there are several votes?",
-            "An acceptor that has promised or accepted a ballot accepts nothing in an older one.",
-            "A server may crash between promise and acceptance. What must be on its disk, and before which message?"})
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "If a promise contains a vote, the proposer does not use its own value", mutant = "OwnValue"),
+            @Rule(value = "The proposer uses the value of the vote with the highest ballot", mutant = "OldestVote"),
+            @Rule(value = "Only promises for the current ballot count", mutant = "OldPromises"),
+            @Rule(value = "An acceptor ignores every ballot that is lower than one that it has promised", mutant = "Heedless"),
+            @Rule(value = "To accept a ballot is to promise it", mutant = "TakesItsLastVote"),
+            @Rule(value = "A promise survives a crash", mutant = "ForgetsPromise"),
+            @Rule(value = "A vote survives a crash", mutant = "ForgetsVote"),
+            @Rule(value = "A server saves its promise or vote before it tells anyone", mutant = "SaysFirst"),
+            @Rule(value = "No two servers share a ballot", mutant = "SameBallot"),
+            @Rule(value = "No two attempts share a ballot, even if the server crashes in between", mutant = "CountsInAField")})
     @DisplayName("No two values are chosen")
     void one(Trials<Member> trials) {
         trials.ifNever(SAID).each(trial -> {
             var synod = Synod.of(trial, true);
-            if (synod.choices.isEmpty()) return;
-            trial.acted();
-            Choice first = synod.choices.getFirst();
-            if (synod.choices.stream().map(c -> c.event().node()).distinct().count() > 1) trial.saw("two servers that know a choice");
-            for (Choice other : synod.choices) {
-                if (other.value().equals(first.value())) continue;
-                throw broken("Two values are chosen.", first.event().node() + " said at " + Times.text(first.event().time()) + " that "
-                        + first.value()
-                        + " is chosen, " + other.event().node() + " at " + Times.text(other.event().time()) + " that it is "
-                        + other.value() + ".")
-                        .upTo(synod.trace, other.event());
-            }
+            if (!synod.claims.isEmpty()) trial.acted();
+            if (synod.claims.stream().map(c -> c.deed().event().node()).distinct().count() > 1) trial.saw("two servers that know a choice");
+            agree("Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
+            agree("Two values are chosen, but no server knows of both.", synod.choices, synod);
+            agree("One ballot has two values.", synod.clash, synod);
+            agree("One ballot has two attempts.", synod.reuse, synod);
         });
     }
 
+    private static void agree(String broken, List<Deed> deeds, Synod synod) {
+        for (Deed other : deeds) {
+            Deed first = deeds.getFirst();
+            if (other.value().equals(first.value())) continue;
+            throw broken(broken, "At " + first.told() + ", and at " + other.told() + ".").upTo(synod.trace, first.event(), other.event());
+        }
+    }
+
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Count servers, not messages: one may come twice.", "A choice takes a majority that has accepted the same ballot."})
-    @DisplayName("What is called chosen was accepted by a majority")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A value is chosen when a majority has accepted it, not when a majority has promised", mutant = "TooEarly"),
+            @Rule(value = "A server that accepts a value counts once, even if its message arrives twice", mutant = "CountsTwice"),
+            @Rule(value = "The majority must have accepted the value in the same ballot", mutant = "OldAcceptances"),
+            @Rule(value = "Half of the servers are no majority", mutant = "HalfIsEnough"),
+            @Rule(value = "Only a value that a server was to get chosen can be chosen", mutant = "OwnInvention")})
+    @DisplayName("What is called chosen was proposed, and a majority has accepted it")
     void backed(Trials<Member> trials) {
         trials.ifNever(SAID).each(trial -> {
             var synod = Synod.of(trial, true);
-            if (!synod.choices.isEmpty()) trial.acted();
-            for (Choice choice : synod.choices) {
-                if (choice.backed()) continue;
-                throw broken("That was not chosen.", choice.event().node() + " said at " + Times.text(choice.event().time()) + " that "
-                        + choice.value()
-                        + " is chosen. No majority had accepted it in one ballot.").upTo(synod.trace, choice.event());
+            if (!synod.claims.isEmpty()) trial.acted();
+            for (Claim claim : synod.claims) {
+                if (claim.backed() && claim.proposed()) continue;
+                String why = claim.proposed() ? "no majority had accepted it in one ballot"
+                        : "propose(…) had not been called with it on any server";
+                throw broken(claim.proposed() ? "That was not chosen." : "That was not proposed.", "At " + claim.deed().told()
+                        + ". By then, " + why + ".").upTo(synod.trace, claim.deed().event());
             }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "propose(…) is called again. Each attempt needs a ballot that is later than all that this server has seen, also after a crash.",
-            "If somebody was quicker, his ballot is on your disk: you have promised it."})
-    @DisplayName("When nothing fails any more, a value is chosen")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Each call of propose(…) makes a new attempt", mutant = "TriesOnce"),
+            @Rule(value = "A new attempt has a higher ballot than all that the server knows of", mutant = "SameBallotAgain"),
+            @Rule(value = "A majority is enough: the other servers may never come back", mutant = "WaitsForAll")})
+    @DisplayName("Once nothing fails any more, a value is chosen, even if a minority of the servers never comes back")
     void recovers(Trials<Member> trials) {
         trials.each(trial -> {
             var synod = Synod.of(trial, true);
-            if (synod.endless) throw broken("The servers talk without end.", "The run was cut.").beginning(synod.trace, 60);
-            if (!synod.choices.isEmpty()) return;
-            throw broken("Nothing is chosen.", "For three seconds nothing has failed, and both proposers have tried again and again.")
-                    .in(synod.trace);
+            if (synod.endless) {
+                throw broken("The servers talk without end.", "This is how the run begins.").beginning(synod.trace, BEGINNING);
+            }
+            if (!synod.claims.isEmpty()) return;
+            throw broken("Nothing is chosen.", "From " + Times.text(Trouble.OVER) + " to " + Times.text(Synod.END)
+                    + " no message was lost, no server crashed, and a majority of the " + trial.size() + " servers was up.")
+                    .expected("a server calls chosen(…)", "nothing").in(synod.trace);
         });
     }
 }

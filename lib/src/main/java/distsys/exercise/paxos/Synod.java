@@ -2,136 +2,159 @@ package distsys.exercise.paxos;
 
 import distsys.algo.paxos.Member;
 import distsys.judge.grade.Trial;
-import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
-import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A run of several members, and which values were chosen in it. */
+/** A run of several members: which values were proposed, accepted and called chosen in it. */
 final class Synod {
 
-    /** From then on nothing fails. */
-    static final Duration CALM = Duration.ofMillis(700);
-    private static final Duration END = Duration.ofSeconds(4);
-    /** So long a message takes when some are to come late. */
-    private static final Duration LINK = Duration.ofMillis(1);
+    static final Duration END = Duration.ofSeconds(4);
 
-    /** A member has said that a value is chosen. @param backed whether a majority had accepted it then, in one ballot */
-    record Choice(String value, Event event, boolean backed) {}
+    /** Something that a member did about a value. @param what after the member's name: {@code said that “n0” is chosen} */
+    record Deed(String value, Event event, String what) {
+        /** {@code 15 ms n1 said that “n0” is chosen}. */
+        String told() {
+            return Times.text(event.time()) + " " + event.node() + " " + what;
+        }
+    }
+
+    /**
+     * A member has said that a value is chosen.
+     *
+     * @param proposed whether any member was to get it chosen until then
+     * @param backed   whether a majority had accepted it then, in one ballot
+     */
+    record Claim(Deed deed, boolean proposed, boolean backed) {}
+
+    private record Vote(String ballot, String value) {}
 
     final Trace trace;
-    final List<Choice> choices = new ArrayList<>();
+    final List<Claim> claims = new ArrayList<>();
+    /** Each value that a majority accepted in one ballot, whether any member knows of it or not. */
+    final List<Deed> choices = new ArrayList<>();
+    /** Two values that were asked for in the same ballot; empty if there are none. */
+    List<Deed> clash = List.of();
+    /** A request to accept a value, and the same proposer's new attempt in that ballot after a crash; empty if there is none. */
+    List<Deed> reuse = List.of();
     /** Whether the run was cut because the members talk without end. */
     final boolean endless;
+
+    private final Set<String> proposed = new HashSet<>();
+    /** By ballot: the first request to accept a value in it. All these are looked up, never iterated. */
+    private final Map<String, Deed> asked = new HashMap<>();
+    /** Ballots in which the proposer sends itself its request; in others it may accept without a message. */
+    private final Set<String> toItself = new HashSet<>();
+    /** By acceptor and ballot: the value that it was last asked to accept. */
+    private final Map<String, String> heard = new HashMap<>();
+    private final Map<Vote, Set<NodeId>> accepted = new HashMap<>();
+    /** By member: the event with which it came back last. */
+    private final Map<NodeId, Long> restarted = new HashMap<>();
 
     private Synod(Outcome<Node<?>> outcome) {
         trace = outcome.trace();
         endless = outcome.ending() == Outcome.Ending.BUDGET;
-        Map<String, String> values = new HashMap<>();                       // both are looked up by ballot, never iterated
-        Map<String, Set<NodeId>> accepted = new HashMap<>();
         for (Event e : trace.events()) {
-            if (e.kind() == Kind.SEND && e.type().equals("Accept")) {
-                values.putIfAbsent(ballot(e.payload()), e.payload().replaceFirst("(?s).*, value=\"(.*)\"\\)$", "$1"));
-            } else if (e.kind() == Kind.SEND && e.type().equals("Accepted")) {
-                accepted.computeIfAbsent(ballot(e.payload()), _ -> new TreeSet<>()).add(e.node());
-            } else if (e.kind() == Kind.LOG && LogLine.of(e).text().startsWith(Member.CHOSEN)) {
-                String value = LogLine.of(e).text().substring(Member.CHOSEN.length());
-                boolean backed = accepted.entrySet().stream()
-                        .anyMatch(a -> a.getValue().size() > trace.nodes().size() / 2 && value.equals(values.get(a.getKey())));
-                choices.add(new Choice(value, e, backed));
+            switch (e.kind()) {
+                case FIRE -> proposed.add(e.node().name());                 // a member's only timer: it proposes its name
+                case SEND, DELIVER -> message(e, e.message());
+                case RESTART -> restarted.put(e.node(), e.seq());
+                case LOG -> claim(e, LogLine.of(e).text());
+                default -> { }
             }
         }
     }
 
-    private static String ballot(String payload) {
-        return payload.replaceFirst("(?s).*(Ballot\\(round=-?\\d+, by=\\w*\\)).*", "$1");
+    private void message(Event e, MessageText message) {
+        if (!message.has("ballot")) return;
+        String ballot = ballot(message);
+        boolean sent = e.kind() == Kind.SEND;
+        if (message.type().equals("Prepare") && sent) {
+            prepare(e, ballot);
+        } else if (message.type().equals("Accept") && message.has("value")) {
+            if (sent) ask(e, ballot, message.text("value"));
+            else heard.put(e.node() + " " + ballot, message.text("value"));
+        } else if (message.type().equals("Accepted") && sent) {
+            accept(e, ballot);
+        }
     }
 
+    /** As the lesson writes a ballot: {@code 2.n1}. */
+    private static String ballot(MessageText message) {
+        MessageText ballot = message.part("ballot");
+        return ballot.has("round") && ballot.has("by") ? ballot.text("round") + "." + ballot.text("by") : ballot.type();
+    }
+
+    private void prepare(Event e, String ballot) {
+        Deed before = asked.get(ballot);
+        if (before == null || !reuse.isEmpty() || !before.event().node().equals(e.node())) return;
+        if (before.event().seq() > restarted.getOrDefault(e.node(), -1L)) return;
+        reuse = List.of(before, new Deed("", e, "began a new attempt in the same ballot, after a crash"));
+    }
+
+    private void ask(Event e, String ballot, String value) {
+        var deed = new Deed(value, e, "asked for " + quoted(value) + " in ballot " + ballot);
+        Deed first = asked.putIfAbsent(ballot, deed);
+        if (first != null && !first.value().equals(value) && clash.isEmpty()) clash = List.of(first, deed);
+        if (e.from().equals(e.to())) toItself.add(ballot);
+    }
+
+    private void accept(Event e, String ballot) {
+        String value = heard.get(e.node() + " " + ballot);
+        if (value == null) return;
+        Set<NodeId> by = accepted.computeIfAbsent(new Vote(ballot, value), _ -> new TreeSet<>());
+        if (!by.add(e.node()) || by.size() != majority()) return;
+        choices.add(new Deed(value, e, "accepted " + quoted(value) + " in ballot " + ballot + ", which made a majority"));
+    }
+
+    private void claim(Event e, String line) {
+        if (!line.startsWith(Member.CHOSEN)) return;
+        String value = line.substring(Member.CHOSEN.length());
+        boolean backed = accepted.entrySet().stream().anyMatch(a -> a.getKey().value().equals(value) && backs(a.getKey(), a.getValue()));
+        claims.add(new Claim(new Deed(value, e, "said that " + quoted(value) + " is chosen"), proposed.contains(value), backed));
+    }
+
+    private boolean backs(Vote vote, Set<NodeId> by) {
+        NodeId proposer = asked.get(vote.ballot()).event().node();
+        boolean silently = !toItself.contains(vote.ballot()) && !by.contains(proposer);
+        return by.size() + (silently ? 1 : 0) >= majority();
+    }
+
+    private static String quoted(String value) {
+        return "“" + value + "”";
+    }
+
+    private int majority() {
+        return trace.nodes().size() / 2 + 1;
+    }
+
+    /** Of members to whom nothing happens, or of such that suffer everything that Paxos has to bear. */
     static Synod of(Trial<Member> trial, boolean rough) {
         return trial.once("synod " + rough, () -> {
             Settings settings = trial.settings().withUntil(END);
             if (!rough) return new Synod(trial.run(settings, trial.nodes()));
-            if (trial.draws(3).chance(0.1)) {
-                List<Fault> late = overtaken(trial.size(), of(trial, false).trace);
-                return new Synod(trial.run(settings.withLatency(Distribution.constant(LINK)).withFaults(late), trial.nodes()));
+            if (trial.draws(1).chance(0.15)) {
+                var late = Trouble.late(trial.size(), of(trial, false).trace, trial.draws(3));
+                return new Synod(trial.run(settings.withLatency(Distribution.constant(Trouble.LINK)).withFaults(late), trial.nodes()));
             }
-            Draws draws = trial.draws(1);
-            List<Fault> faults = draws.nextInt(2) == 0 ? restarts(trial.size(), draws) : faults(trial.size(), trial.length(), draws);
-            Draws apart = trial.draws(2);
-            if (apart.chance(0.4)) faults = interruptions(trial.size(), apart);
-            Distribution delays = Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(12));
-            return new Synod(trial.run(settings.withLatency(delays).withLoss(0.05).withDuplication(0.15).withFaults(faults),
-                    trial.nodes()));
+            return new Synod(trial.run(settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(12)))
+                    .withFaults(Trouble.drawn(trial.size(), trial.length(), trial.draws(2))), trial.nodes()));
         });
-    }
-
-    /**
-     * The first proposer gets its promises so late that the second one's value is chosen before it asks for its own. Some of those who
-     * accepted that value never heard the second Prepare, so they might still accept the older ballot. Then the first proposer tries again,
-     * and hears of their votes, but not of the second proposer's.
-     *
-     * @param calm a run of the same members in which nothing fails: they try at the same moments
-     */
-    private static List<Fault> overtaken(int size, Trace calm) {
-        List<Event> tries = calm.ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Prepare")).toList();
-        if (tries.isEmpty()) return List.of();
-        int first = tries.getFirst().node().index(), second = 1 - first;
-        Event next = tries.stream().filter(e -> e.node().index() == second).findFirst().orElse(null);
-        if (next == null) return List.of();
-        Duration tried = Duration.ofNanos(next.time()), asked = tried.plus(LINK.multipliedBy(3).dividedBy(2));
-        // As few as make a majority with the second proposer hear its Prepare, and the others its Accept.
-        List<Integer> promise = new ArrayList<>(List.of(first)), accept = new ArrayList<>();
-        for (int node = 2; node < size; node++) (promise.size() < size / 2 ? promise : accept).add(node);
-        return List.of(new Fault.Late(Duration.ZERO, tried, "Promise", Duration.ofMillis(57)),      // it tries again after 61 ms at least
-                new Fault.Cut(tried.minusNanos(1), asked, List.of(second), accept, true),
-                new Fault.Cut(asked, Duration.ofMillis(400), List.of(second), promise, true));
-    }
-
-    private static List<Fault> faults(int size, int many, Draws draws) {
-        var faults = new ArrayList<Fault>();
-        for (int i = 0; i < many; i++) {
-            Duration from = Duration.ofMillis(20 + draws.nextInt(500)), to = from.plusMillis(5 + draws.nextInt(150));
-            int node = draws.nextInt(size);
-            faults.add(draws.nextInt(3) > 0 ? new Fault.Crash(from, to, node) : new Fault.Partition(from, to, List.of(node)));
-        }
-        return faults;
-    }
-
-    /** The same, but those in between crash inside their handlers: between an answer and the sync that should have come before it. */
-    private static List<Fault> interruptions(int size, Draws draws) {
-        var faults = new ArrayList<Fault>(List.of(new Fault.Cut(Duration.ZERO, Duration.ofMillis(400), List.of(0), List.of(1), false)));
-        for (int node = 2; node < size; node++) {
-            int end;
-            for (int at = 0; at < 400; at = end) {
-                end = at + 5 + draws.nextInt(30);
-                faults.add(new Fault.CrashInside(Duration.ofMillis(at), Duration.ofMillis(end), node, 1 + draws.nextInt(3)));
-            }
-        }
-        return faults;
-    }
-
-    /** The two proposers hear each other only through the rest, who restart again and again: a promise forgotten there is soon broken. */
-    private static List<Fault> restarts(int size, Draws draws) {
-        var faults = new ArrayList<Fault>(List.of(new Fault.Cut(Duration.ZERO, Duration.ofMillis(400), List.of(0), List.of(1), false)));
-        for (int node = 2; node < size; node++) {
-            for (int at = 10 + draws.nextInt(20); at < 400; at += 5 + draws.nextInt(30)) {
-                faults.add(new Fault.Crash(Duration.ofMillis(at), Duration.ofMillis(at + 1), node));
-            }
-        }
-        return faults;
     }
 }

@@ -11,23 +11,26 @@ import java.util.stream.Stream;
 /** What is right: how long a write takes on a map, and the shortest that any plan can do. */
 final class Delays {
 
-    /** Places lie in a square; from one corner to the next a message and its answer take so many ms. */
+    /** The cities are in a square; a round trip from one corner to the next takes so many ms. */
     private static final int SQUARE = 150;
-    /** Writes a second; many places have few. */
+    /** Writes per second; many cities have few. */
     private static final int[] TRAFFIC = {1, 1, 2, 10, 40};
+    /** In a large company, so many times as many: then the sum of all waiting is no int. */
+    private static final int LARGE = 200_000;
 
     private Delays() {}
 
-    /** A map of so many places. */
-    static Sites map(Draws draws, int places) {
-        int[] x = new int[places], y = new int[places];
+    /** A map with this number of cities. */
+    static Sites map(Draws draws, int cities) {
+        int[] x = new int[cities], y = new int[cities];
         var writes = new ArrayList<Integer>();
-        for (int i = 0; i < places; i++) {
+        int size = draws.nextInt(3) == 0 ? LARGE : 1;
+        for (int i = 0; i < cities; i++) {
             x[i] = draws.nextInt(SQUARE);
             y[i] = draws.nextInt(SQUARE);
-            writes.add(TRAFFIC[draws.nextInt(TRAFFIC.length)]);
+            writes.add(size * TRAFFIC[draws.nextInt(TRAFFIC.length)]);
         }
-        return new Sites(IntStream.range(0, places).mapToObj(a -> IntStream.range(0, places)
+        return new Sites(IntStream.range(0, cities).mapToObj(a -> IntStream.range(0, cities)
                 .mapToObj(b -> a == b ? 0 : 1 + (int) Math.round(Math.hypot(x[a] - x[b], y[a] - y[b]))).toList()).toList(), writes);
     }
 

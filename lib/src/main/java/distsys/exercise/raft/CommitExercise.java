@@ -6,92 +6,71 @@ import distsys.algo.raft.CommitRule;
 import distsys.algo.raft.CommitRule.Follower;
 import distsys.algo.raft.CommitRule.Leader;
 import distsys.exercise.raft.Commits.Breach;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
- * Write when a Raft server takes an entry for committed.
+ * Write when a Raft server considers an entry committed.
  *
  * <p>The rule commits in a cluster with faults. Each property looks at one side of every answer; what is wrong on another side is put
  * right, so that one mistake is not counted twice.
  */
+@Asks(id = "45-commit", title = "45 · the commit rule", type = CommitRule.class, answer = "MyCommit",
+        explanation = "A majority that stores an entry of the leader's own term shares a server with every later majority, and that server "
+                + "rejects candidates that lack it. An older entry has no such protection until one of the leader's term follows. "
+                + "A follower knows that its log is right only as far as the message has shown.",
+        visible = @Runs(seeds = 20, length = 4, nodes = {3, 4, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
 public final class CommitExercise implements Exercise {
 
-    @Override public String id() {
-        return "45-commit";
-    }
-
-    @Override public String title() {
-        return "45 · the commit rule";
-    }
-
-    @Override public Class<?> type() {
-        return CommitRule.class;
-    }
-
-    @Override public String answer() {
-        return "MyCommit";
-    }
-
-    @Override public String explanation() {
-        return "A majority that stores an entry of the leader's own term shares a server with every later majority, and that server votes "
-                + "for nobody who lacks it. An older entry has no such protection until a newer one stands behind it. A follower knows its "
-                + "log to be right only as far as the message has shown.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(20, 4, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(200, 8, 3, 5, 4);
-    }
+    /** The terms of longer logs are not listed. */
+    private static final int LONG = 100;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "How many servers store the entry you take for committed? matchIndex is about the others; the leader stores its whole log.",
-            "Sort what all servers store, the leader included. Which place of the sorted list says what a majority has?",
-            "With n values in increasing order, a majority has at least the one at index (n - 1) / 2, counted from 0."})
-    @DisplayName("What a leader takes for committed is stored on a majority")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A majority must have stored the entry", mutant = "Greatest"),
+            @Rule(value = "Half of the servers are no majority", mutant = "Half"),
+            @Rule(value = "matchIndex is about the other servers, and the leader counts once", mutant = "CountsItselfTwice")})
+    @DisplayName("What a leader considers committed is stored on a majority")
     void majority(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
             @Override public Violation of(Leader now, int next) {
                 int servers = now.matchIndex().size() + 1, holders = Commits.holders(now, next);
                 if (next <= now.commitIndex() || 2 * holders > servers) return null;
-                return broken("An entry on a minority counts as committed.", words(now, next))
-                        .expected("entry " + next + " on " + (servers / 2 + 1) + " of " + servers + " servers", "on " + holders);
+                return broken("An entry on a minority is considered committed.", words(now, next))
+                        .expected("an entry on at least " + (servers / 2 + 1) + " of " + servers + " servers", "one on " + holders);
             }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Here a majority does store the entry. Look at its term, and at figure 8.",
-            "§5.4.2: only entries of the leader's own term are committed by counting. Older ones are committed with the first of those.",
-            "Where termAt(index) is not currentTerm, nothing new is committed, however many store it."})
-    @DisplayName("A leader commits by counting only where the entry is of its own term")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "An entry of an earlier term is not committed by counting", mutant = "CountsOldTerms"),
+            @Rule(value = "What counts is the term of the entry itself, not that of the last one", mutant = "LooksAtLast")})
+    @DisplayName("By counting, a leader commits only entries of its own term")
     void ownTerm(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
             @Override public Violation of(Leader now, int next) {
                 if (next <= now.commitIndex() || next > now.lastIndex() || now.termAt(next) == now.currentTerm()) return null;
                 return broken("An entry of an earlier term was committed by counting.", words(now, next))
                         .expected("an entry of term " + now.currentTerm(),
-                                "one of term " + now.termAt(next) + ", which no majority of copies makes safe");
+                                "one of term " + now.termAt(next));
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "The follower's log may go on behind lastNewEntry. Who says that those entries are the leader's?",
-            "Two limits hold at once: what the leader has committed, and what this message has shown."})
-    @DisplayName("A follower commits nothing that the leader has not committed, nor what the message has not shown")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A follower commits only as far as the message has shown its log to be the leader's", mutant = "NoMin"),
+            @Rule(value = "A follower commits only what the leader has committed", mutant = "AllThatCame")})
+    @DisplayName("A follower commits only what the leader has committed and the message has shown")
     void shown(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
             @Override public Violation of(Follower now, int next) {
@@ -102,9 +81,9 @@ public final class CommitExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "Messages may be old ones, and what was applied cannot be taken back.",
-            "Never return less than now.commitIndex()."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "A follower's commit index does not go back when an old message arrives", mutant = "FollowerGoesBack"),
+            @Rule(value = "A leader's commit index does not go back", mutant = "LeaderGoesBack")})
     @DisplayName("The commit index never goes back")
     void stays(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
@@ -123,22 +102,26 @@ public final class CommitExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 3, hints = {
-            "Nothing speaks against this entry. A client waits for it.",
-            "A majority is enough: the slowest server need not have the entry. And all that a majority has is committed, not one more."})
-    @DisplayName("What may be committed is committed at once, or clients wait for nothing")
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+            @Rule(value = "A majority is enough: the slowest server may lack the entry", mutant = "Least"),
+            @Rule(value = "The leader stores its own log, too", mutant = "ForgetsItself"),
+            @Rule(value = "All entries that a majority has stored are committed, not only the next one", mutant = "OneByOne"),
+            @Rule(value = "An entry of an earlier term is committed with a later one of the leader's term", mutant = "StopsAtOldTerms"),
+            @Rule(value = "Terms may be large numbers", mutant = "ComparesBoxes")})
+    @DisplayName("What can be committed is committed immediately")
     void atOnce(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
             @Override public Violation of(Leader now, int next) {
-                return late(Commits.rightFor(now), next, words(now, next));
+                return late(now.commitIndex(), Commits.rightFor(now), next, words(now, next));
             }
 
             @Override public Violation of(Follower now, int next) {
-                return late(Commits.rightFor(now), next, words(now, next));
+                return late(now.commitIndex(), Commits.rightFor(now), next, words(now, next));
             }
 
-            private Violation late(int right, int next, String words) {
-                return next >= right ? null : broken("Too little is committed.", words).expected(right, next);
+            /** An index that goes back is another property's business. */
+            private Violation late(int before, int right, int next, String words) {
+                return next >= right || next < before ? null : broken("Too little is committed.", words).expected(right, next);
             }
         });
     }
@@ -148,8 +131,10 @@ public final class CommitExercise implements Exercise {
     }
 
     private static String words(Leader now, int next) {
+        String log = now.terms().size() <= LONG ? now.terms().toString() : now.terms().size() + " entries, of the terms "
+                + now.terms().stream().distinct().toList();
         return "The leader of term " + now.currentTerm() + " had committed up to entry " + now.commitIndex() + ". The terms of its log: "
-                + now.terms() + "; matchIndex of the others: " + now.matchIndex() + ". Your rule returned " + next + ".";
+                + log + "; matchIndex of the others: " + now.matchIndex() + ". Your rule returned " + next + ".";
     }
 
     private static String words(Follower now, int next) {

@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Clusters that commit by a learner's rule, while servers crash, links fail and somebody writes. */
+/** Clusters that commit by a learner's rule, while servers crash, links fail and a client writes. */
 final class Commits {
 
     /** What looks at each answer of the rule: null, or what is wrong with it. */
@@ -69,7 +69,7 @@ final class Commits {
         trial.acted();
     }
 
-    /** Small logs and small numbers, all of them: a case that runs of a cluster seldom show is not overlooked. */
+    /** Small logs and small numbers, all of them, and some long logs: a case that runs of a cluster seldom show is not overlooked. */
     static void everyCase(Trial<CommitRule> trial, Breach breach) {
         CommitRule rule = trial.make();
         for (int servers = 3; servers <= 5; servers++) {
@@ -82,6 +82,12 @@ final class Commits {
                 }
             }
         }
+        for (List<Integer> terms : LOGS) {
+            for (List<Integer> matches : matches(3, terms.size())) {
+                var now = longer(new Leader(3, 0, terms, matches));
+                see(trial, breach.of(now, rule.leader(now)));
+            }
+        }
         for (int commitIndex = 0; commitIndex <= 3; commitIndex++) {
             for (int leaderCommit = 0; leaderCommit <= 3; leaderCommit++) {
                 for (int lastNewEntry = 0; lastNewEntry <= 3; lastNewEntry++) {
@@ -90,6 +96,12 @@ final class Commits {
                 }
             }
         }
+    }
+
+    /** The same leader much later: each entry stands for 200, and each term for one that is 1,000 later. */
+    private static Leader longer(Leader now) {
+        List<Integer> terms = now.terms().stream().flatMap(term -> Collections.nCopies(200, term + 1_000).stream()).toList();
+        return new Leader(now.currentTerm() + 1_000, 200 * now.commitIndex(), terms, now.matchIndex().stream().map(m -> 200 * m).toList());
     }
 
     /** Every {@code matchIndex} of so many servers. */

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Clusters that vote by a learner's rule, while servers crash, links fail and somebody writes. */
+/** Clusters that vote by a learner's rule, while servers crash, links fail and a client writes. */
 final class Elections {
 
     /** One vote, and what was known when it was given. */
@@ -38,13 +38,13 @@ final class Elections {
         }
 
         String words() {
-            return voter + " was in term " + mine.term() + " and had voted for " + who(mine) + "; its log " + words(last) + ". "
+            return voter + " was in term " + mine.term() + " and had " + who(mine) + "; its log " + words(last) + ". "
                     + asked.candidate() + ", whose log " + words(asked.last()) + ", asked for its vote in term " + asked.term()
-                    + ". Your rule returned term " + next.term() + ", voted for " + who(next) + ".";
+                    + ". According to your rule, " + voter + " is then in term " + next.term() + " and has " + who(next) + ".";
         }
 
         private static String who(Ballot ballot) {
-            return ballot.votedFor() == null ? "nobody" : ballot.votedFor().name();
+            return ballot.votedFor() == null ? "not voted" : "voted for " + ballot.votedFor().name();
         }
 
         private static String words(Last last) {
@@ -52,7 +52,7 @@ final class Elections {
         }
     }
 
-    /** Writes something every now and then, to all: the leader will see to it. */
+    /** Sends a write to all servers every now and then: the leader will see to it. */
     static final class Writer extends Node<Messages.Msg> {
         private static final Duration PAUSE = Duration.ofMillis(60);
 
@@ -95,7 +95,7 @@ final class Elections {
 
     private static Vote checked(Vote vote, Function<Vote, Violation> breach) {
         if (vote.next() == null) {
-            throw broken("There is no ballot.", "Your rule returned null. A server always has a ballot, if only the one it had before.");
+            throw broken("There is no ballot.", "Your rule returned null. If nothing changes, return the ballot as it was.");
         }
         Violation found = breach.apply(vote);
         if (found != null) throw found;
@@ -137,19 +137,21 @@ final class Elections {
         else if (right.votedFor() == null) trial.saw("a candidate whose log lacks something");
     }
 
-    /** Every request with small numbers, and one long log: a case that runs of a cluster seldom show is not overlooked. */
+    /** Every request with small numbers, and the same in later terms: a case that runs of a cluster seldom show is not overlooked. */
     static void everyRequest(Trial<VoteRule> trial, Function<Vote, Violation> breach) {
         VoteRule rule = trial.make();
         NodeId voter = NodeId.of(0), candidate = NodeId.of(1);
-        List<Last> logs = List.of(new Last(0, 0), new Last(1, 1), new Last(1, 2), new Last(2, 1), new Last(2, 2), new Last(2, 3),
-                new Last(1, 1_000_000_000));                            // no length makes up for an earlier term
-        for (int term = 2; term <= 4; term++) {
-            for (int votedFor = -1; votedFor <= 2; votedFor++) {
-                var mine = new Ballot(3, votedFor < 0 ? null : NodeId.of(votedFor));
-                for (Last last : logs) {
-                    for (Last other : logs) {
-                        var asked = new Request(candidate, term, other);
-                        checked(new Vote(voter, mine, last, asked, rule.vote(mine, last, asked)), breach);
+        for (int base : new int[] {0, 1_000}) {                             // terms are no small numbers in a cluster that has run for long
+            List<Last> logs = List.of(new Last(0, 0), new Last(base + 1, 1), new Last(base + 1, 2), new Last(base + 2, 1),
+                    new Last(base + 2, 2), new Last(base + 2, 3), new Last(base + 1, Integer.MAX_VALUE));
+            for (int term = base + 2; term <= base + 4; term++) {
+                for (int votedFor = -1; votedFor <= 2; votedFor++) {
+                    var mine = new Ballot(base + 3, votedFor < 0 ? null : NodeId.of(votedFor));
+                    for (Last last : logs) {
+                        for (Last other : logs) {
+                            var asked = new Request(candidate, term, other);
+                            checked(new Vote(voter, mine, last, asked, rule.vote(mine, last, asked)), breach);
+                        }
                     }
                 }
             }

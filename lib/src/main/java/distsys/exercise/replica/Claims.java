@@ -11,6 +11,7 @@ import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Locale;
@@ -37,19 +38,31 @@ final class Claims {
     }
 
     /** No election has been won since then; what servers heard last says where it got stuck. */
-    static Violation nobodyLeads(String detail, Play play) {
-        return missing("Nobody leads.", detail + " " + Lines.lastHeard(play.seen()), play);
+    static Violation nobodyLeads(String headline, String detail, Play play) {
+        return missing(headline, detail + " " + Lines.lastHeard(play.seen()), play);
     }
 
     static String at(Event e) {
-        return Times.text(Math.round(e.time() / 1e6) * 1_000_000);
+        return at(Duration.ofNanos(e.time()));
+    }
+
+    static String at(Duration time) {
+        return Times.text(Math.round(time.toNanos() / 1e6) * 1_000_000);
     }
 
     /** The servers talk so much that the run was cut. */
     static Seen notEndless(Seen run) {
         if (!run.isEndless()) return run;
-        throw broken("The servers talk without end.", String.format(Locale.ROOT, "After %,d events, at %s, the run was cut. Here is how it "
-                + "begins.", run.trace().total(), at(run.trace().events().getLast()))).beginning(run.trace(), BEGINNING);
+        throw broken("The servers talk without end.", String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. %s",
+                run.trace().total(), at(run.trace().events().getLast()), Lines.storm(run))).beginning(run.trace(), BEGINNING);
+    }
+
+    /** In this run no server could ever reach a majority. */
+    static void leaderless(Seen run, String why) {
+        if (run.leaders().isEmpty()) return;
+        Led led = run.leaders().getFirst();
+        String detail = "At %s %s won term %d. %s".formatted(at(led.at()), led.who(), led.term(), why);
+        throw shown("A server leads without a majority.", detail, run, led.at());
     }
 
     /** Election safety, §5.2: at most one leader in a term. */

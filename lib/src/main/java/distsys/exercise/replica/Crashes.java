@@ -19,10 +19,10 @@ final class Crashes {
 
     /** Those who have voted crash and are back at once; a candidate that does not hear of the winner asks them, too. */
     static Seen voter(Trial<Node<?>> trial) {
-        int first = ElectionExercise.calm(trial).leader();
-        if (first < 0) return ElectionExercise.calm(trial).pass(400).seen();
+        int first = Play.calm(trial).leader();
+        if (first < 0) return Play.calm(trial).pass(400).seen();
         int rival = (first + 1) % trial.size();
-        Play play = ElectionExercise.calm(trial).cut(List.of(first), List.of(rival), false);
+        Play play = Play.calm(trial).cut(List.of(first), List.of(rival), false);
         play.leader();
         List<Integer> voters = play.others(first, rival);
         voters.forEach(play::crash);
@@ -33,11 +33,11 @@ final class Crashes {
 
     /** The same, but they crash between the vote and the sync that should have come before it, or the other way round. */
     static Seen voting(Trial<Node<?>> trial) {
-        Play calm = ElectionExercise.calm(trial);
+        Play calm = Play.calm(trial);
         int first = calm.leader();
         if (first < 0) return calm.pass(400).seen();
         int rival = (first + 1) % trial.size();
-        Play play = ElectionExercise.calm(trial).cut(List.of(first), List.of(rival), false);
+        Play play = Play.calm(trial).cut(List.of(first), List.of(rival), false);
         List<Integer> voters = play.others(first, rival);
         int effects = 1 + trial.draws(3).nextInt(3);                        // some save the new term first, and then the vote
         voters.forEach(voter -> play.crashInside(voter, effects));
@@ -49,7 +49,7 @@ final class Crashes {
     /** The winner itself crashes and is back at once. It has voted, too, and is asked by one that did not hear of it. */
     static Seen candidate(Trial<Node<?>> trial) {
         int first = new Play(trial, 3, trial.settings()).leader();
-        if (first < 0) return ElectionExercise.calm(trial).pass(400).seen();
+        if (first < 0) return Play.calm(trial).pass(400).seen();
         Play play = new Play(trial, 3, trial.settings()).cut(List.of(first), List.of((first + 1) % 3), true);
         play.leader();
         return play.crash(first).pass(1).restart(first).heal().pass(400).seen();
@@ -57,7 +57,7 @@ final class Crashes {
 
     /** A note is acknowledged, and all servers crash. */
     private static Seen everybody(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         if (!Logs.note(play, play.leader())) return play.seen();
         for (int times = 0; times < trial.length(); times++) {
             play.others().forEach(play::crash);
@@ -70,7 +70,7 @@ final class Crashes {
 
     /** The followers that have a note crash as soon as it is acknowledged, and go on without the leader. */
     private static Seen followers(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int leader = play.leader();
         if (!Logs.note(play, leader)) return play.seen();
         List<Integer> others = play.others(leader);
@@ -84,7 +84,7 @@ final class Crashes {
 
     /** As few followers as can confirm a note crash while they do; then they go on with those who never heard of it. */
     private static Seen confirming(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int leader = play.leader();
         if (leader < 0) return play.seen();
         List<Integer> others = play.others(leader), few = others.subList(0, trial.size() / 2);
@@ -121,7 +121,7 @@ final class Crashes {
 
     /** Crashes, cuts and notes at random moments. */
     static Seen weather(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial).pass(250);
+        Play play = Play.calm(trial).pass(250);
         Draws draws = trial.draws(2);
         for (int step = 0; step < 4 + 4 * trial.length(); step++) {
             int server = draws.nextInt(trial.size());
@@ -141,10 +141,10 @@ final class Crashes {
 
     /** All crash, not all at once, and are back. */
     static void back(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         if (!Logs.note(play, play.leader())) return;
         for (int server : play.others()) play.pass(7).crash(server);
         for (int server : play.others()) play.pass(7).restart(server);
-        Logs.insist(play, play.others());
+        Progress.insist(play, play.others());
     }
 }

@@ -1,26 +1,35 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica.NotLeader;
+import distsys.algo.replica.Replica.Note;
+import distsys.algo.replica.Replica.Noted;
+import distsys.run.Fault;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A run in ten lines at most: who led when, what went wrong, what was asked for, and what was committed. */
 final class Lines {
 
     private static final int MOST = 10;
-    private static final String REFUSAL = NotLeader.class.getSimpleName();
+    private static final String QUESTION = Note.class.getSimpleName(), REFUSAL = NotLeader.class.getSimpleName();
     /** Of a message so many characters are told. */
     private static final int LONGEST = 90;
     /** What a long run can be told without, the least important first. */
-    private static final List<String> LESS = List.of("n\\d+ committed .*", "the client hears .*", "whole again: .*");
+    private static final List<String> LESS = List.of("n\\d+ committed .*", "the client hears .*", "all links work again");
     private static final Pattern COMMITTED = Pattern.compile("(\\w+ committed )(\\d+)(?:–\\d+)?: (.*)");
 
     /** One line; {@code isMarked}: it says what is wrong, and stands for itself. */
@@ -46,14 +55,14 @@ final class Lines {
         Trace trace = run.trace();
         long last = Stream.of(marked).mapToLong(Event::seq).max().orElse(Long.MAX_VALUE);
         Set<String> refused = new TreeSet<>();
-        for (Event e : trace.ofKind(Kind.SEND)) {
-            if (e.type().equals(REFUSAL)) refused.add(e.payload().replace(REFUSAL, "Note").replace(")", ","));
-        }
+        for (Event e : trace.ofKind(Kind.SEND)) if (e.type().equals(REFUSAL)) refused.add(number(e));
         var lines = new ArrayList<Line>();
         for (Event e : trace.events()) {
             if (e.seq() > last) break;
-            String what = what(e, run.size());
-            if (what.isEmpty() || e.kind() == Kind.DELIVER && refused.stream().anyMatch(e.payload()::startsWith)) continue;
+            String what = what(run, e);
+            if (what.isEmpty() || e.kind() == Kind.DELIVER && e.type().equals(QUESTION) && refused.contains(number(e))) continue;
+            boolean isKnown = !lines.isEmpty() && lines.getLast().what.equals(what) && (e.kind() == Kind.CUT || e.kind() == Kind.HEAL);
+            if (isKnown) continue;                                          // several links at the same moment
             boolean isMarked = List.of(marked).contains(e);
             var line = new Line(Claims.at(e), what + (isMarked ? heard(trace, e) : ""), isMarked);
             Line both = lines.isEmpty() ? null : lines.getLast().with(line);
@@ -75,18 +84,53 @@ final class Lines {
     }
 
     /** In words; empty for what this is no place for. */
-    private static String what(Event e, int servers) {
+    private static String what(Seen run, Event e) {
+        int servers = run.size();
         return switch (e.kind()) {
             case LOG -> Seen.onDisk(e) >= 0 ? "" : e.node() + " " + Seen.line(e);
             case CRASH -> e.node() + " crashes";
             case RESTART -> e.node() + " starts again";
-            case CUT -> "cut: " + e.payload();
-            case HEAL -> "whole again: " + e.payload();
-            case DELIVER -> e.from().index() < servers && e.node().index() < servers || e.type().equals(NotLeader.class.getSimpleName())
-                    ? ""
-                    : e.node().index() == servers ? "the client hears " + e.payload() : "the client asks " + e.node() + ": " + e.payload();
+            case CUT, HEAL -> links(run, e);
+            case DELIVER -> e.node().index() == servers ? heardByClient(run, e) : e.from().index() == servers ? askedByClient(e) : "";
             default -> "";
         };
+    }
+
+    /** Which servers cannot reach each other from this moment on. */
+    private static String links(Seen run, Event e) {
+        List<Fault.Cut> cuts = run.cuts().stream().filter(cut -> cut.at().toNanos() == e.time()).toList();
+        if (cuts.isEmpty()) return "all links work again";
+        boolean isSplit = cuts.stream().allMatch(cut -> !cut.oneWay() && cut.from().size() + cut.to().size() == run.size());
+        if (!isSplit) {
+            return "cut: " + String.join("; ", cuts.stream().map(cut -> names(run, cut.from())
+                    + (cut.oneWay() ? " does not reach " : " / ") + names(run, cut.to())).toList());
+        }
+        List<Integer> rest = new ArrayList<>(IntStream.range(0, run.size()).boxed().toList());
+        cuts.forEach(cut -> rest.removeAll(cut.from()));
+        var sides = new ArrayList<>(cuts.stream().map(cut -> names(run, cut.from())).toList());
+        if (!rest.isEmpty()) sides.add(names(run, rest));
+        return "cut: " + String.join(" / ", sides);
+    }
+
+    private static String names(Seen run, List<Integer> servers) {
+        return String.join(" ", servers.stream().map(i -> run.trace().nodes().get(i).name()).toList());
+    }
+
+    private static String heardByClient(Seen run, Event e) {
+        return switch (run.told(e)) {
+            case NotLeader _ -> "";
+            case Noted(int number, int index) -> "the client hears from " + e.from() + " that “" + Play.text(number) + "” is at " + index;
+            case null, default -> "the client hears from " + e.from() + ": " + shortened(e);
+        };
+    }
+
+    private static String askedByClient(Event e) {
+        return "the client asks " + e.node() + " to note “" + e.message().text("text") + "”";
+    }
+
+    /** Under which the client asked for it; empty if this is something else. */
+    private static String number(Event e) {
+        return e.message().has("number") ? e.message().text("number") : "";
     }
 
     /** In a sentence, the last messages that servers had from each other. */
@@ -98,7 +142,20 @@ final class Lines {
                 .map(e -> e.from() + " → " + e.node() + " " + shortened(e)).toList()) + ".";
     }
 
-    private static String shortened(Event e) {
+    /** In two sentences, what servers say that do not stop. */
+    static String storm(Seen run) {
+        Map<String, Integer> types = new TreeMap<>();
+        List<Event> sent = run.sent(Duration.ZERO);
+        for (Event e : sent) types.merge(e.type(), 1, Integer::sum);
+        if (types.isEmpty()) return "No server has sent another one anything: look for a timer that sets itself again at once.";
+        List<String> most = types.keySet().stream().sorted(Comparator.comparing(types::get).reversed()).limit(2)
+                .map(type -> String.format(Locale.ROOT, "%,d × %s", types.get(type), type)).toList();
+        List<Event> last = sent.subList(Math.max(0, sent.size() - 4), sent.size());
+        return "What the servers sent most: " + String.join(", ", most) + ". The last messages were:\n" + String.join("\n", last.stream()
+                .map(e -> new Line(Claims.at(e), e.from() + " → " + e.to() + "  " + shortened(e), true).toString()).toList());
+    }
+
+    static String shortened(Event e) {
         return e.payload().length() <= LONGEST ? e.payload() : e.payload().substring(0, LONGEST) + "…";
     }
 
@@ -108,9 +165,10 @@ final class Lines {
             Event e = trace.events().get(i);
             if (!e.kind().runsHandler() || !said.node().equals(e.node())) continue;
             if (e.kind() != Kind.DELIVER) return "";
+            if (e.type().equals(QUESTION)) return ", as soon as the client had asked";
             // A vote that came twice and was counted twice looks like two votes otherwise.
             boolean isCopy = trace.events().subList(0, i).stream().anyMatch(b -> b.kind() == Kind.DELIVER && b.cause() == e.cause());
-            return ", for " + e.from() + " said " + shortened(e) + (isCopy ? ", and that came twice" : "");
+            return ", after " + e.from() + " said " + shortened(e) + (isCopy ? ", which arrived twice" : "");
         }
         return "";
     }

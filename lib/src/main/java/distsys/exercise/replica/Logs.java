@@ -1,7 +1,6 @@
 package distsys.exercise.replica;
 
 import distsys.judge.grade.Trial;
-import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
@@ -13,9 +12,6 @@ import java.util.List;
 /** Runs in which logs part: who leads is cut off or crashes just when it matters. */
 final class Logs {
 
-    /** So many notes bring a server far behind. */
-    private static final int FAR = 20;
-
     private Logs() {}
 
     /** All runs in which somebody might commit something wrong. */
@@ -23,7 +19,8 @@ final class Logs {
         return List.of(LogExercise.once(trial, "parted", Logs::parted), LogExercise.once(trial, "behind", Logs::behind),
                 LogExercise.once(trial, "longer", Logs::longer), LogExercise.once(trial, "burst", t -> burst(t, false)),
                 LogExercise.once(trial, "twice", t -> burst(t, true)), LogExercise.once(trial, "figure 8", Logs::figure8),
-                LogExercise.once(trial, "late", Logs::late), LogExercise.once(trial, "not compared", Logs::notCompared));
+                LogExercise.once(trial, "late", Logs::late), LogExercise.once(trial, "not compared", Logs::notCompared),
+                LogExercise.once(trial, "resigns", Logs::resigns));
     }
 
     /** Has the leader note something, and waits until that is committed there. */
@@ -33,7 +30,7 @@ final class Logs {
 
     /** A leader is cut off and takes more notes, which it cannot commit; the others go on without it, and then it is back. */
     private static Seen parted(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int old = play.leader();
         if (!note(play, old)) return play.seen();
         play.pass(60).cut(old);
@@ -47,7 +44,7 @@ final class Logs {
 
     /** A server misses what the others commit. Then the leader crashes, and that server may not take its place. */
     private static Seen behind(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int old = play.leader();
         if (old < 0) return play.seen();
         play.cut(play.others(old).getFirst());
@@ -60,7 +57,7 @@ final class Logs {
 
     /** A leader that is cut off has a longer log than the others, of an earlier term. It may not lead again before it has theirs. */
     private static Seen longer(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int old = play.leader();
         if (old < 0) return play.seen();
         play.cut(old);
@@ -109,17 +106,18 @@ final class Logs {
     }
 
     /**
-     * A follower's answers to a leader are held back, until both have lost what they were about, and the leader leads again. §5.1: what
-     * belongs to an earlier term says nothing.
+     * A follower tells a leader that it has some entries, and its last answer is held back, until both have lost those entries, and the
+     * leader leads again. §5.1: what belongs to an earlier term says nothing.
      */
     private static Seen late(Trial<Node<?>> trial) {
         Play play = new Play(trial, 5, trial.settings());
         int one = play.leader();
         if (one < 0) return play.seen();
         int two = play.others(one).getFirst();
-        play.pass(20).cut(one, two).clog(two, one);
+        play.pass(20).cut(one, two);
         play.ask(one);
         play.ask(one);
+        play.pass(35).clog(two, one).ask(one);
         int next = play.leader();
         if (!note(play, next)) return play.seen();
         // Both follow the new leader. It is cut off, and as the first one's clock now runs twice as fast, that one mostly wins.
@@ -127,7 +125,7 @@ final class Logs {
         if (play.leader() != one) return play.seen();
         int three = play.others(one, two, next).getFirst();
         play.cut(List.of(one), play.others(one, three), true);
-        play.ask(one);                                                      // on two servers, and the answers of old speak of as many notes
+        play.ask(one);                                                      // on two servers, and the answers of old spoke of as many notes
         play.pass(20).release().pass(20).heal().cut(one, three);
         note(play, play.leader());
         return play.pass(60).seen();
@@ -138,7 +136,7 @@ final class Logs {
      * with the length of its log seems to have those, too.
      */
     private static Seen notCompared(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int old = play.leader();
         if (old < 0) return play.seen();
         var side = new ArrayList<>(play.others(old).subList(0, trial.size() / 2 - 1));
@@ -161,128 +159,29 @@ final class Logs {
         return play.pass(60).seen();
     }
 
+    /**
+     * A note is committed, and the only server that can be reached and has it wins, and is cut off at once. Then it hears of a later term,
+     * from one that lacks the note.
+     */
+    private static Seen resigns(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 3, trial.settings());
+        int old = play.leader();
+        if (old < 0) return play.seen();
+        play.cut(play.others(old).getFirst());
+        if (!note(play, old)) return play.seen();
+        int next = play.heal().cut(old).leader();
+        if (next < 0) return play.seen();
+        play.cut(next).pass(350).heal().cut(old);
+        note(play, play.leader());
+        return play.pass(60).seen();
+    }
+
     /** A few notes, and then nothing for a while. */
     static Seen quiet(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int leader = play.leader();
         if (leader < 0) return play.seen();
-        for (int i = 0; i < FAR; i++) play.ask(leader);
+        for (int i = 0; i < Progress.FAR; i++) play.ask(leader);
         return play.pass(1300).seen();
-    }
-
-    // ------------------------------------------------------------------ what must happen at last
-
-    /**
-     * Every server commits what the leader is asked to note, though one has crashed, or for so many milliseconds no server hears another.
-     */
-    static void noted(Trial<Node<?>> trial, int silence) {
-        Play play = ElectionExercise.calm(trial);
-        int leader = play.leader();
-        if (leader < 0) return;                                             // part A says so
-        int crashed = play.others(leader).getFirst();
-        if (silence == 0) {
-            noted(play.crash(crashed), leader, play.others(crashed));
-        } else {
-            String text = play.ask(leader);
-            Duration asked = play.now();
-            play.pass(12).cutAll().pass(silence).heal();
-            committed(play, leader, text, asked, play.others());
-        }
-    }
-
-    /** The leader notes something, and these servers commit it. */
-    static void noted(Play play, int leader, List<Integer> servers) {
-        String text = play.ask(leader);
-        committed(play, leader, text, play.now(), servers);
-    }
-
-    /**
-     * The client asks all servers again and again, as one does that does not know who leads: whoever is back may have a later term, and
-     * make the others elect anew. Then these servers have something that was noted since, 2 s later at most.
-     */
-    static void insist(Play play, List<Integer> servers) {
-        Duration since = play.now();
-        var asked = new ArrayList<String>();
-        for (int tries = 0; tries < 8; tries++) {
-            play.others().forEach(server -> asked.add(play.ask(server)));
-            Seen run = play.pass(250).seen();
-            if (asked.stream().noneMatch(text -> run.isNoted(text) && servers.stream().allMatch(server -> run.has(server, text)))) continue;
-            noted(play, run.leaders().getLast().who().index(), servers);    // and now that all follow one leader, at once
-            return;
-        }
-        Seen run = Claims.notEndless(play.seen());
-        String noted = asked.stream().filter(run::isNoted).findFirst().orElse("");
-        if (!noted.isEmpty()) {
-            throw behind(play, servers.stream().filter(server -> !run.has(server, noted)).findFirst().orElseThrow(), noted, since);
-        }
-        throw Claims.missing("No client is answered.",
-                ("Since %d ms a majority can be reached. A client has asked every server eight times, and at %d ms nobody has told it "
-                + "that its note is committed.").formatted(since.toMillis(), play.now().toMillis()), play);
-    }
-
-    private static void committed(Play play, int leader, String text, Duration asked, List<Integer> servers) {
-        if (!play.seen().isNoted(text) && !play.isNoted(text)) throw unanswered(play, leader, text, asked);
-        for (int server : servers) everywhere(play, server, text, asked);
-    }
-
-    private static Violation unanswered(Play play, int leader, String text, Duration asked) {
-        Claims.notEndless(play.seen());
-        return Claims.missing("A client is not answered.",
-                ("n%d leads, and at %d ms the client asked it to note “%s”. 2 s later nobody has told the client that it is "
-                + "committed.").formatted(leader, asked.toMillis(), text), play);
-    }
-
-    private static void everywhere(Play play, int server, String text, Duration since) {
-        if (play.seen().has(server, text) || play.isCommitted(server, text)) return;
-        Claims.notEndless(play.seen());
-        throw behind(play, server, text, since);
-    }
-
-    private static Violation behind(Play play, int server, String text, Duration since) {
-        return Claims.missing("A server does not catch up.", ("“%s” is committed, and n%d can be reached since %d ms. 2 s later it has not "
-                + "committed it.").formatted(text, server, since.toMillis()), play);
-    }
-
-    /** A server has missed many notes, and is back under a leader that does not know how many; refusals come twice. */
-    static void farBehind(Trial<Node<?>> trial) {
-        Play play = new Play(trial, trial.size(), trial.settings().withDuplication(0.5));
-        int leader = play.leader();
-        if (leader < 0) return;
-        int behind = play.others(leader).getLast();
-        play.cut(behind);
-        for (int i = 1; i < FAR; i++) play.ask(leader);
-        if (!play.pass(10).isNoted(play.ask(leader))) return;
-        play.heal().cut(leader);
-        int next = play.leader();
-        if (next < 0) return;
-        insist(play, List.of(behind));
-    }
-
-    /** An old leader has many notes that nobody else has. */
-    static void astray(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
-        int old = play.leader();
-        if (!note(play, old)) return;
-        play.cut(old);
-        for (int i = 0; i < FAR; i++) play.ask(old);
-        int next = play.leader();
-        if (!note(play, next)) return;
-        insist(play.heal(), List.of(old));
-    }
-
-    /** A server that lacks something cannot win, and its clock runs twice as fast: it asks for votes again and again. */
-    static void hasty(Trial<Node<?>> trial) {
-        Play play = new Play(trial, 3, trial.settings());
-        int leader = play.leader();
-        if (leader < 0) return;
-        int behind = play.others(leader).getFirst();
-        play.cut(behind);
-        if (!note(play, leader)) return;
-        play.fault(new Fault.ClockDrift(play.now(), behind, 1)).crash(leader).heal();
-        if (play.leader() >= 0) return;
-        Claims.notEndless(play.seen());
-        throw Claims.nobodyLeads(("n%d has crashed, n%d lacks a note and cannot win, and asks for votes twice as often as others "
-                + "do. For 2 s the third one has not won either. Does it put off its own election for a request that it refuses?")
-                        .formatted(leader, behind), play);
     }
 }

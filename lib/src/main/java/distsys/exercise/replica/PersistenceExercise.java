@@ -1,10 +1,11 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -14,40 +15,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part C of lab 46: servers that crash, and come back with their disk. "Persistent state" in figure 2 of the Raft paper. */
+@Asks(id = "46-raft-persistence", title = "46 C · a memory", type = Replica.class, answer = "MyRaft",
+        explanation = "A server that is back must be bound by what it said before: its term, its vote, its log. All else it can learn "
+                + "again. So these are on disk before anybody hears of them, and nothing else needs to be. What is missing: the "
+                + "log grows for ever, and is read from the beginning after each crash. That is part D.",
+        visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
 public final class PersistenceExercise implements Exercise {
 
     /** Some write down how far they have committed, too; nobody needs to at each heartbeat. */
     private static final int SYNCS = 2;
-
-    @Override public String id() {
-        return "46-raft-persistence";
-    }
-
-    @Override public String title() {
-        return "46 C · a memory";
-    }
-
-    @Override public Class<?> type() {
-        return Replica.class;
-    }
-
-    @Override public String answer() {
-        return "MyRaft";
-    }
-
-    @Override public String explanation() {
-        return "A server that is back must be bound by what it said before: its term, its vote, its log. All else it can learn again. So "
-                + "these are on disk before anybody hears of them, and nothing else needs to be. What is missing: the log grows for "
-                + "ever, and is read from the beginning after each crash. That is part D.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(12, 3, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(60, 4, 3, 5);
-    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, hints = {

@@ -1,14 +1,17 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica.Note;
+import distsys.algo.replica.Replica.Noted;
 import distsys.exercise.Interview;
 import distsys.exercise.Interview.Question;
+import distsys.exercise.replica.Seen.Led;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +36,8 @@ final class Play {
     /** Stands for a fault's end that is not known yet. */
     private static final Duration OPEN = Duration.ofHours(1);
 
+    private static final String NOTED = Noted.class.getSimpleName();
+
     private final Trial<Node<?>> trial;
     private final Settings settings;
     private final int size;
@@ -49,6 +54,11 @@ final class Play {
         this.trial = trial;
         this.size = size;
         this.settings = settings;
+    }
+
+    /** Nothing goes wrong but what this play does. */
+    static Play calm(Trial<Node<?>> trial) {
+        return new Play(trial, trial.size(), trial.settings());
     }
 
     int size() {
@@ -160,7 +170,7 @@ final class Play {
 
     private Seen seen(Duration time) {
         if (latest == null || until.compareTo(time) < 0) {
-            latest = new Seen(new Interview(trial, size, settings.withFaults(faults).withUntil(time), questions), size);
+            latest = new Seen(new Interview(trial, size, settings.withFaults(faults).withUntil(time), questions), size, faults);
             until = time;
         }
         return latest;
@@ -169,11 +179,13 @@ final class Play {
     /** Waits for such an event; then it is just over. Null if there is none for {@link #PATIENCE}, and that has passed. */
     Event await(Predicate<Event> what) {
         for (Duration wait : LOOKS) {
-            for (Event e : seen(now.plus(wait)).trace().events()) {
+            Seen run = seen(now.plus(wait));
+            for (Event e : run.trace().events()) {
                 if (e.time() <= now.toNanos() || !what.test(e)) continue;
                 now = just(e);
                 return e;
             }
+            Claims.notEndless(run);                                         // nor will it come later
         }
         now = now.plus(PATIENCE);
         return null;
@@ -182,6 +194,19 @@ final class Play {
     /** The moment after it. */
     private static Duration just(Event e) {
         return Duration.ofNanos(e.time() + 1_000);
+    }
+
+    /** Waits until some server begins to lead; if none does, the one that leads already, unless it is this one; -1 if nobody leads. */
+    int leader(int gone) {
+        Duration since = now;
+        int next = leader();
+        if (next >= 0) return next;
+        // Another one may have won just before this one was gone.
+        Seen run = seen();
+        Led last = run.leaders().stream().filter(led -> led.at().time() <= since.toNanos()).reduce((a, b) -> b).orElse(null);
+        if (last == null || last.who().index() == gone) return -1;
+        boolean isHeard = run.sent(now.minusMillis(300)).stream().anyMatch(e -> e.from().equals(last.who()));
+        return isHeard ? last.who().index() : -1;
     }
 
     /** Waits until some server begins to lead; -1 if none does. */
@@ -201,8 +226,11 @@ final class Play {
     /** Waits until the client hears where this is noted. */
     boolean isNoted(String text) {
         int number = questions.stream().map(q -> (Note) q.said()).filter(n -> n.text().equals(text)).findFirst().orElseThrow().number();
-        return await(e -> e.kind() == Kind.DELIVER && e.node().index() == size && e.payload().startsWith("Noted(number=" + number
-                + ",")) != null;
+        return await(e -> e.kind() == Kind.DELIVER && e.node().index() == size && isAbout(number, e.message())) != null;
+    }
+
+    private static boolean isAbout(int number, MessageText said) {
+        return said.type().equals(NOTED) && said.has("number") && said.text("number").equals(String.valueOf(number));
     }
 
     /** Waits until this server says that this is committed, or goes on from a snapshot that holds it. */

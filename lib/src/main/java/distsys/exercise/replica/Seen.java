@@ -1,10 +1,12 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica;
+import distsys.algo.replica.Replica.NotLeader;
 import distsys.algo.replica.Replica.Noted;
 import distsys.exercise.Interview;
 import distsys.exercise.Interview.Answer;
 import distsys.model.NodeId;
+import distsys.run.Fault;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
@@ -35,13 +37,15 @@ final class Seen {
 
     private final Interview interview;
     private final int size;
+    private final List<Fault> faults;
     private final List<Led> leaders = new ArrayList<>();
     private final List<Committed> commits = new ArrayList<>();
     private final List<Installed> installs = new ArrayList<>();
 
-    Seen(Interview interview, int size) {
+    Seen(Interview interview, int size, List<Fault> faults) {
         this.interview = interview;
         this.size = size;
+        this.faults = List.copyOf(faults);
         Map<NodeId, Integer> lives = new TreeMap<>();
         for (Event e : interview.trace().events()) {
             if (e.kind() == Kind.RESTART) lives.merge(e.node(), 1, Integer::sum);
@@ -88,6 +92,11 @@ final class Seen {
         return size;
     }
 
+    /** The links that were cut, in the order of the plan. */
+    List<Fault.Cut> cuts() {
+        return faults.stream().filter(Fault.Cut.class::isInstance).map(Fault.Cut.class::cast).toList();
+    }
+
     /** Whether the run was cut because the servers talk without end. */
     boolean isEndless() {
         return interview.isEndless();
@@ -106,9 +115,19 @@ final class Seen {
         return installs;
     }
 
+    /** What the client was told with this event; null if it is something else. */
+    Object told(Event heard) {
+        return interview.answers().stream().filter(a -> heard.equals(a.heard())).map(Answer::said).findFirst().orElse(null);
+    }
+
     /** Whether the client was told that this is committed. */
     boolean isNoted(String text) {
         return interview.answers().stream().anyMatch(a -> a.said() instanceof Noted(int number, int _) && Play.text(number).equals(text));
+    }
+
+    /** Whether the client was told that the server it had asked for this does not lead. */
+    boolean isRefused(String text) {
+        return interview.answers().stream().anyMatch(a -> a.said() instanceof NotLeader(int number) && Play.text(number).equals(text));
     }
 
     /** Whether this server has committed this, or has it from a snapshot. */

@@ -26,14 +26,14 @@ final class Snapshots {
 
     /** Forty notes. */
     static Seen longRun(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         if (play.leader() >= 0) notes(play, 4 * SOME);
         return play.pass(150).seen();
     }
 
     /** Servers go on from their snapshots. */
     static Seen restart(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         if (play.leader() < 0) return play.seen();
         notes(play, SOME);
         play.pass(60);
@@ -51,7 +51,7 @@ final class Snapshots {
      * Servers are back that have a snapshot and not one entry behind it. Those that lack half of what is in it ask them for their votes.
      */
     static Seen nothingBehind(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int leader = play.leader();
         if (!Logs.note(play, leader)) return play.seen();
         // Some servers begin with an entry of their own.
@@ -85,14 +85,14 @@ final class Snapshots {
 
     /** A server misses more than the log holds, and catches up, and again. */
     static void behind(Trial<Node<?>> trial) {
-        Play play = ElectionExercise.calm(trial);
+        Play play = Play.calm(trial);
         int leader = play.leader();
         if (leader < 0) return;
         int behind = play.others(leader).getLast();
         for (int times = 0; times < 2; times++) {
             play.cut(behind);
             notes(play, 2 * SOME);
-            Logs.insist(play.pass(30).heal(), List.of(behind));
+            Progress.insist(play.pass(30).heal(), List.of(behind));
         }
     }
 }

@@ -1,10 +1,11 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -14,40 +15,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part D of lab 46: a log that does not grow for ever. The Raft paper, §7. */
+@Asks(id = "46-raft-snapshots", title = "46 D · a short log", type = Replica.class, answer = "MyRaft",
+        explanation = "What a snapshot holds is committed, so nobody will ever ask for it to be changed: the log before it can go. Its "
+                + "last index and term stay, for the next entry is compared with them. This is a whole Raft now, but for changes "
+                + "of its servers (§6). Lab 60 puts a store on it.",
+        visible = @Runs(seeds = 8, length = 2, nodes = {3, 5}), submission = @Runs(seeds = 40, length = 3, nodes = {3, 5}))
 public final class SnapshotsExercise implements Exercise {
 
     /** Characters: a snapshot of forty notes, and more entries behind it than are ever open in these runs. */
     private static final int ROOM = 1_800;
-
-    @Override public String id() {
-        return "46-raft-snapshots";
-    }
-
-    @Override public String title() {
-        return "46 D · a short log";
-    }
-
-    @Override public Class<?> type() {
-        return Replica.class;
-    }
-
-    @Override public String answer() {
-        return "MyRaft";
-    }
-
-    @Override public String explanation() {
-        return "What a snapshot holds is committed, so nobody will ever ask for it to be changed: the log before it can go. Its last "
-                + "index and term stay, for the next entry is compared with them. This is a whole Raft now, but for changes of its "
-                + "servers (§6). Lab 60 puts a store on it.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(8, 2, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(40, 3, 3, 5);
-    }
 
     @Order(1)
     @Property(kind = Kind.BUDGET, points = 3, hints = {

@@ -28,8 +28,8 @@ final class Fleet {
         while (servers.size() < trial.size()) servers.putIfAbsent(NodeId.of(draws.nextInt(NAMES)), 1 + draws.nextInt(3));
         any = List.copyOf(servers.keySet()).get(draws.nextInt(servers.size()));
         another = NodeId.of(NAMES + draws.nextInt(NAMES));
-        // A circle ends somewhere: with signed numbers here, with unsigned ones at -1, and behind the last point all begins anew.
-        keys.addAll(List.of(Long.MAX_VALUE, -1L));
+        // A circle ends somewhere: with signed numbers at the largest one, with unsigned ones at -1. There it begins again.
+        keys.addAll(List.of(Long.MAX_VALUE, Long.MIN_VALUE, -1L, 0L));
         while (keys.size() < KEYS) keys.add(draws.nextLong());
     }
 
@@ -38,7 +38,7 @@ final class Fleet {
         return servers;
     }
 
-    /** On so many servers a key shall lie. */
+    /** How many servers are to store a key. */
     int copies() {
         return copies;
     }
@@ -84,7 +84,7 @@ final class Fleet {
         return directory;
     }
 
-    /** Where each key lies; nowhere, if the directory gives no list. */
+    /** Which servers store each key; none, if the directory gives no list. */
     Map<Long, List<NodeId>> ask(Directory directory) {
         var found = new LinkedHashMap<Long, List<NodeId>>();
         for (long key : keys) {
@@ -94,7 +94,7 @@ final class Fleet {
         return found;
     }
 
-    /** Whether the keys have more than one owner: where all lie on one server, or nowhere, none can move. */
+    /** Whether the keys have more than one owner: if one server has all of them, or none has any, no key can move. */
     static boolean isDivided(Map<Long, List<NodeId>> found) {
         return found.values().stream().filter(servers -> !servers.isEmpty()).map(List::getFirst).distinct().count() > 1;
     }

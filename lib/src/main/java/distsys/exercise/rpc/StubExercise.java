@@ -3,16 +3,20 @@ package distsys.exercise.rpc;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.rpc.Stub;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
+import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -20,11 +24,17 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** At most once, with a memory that does not grow. */
+@Asks(id = "13-once", title = "13 · asked twice, done once", type = Stub.class, answer = "MyStub",
+        explanation = "Each client has its own numbers. An answer is kept until its client reports that it has received it. After that, a "
+                + "single number per client is enough to recognize late copies.",
+        visible = @Runs(seeds = 150, length = 8, nodes = 1), submission = @Runs(seeds = 1_500, length = 20, nodes = 1))
 public final class StubExercise implements Exercise {
 
-    private static final List<String> CLIENTS = List.of("Ann", "Bob", "Eve");
+    private static final List<String> CLIENTS = List.of("Ann", "Bob", "Bob2");
     /** A client's requests may be so many at a time. */
     private static final int WINDOW = 3;
+    /** Each client's requests in a long run, one run in ten. The answer to every fourth one is null. */
+    private static final int MANY = 150, LATER = 200, NOTHING = 4;
     /** So many copies are shown: the last ones of the same client, or with the same number. */
     private static final int MOST = 10;
 
@@ -34,80 +44,67 @@ public final class StubExercise implements Exercise {
     /**
      * What came of one copy.
      *
-     * @param expected the answer that its client waits for; null if it has heard one
+     * @param waits    whether its client may still need the answer
+     * @param expected the answer to this copy
      * @param needed   how many answers may be asked for again, as far as the clients have told what they have heard
      * @param upTo     all copies that had come, this one the last
      */
-    private record Served(Copy copy, int times, Object answer, String expected, int needed, int remembered, List<Copy> upTo) {}
-
-    @Override public String id() {
-        return "13-once";
-    }
-
-    @Override public String title() {
-        return "13 · asked twice, done once";
-    }
-
-    @Override public Class<?> type() {
-        return Stub.class;
-    }
-
-    @Override public String answer() {
-        return "MyStub";
-    }
-
-    @Override public String explanation() {
-        return "Each client has its own numbers. An answer is kept until its client says that it has heard it; of what is forgotten only "
-                + "the last number stays, so that late copies are known.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(150, 8, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(1_500, 20, 1);
+    private record Served(Copy copy, int times, Object answer, boolean waits, String expected, int needed, int remembered,
+            List<Copy> upTo) {
+        boolean isRight() {
+            return Objects.equals(expected, answer);
+        }
     }
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "Two clients may use the same number.",
-                    "A copy may come when its answer was heard long ago. heard says what you may forget; and what does that say of a "
-                    + "number below it?"})
-    @DisplayName("No request is done twice")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "A request is carried out once, however many copies arrive", mutant = "NoTable"),
+            @Rule(value = "That also holds if its answer is null", mutant = "NullAgain"),
+            @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")})
+    @DisplayName("No request is carried out twice")
     void once(Trials<Stub> trials) {
         trials.each(trial -> {
             for (Served served : served(trial)) {
-                if (served.copy().number() <= served.copy().heard()) trial.saw("a copy that comes when its answer was heard");
+                if (!served.waits()) trial.saw("a copy whose answer has been received");
                 if (served.times() < 2) continue;
-                throw wrong("A request is done twice.", served)
-                        .expected(served.copy().client() + "'s " + served.copy().number() + " is done once", served.times() + " times");
+                throw wrong("A request is carried out twice.", served)
+                        .expected("once", served.times() + " times");
             }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "The answer was lost, so the client asks again. It wants the same answer.",
-                    "Numbers may overtake each other: 5 may come before 4, and 4 is still to be done."})
-    @DisplayName("Who asks again gets the same answer")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Every copy of a request gets the same answer", mutant = "FirstOnly"),
+            @Rule(value = "Each client numbers its own requests", mutant = "NumberOnly"),
+            @Rule(value = "Requests can overtake each other", mutant = "LaterWins"),
+            @Rule(value = "A late copy gets null if the client has received the answer", mutant = "AnswersLate")})
+    @DisplayName("A client that asks again gets the same answer")
     void same(Trials<Stub> trials) {
         trials.each(trial -> {
             for (Served served : served(trial)) {
-                if (served.expected() == null || served.expected().equals(served.answer())) continue;
-                throw wrong("That is not the answer.", served).expected(served.expected(), served.answer());
+                if (served.isRight()) continue;
+                throw wrong(served.waits() ? "That is not the answer." : "The client already has that answer.", served)
+                        .expected(served.expected(), served.answer());
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3,
-            hints = {"heard says up to which number the client has all answers. Nobody will ask for those again."})
-    @DisplayName("Answers that were heard are forgotten")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Answers that the client has received are forgotten", mutant = "Keeps"),
+            @Rule(value = "remembered() returns how many answers are kept", mutant = "CountsClients")})
+    @DisplayName("Answers that the client has received are forgotten")
     void forgets(Trials<Stub> trials) {
         trials.each(trial -> {
+            // A stub whose answers are all right must have them somewhere.
+            boolean isRight = served(trial).stream().allMatch(Served::isRight);
             for (Served served : served(trial)) {
-                // a few more: who forgets only when the same client's next request comes has forgotten, too
+                if (isRight && served.remembered() < served.needed()) {
+                    throw wrong("remembered() is too small.", served)
+                            .expected(Plural.of(served.needed(), "answer") + " that can be asked for again", served.remembered());
+                }
+                // A few more are all right: a stub may forget an answer only when the client's next request arrives.
                 int most = served.needed() + CLIENTS.size() * WINDOW;
                 if (served.remembered() > most) {
                     throw wrong("The memory grows.", served).expected("at most " + most + " answers", served.remembered());
@@ -119,20 +116,25 @@ public final class StubExercise implements Exercise {
     private static Violation wrong(String headline, Served served) {
         Copy last = served.copy();
         List<String> told = served.upTo().stream().filter(copy -> copy.client().equals(last.client()) || copy.number() == last.number())
-                .map(copy -> copy.client() + " asks for " + copy.number() + ", having heard all up to " + copy.heard()).toList();
+                .map(copy -> copy.client() + "'s request " + copy.number() + " arrives, heard = " + copy.heard()).toList();
         return broken(headline, String.join("\n", told.subList(Math.max(0, told.size() - MOST), told.size())));
     }
 
     /** What a request asks for. Reports show it by its name. */
     private record Work(TreeMap<String, Integer> times, String key) implements Supplier<Object> {
         @Override public Object get() {
-            times.merge(key, 1, Integer::sum);
-            return "answer " + times.get(key) + " to " + key;
+            return answer(key, times.merge(key, 1, Integer::sum));
         }
 
         @Override public String toString() {
             return "work";
         }
+    }
+
+    /** What the work gives when it is done for this time: another answer each time, or always null. */
+    private static String answer(String key, int time) {
+        int number = Integer.parseInt(key.substring(key.lastIndexOf(' ') + 1));
+        return number % NOTHING == 0 ? null : "answer to " + key + (time == 1 ? "" : ", carried out " + time + " times");
     }
 
     /** Three clients ask; copies of their requests come late, twice, and in any order. */
@@ -141,30 +143,35 @@ public final class StubExercise implements Exercise {
             Keyed draws = trial.draws(1);
             Stub stub = trial.make();
             var copies = new ArrayList<Copy>();
-            for (String client : CLIENTS) send(draws, client, 3 * trial.length(), copies);
+            int requests = trial.length() > 1 && trial.draws(2).chance(0.1) ? MANY : 3 * trial.length();
+            // In a long run the last client comes later: Bob2 then has a request 1 while Bob may have a request 21.
+            for (String client : CLIENTS) {
+                boolean isLate = requests == MANY && client.equals(CLIENTS.getLast());
+                send(draws, client, draws.nextInt(isLate ? LATER : 10), requests, copies);
+            }
             copies.sort((a, b) -> a.at() - b.at());
             var times = new TreeMap<String, Integer>();
             var all = new ArrayList<Served>();
             var latest = new TreeMap<String, Integer>();
             var open = new TreeMap<String, TreeSet<Integer>>();
             for (Copy copy : copies) {
-                String key = copy.client() + " " + copy.number();
+                String key = copy.client() + "'s request " + copy.number();
                 latest.merge(copy.client(), copy.heard(), Math::max);
                 open.computeIfAbsent(copy.client(), _ -> new TreeSet<>()).add(copy.number());
                 open.get(copy.client()).headSet(latest.get(copy.client()), true).clear();
                 int needed = open.values().stream().mapToInt(TreeSet::size).sum();
                 Object answer = stub.handle(copy.client(), copy.number(), copy.heard(), new Work(times, key));
                 boolean waits = copy.number() > latest.get(copy.client());
-                all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits ? "answer 1 to " + key : null, needed, stub.remembered(),
-                        copies.subList(0, all.size() + 1)));
+                all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits, waits ? answer(key, 1) : null, needed,
+                        stub.remembered(), copies.subList(0, all.size() + 1)));
             }
             return all;
         });
     }
 
     /** A client with some requests on their way at a time; each is sent once, and perhaps again, and any copy may be late. */
-    private static void send(Keyed draws, String client, int requests, List<Copy> copies) {
-        int now = draws.nextInt(10), heard = 0;
+    private static void send(Keyed draws, String client, int start, int requests, List<Copy> copies) {
+        int now = start, heard = 0;
         var done = new TreeSet<Integer>();
         var open = new TreeMap<Integer, Integer>();                             // number, and when its answer comes
         for (int next = 1; next <= requests || !open.isEmpty(); now += 1 + draws.nextInt(4)) {

@@ -24,19 +24,21 @@ import java.util.function.Supplier;
 /** What a client reads that asks each time for another guarantee, and writes now and then; somebody else writes, too. */
 final class Reads {
 
-    static final Duration OLDEST = Duration.ofMillis(150);
+    /** How old an answer may be: another age for each read. */
+    private static final List<Duration> OLDEST = List.of(Duration.ofMillis(60), Duration.ofMillis(150), Duration.ofMillis(400));
     private static final Duration END = Duration.ofSeconds(3);
 
     /**
      * One read.
      *
      * @param asked   when, and {@code answered} when the answer came
+     * @param oldest  how old an answer may be if staleness is bounded
      * @param need    what the learner's session asked for
      * @param wrote   the number of the client's last write before it asked
      * @param seen    the most that an answer had known before it asked
      * @param version what this answer knew
      */
-    record Read(Guarantee guarantee, Duration asked, Duration answered, Need need, int wrote, int seen, int version) {}
+    record Read(Guarantee guarantee, Duration asked, Duration answered, Duration oldest, Need need, int wrote, int seen, int version) {}
 
     private record Next() {}
     private record Write() {}
@@ -90,8 +92,9 @@ final class Reads {
         private void ask() {
             // More often than the others: a mistake with it shows only if a weaker read comes between two of them.
             Guarantee guarantee = random().nextInt(3) == 0 ? Guarantee.MONOTONIC_READS : random().pick(List.of(Guarantee.values()));
-            Need need = session.need(guarantee, now(), OLDEST);
-            open = new Read(guarantee, now(), null, need, wrote, seen, 0);
+            Duration oldest = random().pick(OLDEST);
+            Need need = session.need(guarantee, now(), oldest);
+            open = new Read(guarantee, now(), null, oldest, need, wrote, seen, 0);
             read(need == null || need.since() == null ? Need.NOTHING : need);
         }
 
@@ -100,7 +103,7 @@ final class Reads {
         }
 
         @Override protected void saw(Score score, int version) {
-            done.add(new Read(open.guarantee, open.asked, now(), open.need, open.wrote, open.seen, version));
+            done.add(new Read(open.guarantee, open.asked, now(), open.oldest, open.need, open.wrote, open.seen, version));
             seen = Math.max(seen, version);
             session.read(version);
             if (done.size() < reads) after(random().delay(Duration.ofMillis(5), Duration.ofMillis(60)), new Next());

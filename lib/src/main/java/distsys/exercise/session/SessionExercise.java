@@ -6,14 +6,18 @@ import distsys.algo.session.Guarantee;
 import distsys.algo.session.Need;
 import distsys.algo.session.Session;
 import distsys.exercise.session.Reads.Read;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -23,72 +27,50 @@ import org.junit.jupiter.api.Order;
  * <p>Terry and others, "Session guarantees for weakly consistent replicated data", 1994, §4 and §5: a vector for each server there, here
  * one number, for one server takes all writes.
  */
+@Asks(id = "51-session", title = "51 · a session that remembers enough", type = Session.class, answer = "MySession",
+        explanation = "Two numbers are enough: the last write, and the most that any response knew. If several servers took writes, it "
+                + "would be two vectors, with a number for each of these servers.",
+        visible = @Runs(seeds = 40, length = 20, nodes = 1), submission = @Runs(seeds = 400, length = 40, nodes = 1))
 public final class SessionExercise implements Exercise {
 
-    @Override public String id() {
-        return "51-session";
-    }
-
-    @Override public String title() {
-        return "51 · a session that remembers enough";
-    }
-
-    @Override public Class<?> type() {
-        return Session.class;
-    }
-
-    @Override public String answer() {
-        return "MySession";
-    }
-
-    @Override public String explanation() {
-        return "Two numbers are enough: the last write, and the most that any answer knew. With several servers that take writes it "
-                + "would be two vectors, a number for each of them.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 20, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 40, 1);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "An answer knew run 7. May the next one know only run 6? Which number must a server have reached?",
-            "Other reads come between, with weaker guarantees, and their answers may know less. That must not make you forget."})
-    @DisplayName("With MONOTONIC_READS no answer knows less than one before it")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "With MONOTONIC_READS the server knows all that any earlier response knew", mutant = "LastAnswer"),
+            @Rule(value = "A read with a weaker guarantee, or a write, makes the session forget nothing", mutant = "ForgetsReads")})
+    @DisplayName("With MONOTONIC_READS no response knows less than an earlier one")
     void monotonic(Trials<Session> trials) {
-        check(trials, Guarantee.MONOTONIC_READS, (run, read) -> read.seen(), "an answer had known");
+        check(trials, Guarantee.MONOTONIC_READS, (_, read) -> read.seen(), _ -> "An earlier response had known");
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"wrote(version) tells you the number of your write. A server that has not reached it does not know your write."})
-    @DisplayName("With READ_MY_WRITES an answer knows all that this client has written")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "With READ_MY_WRITES the server knows all that this client has written", mutant = "OnceSeen"),
+            @Rule(value = "wrote(version) tells the number of the write", mutant = "CountsWrites")})
+    @DisplayName("With READ_MY_WRITES a response knows all that this client has written")
     void writes(Trials<Session> trials) {
-        check(trials, Guarantee.READ_MY_WRITES, (run, read) -> read.wrote(), "this client had written");
+        check(trials, Guarantee.READ_MY_WRITES, (_, read) -> read.wrote(), _ -> "This client had written");
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"since is a time: the server must know all that was written by then. What time is it now, and how old may the "
-                    + "answer be?"})
-    @DisplayName("With BOUNDED_STALENESS an answer is no older than allowed")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "With BOUNDED_STALENESS a response is at most as old as it may be", mutant = "AgeAsTime"),
+            @Rule(value = "How old that is may change from read to read", mutant = "FirstAge")})
+    @DisplayName("With BOUNDED_STALENESS a response is no older than allowed")
     void fresh(Trials<Session> trials) {
-        check(trials, Guarantee.BOUNDED_STALENESS, (run, read) -> run.runs(read.asked().minus(Reads.OLDEST)),
-                Times.text(Reads.OLDEST) + " before, the first server had noted");
+        check(trials, Guarantee.BOUNDED_STALENESS, (run, read) -> run.runs(read.asked().minus(read.oldest())),
+                read -> "It may be " + Times.text(read.oldest()) + " old, and that long ago the first server had noted");
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"STRONG: which writes must the server know? A time says it."})
-    @DisplayName("With STRONG an answer knows all that was written before the question")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "With STRONG the server knows everything that has been written so far", mutant = "KnowsAll"))
+    @DisplayName("With STRONG a response knows everything that was written before the read")
     void strong(Trials<Session> trials) {
-        check(trials, Guarantee.STRONG, (run, read) -> run.runs(read.asked()), "the first server had noted");
+        check(trials, Guarantee.STRONG, (run, read) -> run.runs(read.asked()), _ -> "By then the first server had noted");
     }
 
-    private static void check(Trials<Session> trials, Guarantee guarantee, BiFunction<Reads, Read, Integer> least, String why) {
+    private static void check(Trials<Session> trials, Guarantee guarantee, BiFunction<Reads, Read, Integer> least,
+                              Function<Read, String> why) {
         trials.each(trial -> {
             var run = Reads.of(trial);
             for (Read read : run.all) {
@@ -96,48 +78,61 @@ public final class SessionExercise implements Exercise {
                 trial.saw(guarantee.name());
                 int needed = least.apply(run, read);
                 if (read.version() >= needed) continue;
-                throw broken("An answer knew too little.", "At " + Times.text(read.asked()) + " the client asked with " + guarantee
-                        + ". Your session said "
-                        + read.need() + ", and the answer knew run " + read.version() + "; " + why + " run " + needed + ".")
-                        .expected("run " + needed + " or later", "run " + read.version())
+                throw broken("A response knew too little.", "At " + Times.text(read.asked()) + " the client read with " + guarantee
+                        + ". Your session asked for " + words(read.need()) + ", and the response knew "
+                        + (read.version() == 0 ? "no run" : "run " + read.version()) + ". " + why.apply(read) + " run " + needed + ".")
+                        .expected("run " + needed + " or later", read.version() == 0 ? "no run" : "run " + read.version())
                         .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
             }
         });
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Who asks for more than the guarantee needs is sent to the first server, which is far away. What does EVENTUAL need?",
-            "MONOTONIC_READS is about what was read, READ_MY_WRITES about what was written. Keep the two apart."})
-    @DisplayName("No guarantee asks for more than it needs")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "The session asks for no more than the guarantee needs", mutant = "Greedy"),
+            @Rule(value = "MONOTONIC_READS is only about reads, and READ_MY_WRITES only about writes", mutant = "OneNumber"),
+            @Rule(value = "With CONSISTENT_PREFIX and EVENTUAL any server will do", mutant = "NeverBack")})
+    @DisplayName("The session asks for no more than the guarantee needs")
     void modest(Trials<Session> trials) {
         trials.each(trial -> {
             var run = Reads.of(trial);
             for (Read read : run.all) {
                 Need most = switch (read.guarantee()) {
                     case STRONG -> new Need(Math.max(read.seen(), read.wrote()), read.asked());
-                    case BOUNDED_STALENESS -> new Need(0, read.asked().minus(Reads.OLDEST));
+                    case BOUNDED_STALENESS -> new Need(0, read.asked().minus(read.oldest()));
                     case MONOTONIC_READS -> new Need(read.seen(), Duration.ZERO);
                     case READ_MY_WRITES -> new Need(read.wrote(), Duration.ZERO);
                     case CONSISTENT_PREFIX, EVENTUAL -> Need.NOTHING;
                 };
+                Event asked = run.trace.lastBy(read.asked().toNanos());
                 if (read.need() == null) {
                     throw broken("No need.", "Your session returned null for " + read.guarantee()
-                            + "; Need.NOTHING says that any server will do.")
-                            .upTo(run.trace, run.trace.lastBy(read.asked().toNanos()));
+                            + ". Need.NOTHING says that any server will do.").upTo(run.trace, asked);
                 }
                 if (read.need().since() == null) {
-                    throw broken("No time.", "Your session said " + read.need() + " for " + read.guarantee()
-                            + "; a since of ms(0) asks for no time.").upTo(run.trace, run.trace.lastBy(read.asked().toNanos()));
+                    throw broken("No time.", "For " + read.guarantee() + " your session returned a Need whose since is null. "
+                            + "A since of ms(0) makes no demand about time.").upTo(run.trace, asked);
                 }
-                boolean more = read.need().version() > most.version() || read.need().since().compareTo(most.since()) > 0 && !read.need()
-                        .since().isZero();
-                if (!more) continue;
-                throw broken("It asks for too much.", "For " + read.guarantee() + " your session said " + read.need() + " at "
-                        + Times.text(read.asked())
-                        + ". The client had written run " + read.wrote() + " and read run " + read.seen() + ", and " + most + " is enough.")
-                        .expected(most, read.need()).upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
+                boolean later = !hasNoTime(read.need()) && read.need().since().compareTo(most.since()) > 0;
+                if (!later && read.need().version() <= most.version()) continue;
+                throw broken("It asks for too much with " + read.guarantee() + ".", "For " + read.guarantee()
+                        + (read.guarantee() == Guarantee.BOUNDED_STALENESS ? ", which may be " + Times.text(read.oldest()) + " old," : "")
+                        + " your session asked for " + words(read.need()) + " at " + Times.text(read.asked()) + ". The client had "
+                        + (read.wrote() == 0 ? "written nothing" : "written run " + read.wrote()) + ", and its responses had known "
+                        + (read.seen() == 0 ? "no run" : "run " + read.seen()) + ".").expected(words(most), words(read.need()))
+                        .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
             }
         });
+    }
+
+    /** Everything that was written before the start is nothing. */
+    private static boolean hasNoTime(Need need) {
+        return need.since() == null || need.since().compareTo(Duration.ZERO) <= 0;
+    }
+
+    private static String words(Need need) {
+        if (need == null || need.version() <= 0 && hasNoTime(need)) return "nothing";
+        String time = "everything written up to " + (hasNoTime(need) ? "" : Times.text(need.since()));
+        return need.version() <= 0 ? time : "run " + need.version() + (hasNoTime(need) ? "" : " and " + time);
     }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** A run in which shards move while clients write, each to a key of its own. */
@@ -35,38 +36,41 @@ final class Moves {
             Distribution.exponential(Duration.ofMillis(20), Duration.ofMillis(120)));
 
     private final Outcome<Node<?>> outcome;
+    private final Duration lastChange;
+    private final Watched.Sent sent;
 
-    private Moves(Outcome<Node<?>> outcome) {
+    private Moves(Outcome<Node<?>> outcome, Duration lastChange, Watched.Sent sent) {
         this.outcome = outcome;
+        this.lastChange = lastChange;
+        this.sent = sent;
     }
 
-    /** @param moves whether shards move, and messages are lost, doubled and late */
-    static Moves of(Trial<Shards> trial, boolean moves) {
-        return trial.once("moves " + moves, () -> {
-            Draws draws = trial.draws(moves ? 1 : 2);
+    /** Shards move, and messages are lost, duplicated and late. */
+    static Moves of(Trial<Shards> trial) {
+        return trial.once("moves", () -> {
+            Draws draws = trial.draws(1);
             var changes = new ArrayList<Change>(List.of(new Change(Duration.ofMillis(10), new TreeSet<>(List.of(1)))));
-            if (moves) {
-                for (int i = 0; i < trial.length(); i++) {
-                    var groups = new TreeSet<Integer>();
-                    for (int group = 1; group <= LAYOUT.groups(); group++) if (draws.nextInt(2) == 0) groups.add(group);
-                    if (groups.isEmpty()) groups.add(1 + draws.nextInt(LAYOUT.groups()));
-                    changes.add(new Change(Duration.ofMillis(150 + draws.nextInt(900)), groups));
-                }
-                changes.sort((a, b) -> a.at().compareTo(b.at()));
+            for (int i = 0; i < trial.length(); i++) {
+                var groups = new TreeSet<Integer>();
+                for (int group = 1; group <= LAYOUT.groups(); group++) if (draws.nextInt(2) == 0) groups.add(group);
+                if (groups.isEmpty()) groups.add(1 + draws.nextInt(LAYOUT.groups()));
+                changes.add(new Change(Duration.ofMillis(150 + draws.nextInt(900)), groups));
             }
+            changes.sort((a, b) -> a.at().compareTo(b.at()));
+            var sent = new Watched.Sent();
             Balance turns = Moves::divide;
             List<Supplier<? extends Node<?>>> nodes = new ArrayList<>();
             nodes.add(() -> new Controller(LAYOUT, turns, changes));
-            for (int i = 0; i < LAYOUT.groups(); i++) nodes.add(() -> new Solo(LAYOUT, group -> trial.make(group)));
+            IntFunction<Shards> make = group -> new Watched(trial.make(group), LAYOUT.groups(), sent);
+            for (int i = 0; i < LAYOUT.groups(); i++) nodes.add(() -> new Solo(LAYOUT, make));
             for (int i = 0; i < BUYERS; i++) {
                 String key = i + "-" + draws.nextInt(1_000);
                 nodes.add(() -> new Buyer(LAYOUT, key, 5 + trial.length(), Duration.ofMillis(60)));
             }
-            Settings settings = trial.settings().withUntil(END).withEvents(60_000);
-            if (moves) {
-                settings = settings.withLatency(DELAYS).withLoss(0.03).withDuplication(0.1);
-            }
-            return new Moves(trial.run(settings, nodes));
+            // A parcel that changes is told by a property of its own.
+            Settings settings = trial.settings().withUntil(END).withEvents(60_000).withChanging(true)
+                    .withLatency(DELAYS).withLoss(0.03).withDuplication(0.1);
+            return new Moves(trial.run(settings, nodes), changes.getLast().at(), sent);
         });
     }
 
@@ -88,6 +92,16 @@ final class Moves {
         var all = new ArrayList<Served>();
         for (Node<?> node : outcome.nodes()) if (node instanceof Solo group) all.addAll(group.served());
         return Served.tooLate(all);
+    }
+
+    /** How a parcel has changed after it was sent; null if none has. */
+    String changed() {
+        return sent.changed;
+    }
+
+    /** When the last configuration was made. */
+    Duration lastChange() {
+        return lastChange;
     }
 
     Trace trace() {

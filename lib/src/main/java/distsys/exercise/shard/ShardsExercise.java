@@ -2,171 +2,105 @@ package distsys.exercise.shard;
 
 import static distsys.judge.grade.Violation.broken;
 
-import distsys.algo.replica.Calls.Answer;
-import distsys.algo.replica.Calls.Append;
-import distsys.algo.replica.Calls.Call;
-import distsys.algo.replica.Calls.Done;
-import distsys.algo.replica.Calls.Get;
-import distsys.algo.replica.Calls.Put;
-import distsys.algo.replica.Calls.Value;
 import distsys.algo.shard.Buyer;
-import distsys.algo.shard.Config;
 import distsys.algo.shard.Served;
 import distsys.algo.shard.Shards;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
-import distsys.model.Keyed;
-import distsys.model.NodeId;
+import distsys.trace.Plural;
 import distsys.trace.Times;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Shards that move while clients write. MIT 6.824, lab 4, part B. */
+@Asks(id = "61-shards", title = "61 · shards that move", type = Shards.class, constructor = int.class, answer = "MyShards",
+        explanation = "A shard is in one group or on its way, never in two groups. Everything that the group knew about it travels, "
+                + "including the last answers. The sender keeps the parcel until it is confirmed, and no group goes on to the next "
+                + "configuration while a shard is on its way.",
+        visible = @Runs(seeds = 100, length = 6, nodes = 1), submission = @Runs(seeds = 600, length = 8, nodes = 1))
 public final class ShardsExercise implements Exercise {
-
-    @Override public String id() {
-        return "61-shards";
-    }
-
-    @Override public String title() {
-        return "61 · shards that move";
-    }
-
-    @Override public Class<?> type() {
-        return Shards.class;
-    }
-
-    @Override public List<Class<?>> constructor() {
-        return List.of(int.class);
-    }
-
-    @Override public String answer() {
-        return "MyShards";
-    }
-
-    @Override public String explanation() {
-        return "A shard is with one group, or on its way, never with two. What travels is all that the group knew of it, the last "
-                + "answers included. Who sent it keeps the parcel until it is confirmed, and no group begins the next division while it "
-                + "waits for one.";
-    }
 
     @Override public long steps(Scope scope) {
         return 60_000_000L + 400_000L * scope.runs();
     }
 
-    @Override public Scope visible() {
-        return Scope.visible(100, 6, 1);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(600, 8, 1);
-    }
-
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A shard that nobody had before, owner 0, begins empty at the group that gets it.",
-            "As in lab 60: remember for each client the number and the answer of its last request."})
-    @DisplayName("A group serves its own shards, and does each request once")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A request that arrives twice is carried out once", mutant = "HasNoTable"),
+            @Rule(value = "A request that arrives late, after newer ones, is not carried out again", mutant = "RepeatsOld"),
+            @Rule(value = "Each client numbers its own requests", mutant = "ForgetsWhoAsks"),
+            @Rule(value = "The answer is null if the group does not serve the shard now", mutant = "ServesAll"),
+            @Rule(value = "A shard that no group had before starts empty, without a parcel", mutant = "WaitsForNoGroup")})
+    @DisplayName("A group serves its own shards, and carries out each request once")
     void serves(Trials<Shards> trials) {
-        trials.each(trial -> {
-            Shards shards = trial.make(1);
-            var owner = new ArrayList<Integer>();
-            Keyed draws = trial.draws(7);
-            for (int shard = 0; shard < Config.SHARDS; shard++) owner.add(1 + draws.nextInt(2));
-            shards.configure(new Config(1, owner));
-            var data = new TreeMap<String, String>();
-            var told = new StringBuilder("Group 1 has the shards " + mine(owner) + ".");
-            for (int i = 1; i <= 2 * trial.length(); i++) {
-                String key = "k" + draws.nextInt(5);
-                Call what = switch (draws.nextInt(3)) {
-                    case 0 -> new Get(key);
-                    case 1 -> new Put(key, "p" + i);
-                    default -> new Append(key, "a" + i);
-                };
-                boolean here = owner.get(Config.shard(key)) == 1;
-                Answer expected = !here ? null : what instanceof Get ? new Value(data.getOrDefault(key, "")) : new Done();
-                if (here && what instanceof Put put) data.put(key, put.value());
-                if (here && what instanceof Append append) data.merge(key, append.text(), String::concat);
-                int times = 1 + draws.nextInt(2);
-                for (int time = 0; time < times; time++) {
-                    told.append("\nrequest ").append(i).append(time == 0 ? ": " : " again: ").append(what).append(", shard ")
-                            .append(Config.shard(key));
-                    Answer answer = shards.request(new NodeId(9, "Ann"), i, what);
-                    if (!java.util.Objects.equals(answer, expected)) {
-                        throw broken("That is not the answer.", told.toString())
-                                .expected(expected == null ? "null: the shard is not here" : expected, answer);
-                    }
-                }
-                if (here && times > 1) trial.saw("a request that came twice");
-            }
-        });
+        trials.each(Requests::judge);
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "With which configure(…) does a group stop to serve a shard? And from when on may the new one serve it?",
-            "A group that gets a shard which another one had must wait for the parcel."})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A group stops serving a shard when it learns of the new configuration", mutant = "ServesOn"),
+            @Rule(value = "A shard that another group had is served only once its parcel has arrived", mutant = "ServesAtOnce")})
     @DisplayName("No shard is served by two groups")
     void one(Trials<Shards> trials) {
         trials.ifNever("did your groups answer while shards moved").each(trial -> {
-            var run = Moves.of(trial, true);
+            var run = Moves.of(trial);
             if (run.buyers().stream().anyMatch(buyer -> buyer.answered() > 0)) trial.acted();
             Served late = run.tooLate();
             if (late == null) return;
             throw broken("Two groups served shard " + late.shard() + ".", "Group " + late.group() + " answered at " + Times.text(late.at())
-                    + ", under division " + late.config()
-                    + ". Another group had answered for this shard before, under that division or a later one.")
+                    + ", in configuration " + late.config()
+                    + ". Another group had already answered for this shard, in the same configuration or a later one.")
                     .upTo(run.trace(), run.trace().lastBy(late.at().toNanos()));
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A client sends its request again, and meanwhile the shard has moved. What must the new group know besides the data?",
-            "A parcel that comes a second time must not put old data over new ones. Nor may one from an earlier division."})
-    @DisplayName("Each request is done once, wherever its shard is")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The parcel contains the last answers, too", mutant = "NoTableInParcel"),
+            @Rule(value = "The content of a parcel does not change any more", mutant = "SharesContent"),
+            @Rule(value = "A parcel that arrives a second time changes nothing", mutant = "TakesAgain"),
+            @Rule(value = "A parcel of an earlier configuration is not the one that the group waits for", mutant = "TakesOld")})
+    @DisplayName("Each request is carried out once, wherever its shard is")
     void once(Trials<Shards> trials) {
         trials.ifNever("did your groups answer while shards moved").each(trial -> {
-            var run = Moves.of(trial, true);
+            var run = Moves.of(trial);
             if (run.moved()) trial.saw("shards that move");
+            if (run.changed() != null) throw broken("A parcel has changed.", run.changed()).in(run.trace());
             for (Buyer buyer : run.buyers()) {
                 if (buyer.read() == null) continue;                         // another property says so
                 trial.acted();
                 if (buyer.read().equals(buyer.expected())) continue;
                 throw broken("A client's key is wrong.", run.name(buyer)
-                        + " wrote 1, 2, 3, … behind each other, and alone. Then it read its key.")
+                        + " appended 1, 2, 3, … to a key that no other client uses, one after another. Then it read the key.")
                         .expected(buyer.expected(), buyer.read()).in(run.trace());
             }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Parcels may be lost. Until which call must yours stay in parcels()?",
-            "Who gets a parcel twice must say true again, or it will come for ever.",
-            "isSettled() must become true at last, or the next division never comes."})
-    @DisplayName("In the end everybody is answered")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "parcels() contains a parcel until the other group has returned true", mutant = "SendsOnce"),
+            @Rule(value = "A parcel that is early is not confirmed", mutant = "ConfirmsEarly"),
+            @Rule(value = "A parcel is confirmed each time it arrives", mutant = "ConfirmsOnce"),
+            @Rule(value = "delivered(…) is about the configuration that it names", mutant = "ForgetsTooMuch"),
+            @Rule(value = "A group is ready for the next configuration only when its own shards have arrived", mutant = "Hasty")})
+    @DisplayName("Every client gets its answers in the end")
     void arrives(Trials<Shards> trials) {
         trials.each(trial -> {
-            var run = Moves.of(trial, true);
+            var run = Moves.of(trial);
             for (Buyer buyer : run.buyers()) {
                 if (buyer.read() != null) continue;
-                throw broken("A client waits for ever.", "For three seconds no shard had to move any more, and " + run.name(buyer)
-                        + " is not answered. It has "
-                        + buyer.answered() + " answers.").in(run.trace());
+                throw broken("A client waits forever.", "The last configuration is from " + Times.text(run.lastChange())
+                        + ". When the run ended, at " + Times.text(run.trace().end()) + ", " + run.name(buyer) + " had "
+                        + Plural.of(buyer.answered(), "answer")
+                        + ", and was waiting for the next one.").in(run.trace());
             }
         });
-    }
-
-    private static List<Integer> mine(List<Integer> owner) {
-        var mine = new ArrayList<Integer>();
-        for (int shard = 0; shard < owner.size(); shard++) if (owner.get(shard) == 1) mine.add(shard);
-        return mine;
     }
 }

@@ -3,86 +3,71 @@ package distsys.exercise.snapshot;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.snapshot.Branch;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
-/** A picture of a bank that does not stand still. Chandy and Lamport, "Distributed snapshots", 1985. */
+/** A snapshot of a bank that does not stand still. Chandy and Lamport, "Distributed snapshots", 1985. */
+@Asks(id = "16-snapshot", title = "16 · a snapshot of a bank that goes on working", type = Branch.class, answer = "MyBranch",
+        explanation = "A marker parts each channel into before and after. What arrives before it belongs to the snapshot, what arrives "
+                + "after it does not, and no branch has to stop or to know the time.",
+        visible = @Runs(seeds = 40, length = 1, nodes = {2, 3, 4}), submission = @Runs(seeds = 400, length = 1, nodes = {2, 3, 4, 6}))
 public final class SnapshotExercise implements Exercise {
 
-    @Override public String id() {
-        return "16-snapshot";
-    }
-
-    @Override public String title() {
-        return "16 · a picture of a bank that goes on working";
-    }
-
-    @Override public Class<?> type() {
-        return Branch.class;
-    }
-
-    @Override public String answer() {
-        return "MyBranch";
-    }
-
-    @Override public String explanation() {
-        return "A marker parts each channel into before and after. What comes before it belongs to the picture, what comes after it does "
-                + "not, and nobody has to stand still or to know the time.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 1, 2, 3, 4);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 1, 2, 3, 4, 6);
-    }
+    private static final String RECORDED = "did your branches record any crowns";
 
     private static Picture of(Trial<Branch> trial) {
         return trial.once("picture", () -> {
             var settings = trial.settings().withFifo(true).withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(40)));
-            return new Picture(trial.run(settings, trial.nodes()).trace());
+            var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), trial.nodes()));
+            nodes.add(() -> new Asker(trial));
+            return new Picture(trial.run(trial.size(), settings, nodes).trace(), trial.size());
         });
     }
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A branch puts its crowns into the picture once: when it is asked, or when its first marker comes.",
-            "After that, money from a branch whose marker has not come yet was on its way. It belongs to the picture, too."})
-    @DisplayName("All the money is in the picture")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The snapshot contains the crowns in flight, too", mutant = "OnlyBalances"),
+            @Rule(value = "Each channel is recorded until its own marker arrives", mutant = "ClosesAll")})
+    @DisplayName("All the money is in the snapshot")
     void total(Trials<Branch> trials) {
-        trials.ifNever("did your branches put any crowns into the picture").each(trial -> {
+        trials.ifNever(RECORDED).each(trial -> {
             Picture picture = of(trial);
             if (picture.isBegun()) trial.acted();
             if (!picture.isComplete()) return;             // another property says so
             int all = 100 * picture.nodes().size(), total = picture.total();
-            if (picture.balances() < all) trial.saw("money on its way");
-            if (total != all) {
-                throw broken(total < all ? "There is money missing in the picture." : "There is too much money in the picture.",
-                        "The bank has " + picture.nodes().size() + " branches, which had 100 crowns each.")
-                                .expected(all + " crowns", total + " crowns")
-                        .in(picture.trace());
-            }
+            if (picture.balances() < all) trial.saw("money in flight");
+            if (picture.asked() > 1) trial.saw("several requests for a snapshot");
+            if (total == all) return;
+            throw broken(total < all ? "Money is missing in the snapshot." : "There is too much money in the snapshot.",
+                    "The bank has " + picture.nodes().size() + " branches with 100 crowns each. They recorded " + picture.balances()
+                    + " crowns of their own, and " + (total - picture.balances()) + " in flight.")
+                    .expected(all + " crowns", total + " crowns").in(picture.trace());
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "What comes after a branch's marker was sent after it had put its crowns in: it is in neither of the two.",
-            "Markers must be sent at once when the crowns are put in, before anything else is sent."})
-    @DisplayName("Each channel has what was on its way, and nothing else")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Money that arrives after a branch's marker is not in the snapshot", mutant = "NeverCloses"),
+            @Rule(value = "It is one snapshot, even if several branches are asked for it, or one is asked twice", mutant = "BeginsAgain")})
+    @DisplayName("For each channel, exactly what was in flight is recorded")
     void exact(Trials<Branch> trials) {
-        trials.ifNever("did your branches put any crowns into the picture").each(trial -> {
+        trials.ifNever(RECORDED).each(trial -> {
             Picture picture = of(trial);
             if (picture.isBegun()) trial.acted();
             if (!picture.isComplete()) return;
@@ -95,45 +80,56 @@ public final class SnapshotExercise implements Exercise {
     private static void channel(Picture picture, NodeId sender, NodeId receiver) {
         List<Integer> truth = picture.truth(sender, receiver), kept = picture.underWay(sender, receiver);
         if (truth == null) {
-            throw broken("There is an effect without its cause.", receiver + " had money from " + sender
-                    + " when it put its crowns in, and " + sender
-                    + " had not sent it yet when it put in its own.").in(picture.trace());
+            throw broken("The snapshot contains an effect without its cause.", "When " + receiver + " recorded its crowns, money from "
+                    + sender + " was among them that " + sender + " had not yet sent when it recorded its own.").in(picture.trace());
         }
-        if (truth.equals(kept)) return;
-        throw broken("A channel is wrong.", "Money on its way from " + sender + " to " + receiver
-                + ", when each of them put its crowns in:").expected(truth, kept)
-                .in(picture.trace());
+        if (sum(truth) == sum(kept)) return;                // one call for all of them will do
+        throw broken("A channel is wrong.", "When " + sender + " and " + receiver + " had recorded their crowns, " + told(truth)
+                + " in flight from " + sender + " to " + receiver + ". The snapshot says that " + told(kept) + ".")
+                .expected(truth, kept).in(picture.trace());
+    }
+
+    private static int sum(List<Integer> crowns) {
+        return crowns.stream().mapToInt(c -> c).sum();
+    }
+
+    private static String told(List<Integer> crowns) {
+        return sum(crowns) == 1 ? "1 crown was" : sum(crowns) + " crowns were";
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A branch is ready when a marker has come from every other one. The first marker counts, too.", "Say finish() once."})
-    @DisplayName("Every branch says once that it is ready")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Every branch calls finish() once", mutant = "NeverReady"),
+            @Rule(value = "It does so when a marker has arrived from every other branch", mutant = "ReadyEarly")})
+    @DisplayName("Every branch calls finish() once, when its part is complete")
     void ends(Trials<Branch> trials) {
         trials.each(trial -> {
             Picture picture = of(trial);
             for (NodeId branch : picture.nodes()) {
                 int times = picture.finished(branch);
                 if (times != 1) {
-                    throw broken(times == 0 ? "A branch is never ready." : "A branch is ready twice.", "Nothing was left to happen.")
-                            .expected(branch + " says finish() once", times + " times").in(picture.trace());
+                    throw broken(times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
+                            + branch + " has called finish() " + (times == 0 ? "not even once." : times + " times."))
+                            .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
                 }
+                if (picture.missing(branch).isEmpty()) continue;
+                throw broken("A branch finishes too early.", "When " + branch + " called finish(), no marker had arrived from "
+                        + picture.missing(branch).getFirst() + ": more money could still have been in flight.").in(picture.trace());
             }
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"Who has put its crowns in already sends no markers when another marker comes."})
+    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "One marker goes over each channel", mutant = "AnswersAll"))
     @DisplayName("One marker goes over each channel")
     void markers(Trials<Branch> trials) {
         trials.ifNever("did your branches send any markers").each(trial -> {
             Picture picture = of(trial);
             int n = picture.nodes().size(), sent = picture.markers();
             if (sent > 0) trial.acted();
-            if (sent > n * (n - 1)) {
-                throw broken("There are too many markers.", n + " branches have " + n * (n - 1) + " channels.").expected(n * (n - 1), sent)
-                        .in(picture.trace());
-            }
+            if (sent <= n * (n - 1)) return;
+            throw broken("There are too many markers.", "Between " + n + " branches there are " + n * (n - 1) + " channels, one each way.")
+                    .expected(n * (n - 1) + " markers", sent).in(picture.trace());
         });
     }
 }

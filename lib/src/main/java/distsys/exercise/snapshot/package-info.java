@@ -1,5 +1,5 @@
 /**
- * The exercise on a picture of a bank that goes on working: {@link distsys.exercise.snapshot.SnapshotExercise}, judged by what really was
+ * The exercise on a snapshot of a bank that goes on working: {@link distsys.exercise.snapshot.SnapshotExercise}, judged by what really was
  * on its way.
  */
 package distsys.exercise.snapshot;

@@ -5,10 +5,12 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.spanner.GroupLeader;
 import distsys.exercise.spanner.Market.Report;
 import distsys.exercise.spanner.Market.Sale;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
@@ -22,46 +24,22 @@ import org.junit.jupiter.api.Order;
  *
  * <p>Corbett et al., "Spanner", 2012, §4.1.2, §4.1.3 and §4.2.1.
  */
+@Asks(id = "58-commit-wait", title = "58 · commit wait and safe time", type = GroupLeader.class, answer = "MyLeader",
+        explanation = "Both waits are for the same kind of moment: the one at which a time is certainly over. A transaction takes the "
+                + "latest time that it can be now, and no client hears of it before that time is over; so whatever comes after it, "
+                + "anywhere, gets a later timestamp. A read waits until its time is over, and for what was promised before that "
+                + "time. Then nothing can be added to the past that it has seen.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 4}))
 public final class CommitWaitExercise implements Exercise {
 
     /** Between the moment from which a leader may answer and its answer: it need not look at its clock all the time. */
     private static final Duration SLACK = Duration.ofMillis(3);
-    private static final String ANSWERED = "did your leader answer a customer";
-
-    @Override public String id() {
-        return "58-commit-wait";
-    }
-
-    @Override public String title() {
-        return "58 · commit wait and safe time";
-    }
-
-    @Override public Class<?> type() {
-        return GroupLeader.class;
-    }
-
-    @Override public String answer() {
-        return "MyLeader";
-    }
-
-    @Override public String explanation() {
-        return "Both waits are for the same moment: the one at which a time is surely over. A transaction takes the latest time that it "
-                + "can be, and nobody hears of it before that is over; so whatever comes after it anywhere gets a later one. A read waits "
-                + "until its time is over, and for what was promised before; then nothing can come into the past that it has seen.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 2, 3);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 10, 2, 3, 4);
-    }
+    private static final String ANSWERED = "did your leader answer a client";
 
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "Who is waiting, and for what? look() is called after each message, and when lookAgain(…) has asked for it.",
-            "A transaction needs release(…) in each group that it touches, and one reply(…), from its coordinator."})
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Every client gets its answers: a read, too, that has waited for a transaction", mutant = "Forgets"),
+            @Rule(value = "A leader that waits has to ask for the next look()", mutant = "Sleeps")})
     @DisplayName("Each transaction and each read is answered")
     void answers(Trials<GroupLeader> trials) {
         trials.each(trial -> {
@@ -69,21 +47,21 @@ public final class CommitWaitExercise implements Exercise {
             for (Sale sale : market.sales.values()) {
                 if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
                 if (sale.answered != null) continue;
-                throw broken("A customer waits for ever.", sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
+                throw broken("A client waits forever.", sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
                         + " at " + at(sale.asked) + ", and heard nothing.").in(market.trace, sale.asked);
             }
             for (Event asked : market.unanswered) {
-                throw broken("A reader waits for ever.", asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
+                throw broken("A reader waits forever.", asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
                         + at(asked) + ", and heard nothing.").in(market.trace, asked);
             }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "Suppose this clock is as fast as it can be, and the other one as slow. Which timestamps do they give?",
-            "The timestamp must not be before the true time at which it was given, and nobody may hear of it before it is surely over."})
-    @DisplayName("A transaction that begins after another has ended gets a later timestamp")
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A timestamp is not before the true time at which it is chosen", mutant = "Earliest"),
+            @Rule(value = "No client hears of a transaction before its timestamp is certainly over", mutant = "WaitsHalf")})
+    @DisplayName("A transaction that begins after another one has ended gets a later timestamp")
     void inOrder(Trials<GroupLeader> trials) {
         trials.ifNever(ANSWERED).each(trial -> {
             var market = Market.of(trial);
@@ -101,10 +79,9 @@ public final class CommitWaitExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "From release(…) on others can see what the transaction wrote. What may they do with it, and where?",
-            "Whoever sees it can begin something new, at a leader whose clock is slow. So nobody may see it before its timestamp is over."})
-    @DisplayName("A transaction that begins after somebody has seen another gets a later timestamp")
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "No client sees what a transaction wrote before its timestamp is certainly over", mutant = "ReleasesEarly"))
+    @DisplayName("A transaction that begins after a client has seen another one gets a later timestamp")
     void inOrderOfSight(Trials<GroupLeader> trials) {
         trials.ifNever("was a transaction seen before another began").each(trial -> {
             var market = Market.of(trial);
@@ -123,16 +100,18 @@ public final class CommitWaitExercise implements Exercise {
         if (seen.answered == null || next.answered == null) return;
         trial.acted();
         if (next.stamp > seen.stamp) return;
-        throw broken("Somebody saw the future.", report.answered().to() + " saw " + seen.name + " at " + at(report.answered()) + ", and "
+        throw broken("A client saw the future.", report.answered().to() + " saw " + seen.name + " at " + at(report.answered()) + ", and "
                 + next.name + " began after that. But the timestamp of " + seen.name + " is " + time(seen.stamp) + ", that of " + next.name
                 + " " + time(next.stamp) + ".").upTo(market.trace, report.answered(), seen.answered, next.answered);
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "After this answer a transaction got a timestamp that lies before it. Who had given it which promise, and when?",
-            "A read at t has to wait until t is surely over, and for each transaction that may still get a timestamp up to t.",
-            "What prepare(…) returns is a promise: the timestamp will not be smaller. Who chooses the timestamp has to keep it."})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "A read at t waits until t is over", mutant = "OnlyOpen"),
+            @Rule(value = "It also waits for each transaction that may still get a timestamp up to t", mutant = "OnlyTime"),
+            @Rule(value = "What prepare(…) returns is a promise, and the timestamp is not smaller", mutant = "BelowPromise"),
+            @Rule(value = "That is so for the promises of all participants", mutant = "FirstPromise"),
+            @Rule(value = "A transaction has the same timestamp in all groups", mutant = "OwnStamp")})
     @DisplayName("A read at a time finds all transactions whose timestamp is not later")
     void past(Trials<GroupLeader> trials) {
         trials.ifNever("did your leader answer a read").each(trial -> {
@@ -157,11 +136,11 @@ public final class CommitWaitExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "From when on may this be answered? Compare that with when it was.",
-            "latest() is enough for a timestamp, and earliest() > t says that t is over. A read at t need not wait for what can only get a "
-                    + "later timestamp."})
-    @DisplayName("Nobody waits longer than necessary")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "A commit wait ends when the timestamp is over", mutant = "WaitsTwice"),
+            @Rule(value = "A read does not wait for a transaction that can only get a later timestamp", mutant = "BlocksReads"),
+            @Rule(value = "A promise is as late as it can be", mutant = "WeakPromise")})
+    @DisplayName("No client waits longer than necessary")
     void quickly(Trials<GroupLeader> trials) {
         trials.ifNever(ANSWERED).each(trial -> {
             var market = Market.of(trial);
@@ -171,12 +150,12 @@ public final class CommitWaitExercise implements Exercise {
                 long promised = sale.least.values().stream().mapToLong(least -> 1_000 * least).max().orElse(0);
                 long ready = Math.max(sale.ready.time(), promised);
                 // A timestamp that lies further in the future than it has to is no excuse.
-                long stamp = Math.min(1_000 * sale.stamp, ready + Market.APART.toNanos());
-                late(market, sale.answered, Math.max(ready, stamp + Market.APART.toNanos()), sale.name + " was answered");
+                long stamp = Math.min(1_000 * sale.stamp, ready + market.apart.toNanos());
+                late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered");
             }
             for (Report report : market.reports) {
                 if (report.at() == null) continue;
-                long from = Math.max(report.asked().time(), 1_000 * report.at() + Market.APART.toNanos());
+                long from = Math.max(report.asked().time(), 1_000 * report.at() + market.apart.toNanos());
                 for (Sale sale : market.sales.values()) {
                     Event released = sale.released.get(report.group());
                     if (released == null || released.seq() > report.answered().seq()) continue;
@@ -189,7 +168,7 @@ public final class CommitWaitExercise implements Exercise {
 
     private static void late(Market market, Event answer, long from, String what) {
         if (answer.time() <= from + SLACK.toNanos()) return;
-        throw broken("Somebody waited for nothing.", what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on.")
+        throw broken("A client waited for nothing.", what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on.")
                 .upTo(market.trace, answer);
     }
 

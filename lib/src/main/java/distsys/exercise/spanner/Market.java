@@ -19,11 +19,11 @@ import distsys.run.world.NodeClock;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Two customers, who buy one thing after another from the leaders to be judged, and somebody who reads what there was at a time. What came
@@ -39,21 +40,15 @@ import java.util.regex.Pattern;
  */
 final class Market {
 
-    /** No two clocks differ by more, and every leader knows it: 2ε. */
-    static final Duration APART = Duration.ofMillis(8);
+    private static final List<Integer> APART = List.of(3, 8, 8, 15);
     /** Before that the earliest time that it can be is 0, the beginning of the run, however long the clock needs. */
-    private static final Duration OPENS = APART.plusMillis(2);
+    private static final Duration OPENS = Duration.ofMillis(17);
     private static final Duration END = Duration.ofSeconds(2);
 
     /** So many events of a run without end are shown. */
     private static final int BEGINNING = 60;
 
-    private static final Pattern COMMITTED = Pattern.compile("Committed\\(transaction=\"(\\w+)\", stamp=(-?\\d{1,18})\\)");
-    private static final Pattern PREPARED = Pattern.compile("Prepared\\(transaction=\"(\\w+)\", stamp=(-?\\d{1,18})\\)");
-    private static final Pattern PREPARE = Pattern.compile("Prepare\\(transaction=\"(\\w+)\"\\)");
-    private static final Pattern COMMIT = Pattern.compile("Commit\\(transaction=\"(\\w+)\", others=\\[(\\d*)]\\)");
-    private static final Pattern FOUND = Pattern.compile("Found\\(at=(\\d{1,18}), transactions=\\[(.*)]\\)");
-    private static final Pattern NEWEST = Pattern.compile("Newest\\(transactions=\\[(.*)]\\)");
+    /** A line in a leader's log. */
     private static final Pattern RELEASES = Pattern.compile("releases (\\w+) with -?\\d{1,18}");
 
     /** A transaction. What has not happened is null; the stamps are in microseconds. */
@@ -101,9 +96,9 @@ final class Market {
         }
 
         private void buy() {
-            int first = random().nextInt(groups), other = random().nextInt(groups);
             String name = (id().index() == groups ? "a" : "b") + ++bought;
-            send(members().get(first), first == other || random().nextInt(2) == 0 ? new Commit(name) : new Commit(name, other));
+            List<Integer> touched = random().shuffled(IntStream.range(0, groups).boxed().toList()).subList(0, 1 + random().nextInt(groups));
+            send(members().get(touched.getFirst()), new Commit(name, List.copyOf(touched.subList(1, touched.size()))));
         }
 
         @Override protected void receive(NodeId from, Object message) {
@@ -143,15 +138,18 @@ final class Market {
     /** Reads that nobody answered. */
     final List<Event> unanswered = new ArrayList<>();
     final int groups;
+    /** No two clocks differ by more, and every leader knows it: 2ε. */
+    final Duration apart;
 
     private Market(Trial<GroupLeader> trial) {
         groups = trial.size();
+        apart = Duration.ofMillis(trial.draws(2).pick(APART));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < groups; i++) nodes.add(trial.nodes());
         for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(groups, trial.length()));
         nodes.add(() -> new Reporter(groups, 8 * trial.length()));
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofNanos(500_000));
-        Settings settings = trial.settings().withUntil(END).withLatency(near).withSkew(APART);
+        Settings settings = trial.settings().withUntil(END).withLatency(near).withSkew(apart);
         var outcome = trial.run(groups, settings.withFaults(extremes(settings, trial.draws(1))), nodes);
         trace = outcome.trace();
         if (outcome.ending() == Outcome.Ending.BUDGET) {
@@ -169,7 +167,7 @@ final class Market {
         for (int i = 0; i < groups; i++) {
             int kind = draws.nextInt(3);
             if (kind == 2) continue;
-            Duration shows = Duration.ofNanos(new NodeClock(settings, i).at(0)), extreme = APART.multipliedBy(kind);
+            Duration shows = Duration.ofNanos(new NodeClock(settings, i).at(0)), extreme = apart.multipliedBy(kind);
             jumps.add(new Fault.ClockJump(Duration.ZERO, i, extreme.minus(shows)));
         }
         return jumps;
@@ -196,50 +194,56 @@ final class Market {
     }
 
     private void asked(Event e, Map<String, Event> asked) {
-        Matcher commit = COMMIT.matcher(e.payload());
-        if (commit.matches()) {
+        MessageText message = e.message();
+        if (message.type().equals("Commit")) {
             var groups = new ArrayList<>(List.of(e.to().index()));
-            if (!commit.group(2).isEmpty()) groups.add(Integer.parseInt(commit.group(2)));
-            sales.put(commit.group(1), new Sale(commit.group(1), groups, e));
+            for (String other : message.list("others")) groups.add(Integer.parseInt(other));
+            sales.put(message.text("transaction"), new Sale(message.text("transaction"), groups, e));
         } else {
-            asked.put(e.from() + " " + e.to() + " " + e.payload().replaceAll("\\D", ""), e);
+            asked.put(question(e.from(), e.to(), message), e);
         }
+    }
+
+    private static String question(NodeId reader, NodeId leader, MessageText message) {
+        return reader + " " + leader + " " + (message.has("at") ? message.text("at") : "newest");
     }
 
     private void ready(Event e) {
-        String text = e.payload();
-        Matcher commit = COMMIT.matcher(text), prepare = PREPARE.matcher(text), prepared = PREPARED.matcher(text);
-        if (commit.matches()) {
-            sales.get(commit.group(1)).ready = e;
-        } else if (prepare.matches() && sales.containsKey(prepare.group(1))) {
-            sales.get(prepare.group(1)).asks.put(e.to().index(), e);
-        } else if (prepared.matches() && sales.containsKey(prepared.group(1))) {
-            sales.get(prepared.group(1)).ready = e;
-            sales.get(prepared.group(1)).least.put(e.from().index(), Long.parseLong(prepared.group(2)));
+        MessageText message = e.message();
+        Sale sale = message.has("transaction") ? sales.get(message.text("transaction")) : null;
+        if (sale == null) return;
+        switch (message.type()) {
+            case "Commit" -> sale.ready = e;
+            case "Prepare" -> sale.asks.put(e.to().index(), e);
+            case "Prepared" -> {
+                sale.ready = e;
+                sale.least.put(e.from().index(), message.number("stamp"));
+            }
+            default -> { }
         }
     }
 
-    /** What the check did not ask for tells nothing: a learner may send what he likes. */
     private void heard(Event e, Map<String, Event> asked) {
-        String text = e.payload();
-        Matcher committed = COMMITTED.matcher(text), found = FOUND.matcher(text), newest = NEWEST.matcher(text);
-        String who = e.to() + " " + e.from() + " ";
-        if (committed.matches()) {
-            Sale sale = sales.get(committed.group(1));
-            if (sale == null || sale.answered != null) return;
-            sale.answered = e;
-            sale.stamp = Long.parseLong(committed.group(2));
-        } else if (found.matches()) {
-            Event question = asked.remove(who + found.group(1));
-            if (question == null) return;
-            reports.add(new Report(e.from().index(), Long.parseLong(found.group(1)), question, e, names(found.group(2))));
-        } else if (newest.matches()) {
-            Event question = asked.remove(who);
-            if (question != null) reports.add(new Report(e.from().index(), null, question, e, names(newest.group(1))));
+        MessageText message = e.message();
+        try {
+            switch (message.type()) {
+                case "Committed" -> {
+                    Sale sale = sales.get(message.text("transaction"));
+                    long stamp = message.number("stamp");
+                    if (sale == null || sale.answered != null) return;
+                    sale.answered = e;
+                    sale.stamp = stamp;
+                }
+                case "Found", "Newest" -> {
+                    List<String> found = message.list("transactions").stream().filter(sales::containsKey).toList();
+                    Long at = message.type().equals("Found") ? message.number("at") : null;
+                    Event question = asked.remove(question(e.to(), e.from(), message));
+                    if (question != null) reports.add(new Report(e.from().index(), at, question, e, found));
+                }
+                default -> { }
+            }
+        } catch (IllegalArgumentException odd) {
+            // A learner may send messages of another kind under the same name. They answer nothing.
         }
-    }
-
-    private List<String> names(String list) {
-        return Arrays.stream(list.split("[\", ]+")).filter(sales::containsKey).toList();
     }
 }

@@ -17,151 +17,231 @@ import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.trace.Event;
+import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
-/** Nodes under test, of which a client asks to write, each time at another one, and in the end what they show. */
+/** Servers under test, of which a client asks to write, each time at a different one, and at the end what they show. */
 final class Written {
 
     /** What happens in a run. */
     enum World {
         /** One write after the other; each has 15 s to get around. */ TURNS,
-        /** The same, and two writes at the same moment at the end. */ TOGETHER,
-        /** One node is cut off for 20 s, while values are written on both sides. */ CUT,
-        /** A write, and 15 s later a removal. */ REMOVED
+        /** The same, and at the end two at the same moment; one of them may be a removal. */ TOGETHER,
+        /** One server is cut off for 20 s, while values are written on both sides. */ CUT,
+        /** Writes, and 15 s later a removal, which a server that is cut off may miss. */ REMOVED,
+        /** A single write, among more servers than any lesson has. */ MANY
     }
 
-    /** What a node shows at the end. */
+    /** What a server shows, and when the client heard it. */
     record Shown(int node, Integer value, Event heard) {}
 
-    /** How long news may take; and how long after the last write, or the end of a cut, nodes are asked. */
+    /** How long news may take; and how long after the last write servers are asked. After a partition they have twice as long. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
     /** So far apart are clocks: a write may be stamped with a time that is over, or far ahead. */
     private static final Duration SKEW = Duration.ofSeconds(60);
-    private static final Duration CUT_FROM = Duration.ofSeconds(5), CUT_UNTIL = Duration.ofSeconds(25);
+    private static final Duration CUT_FROM = Duration.ofSeconds(5), CUT_FOR = Duration.ofSeconds(20);
+    /** The last part of a run, when nothing is new. */
+    private static final Duration LISTEN = Duration.ofSeconds(5);
+    /** A message takes up to 20 ms. */
+    private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
+    private static final int MANY = 12;
+    /** So many events of a run that does not end are shown. */
+    private static final int BEGINS = 60;
+    /** The number of the request to read before anything is written. */
+    private static final int BEGINNING = 1_000;
 
-    private final World world;
     private final int size;
     private final Interview interview;
+    /** What is written, in order; null for a removal. */
     private final List<Integer> written = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
-    private final Duration asked;
+    private final List<Fault> faults = new ArrayList<>();
+    /** When the last thing happened after which all have to agree, and when the client asks whether they do. */
+    private final Duration last, asked;
+    private final boolean isHealed;
 
     private Written(Trial<Node<?>> trial, World world) {
-        this.world = world;
-        size = trial.size();
+        size = world == World.MANY ? MANY : trial.size();
         Draws draws = trial.draws(1 + world.ordinal());
         int chosen = draws.nextInt(size), other = (chosen + 1 + draws.nextInt(size - 1)) % size;
-        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20))).withSkew(SKEW);
-        Duration time = Duration.ofSeconds(1);
-        if (world == World.CUT) {
-            write(CUT_FROM.plusSeconds(8), chosen, draws);
-            for (int i = 0; i < trial.length(); i++) write(CUT_FROM.plusMillis(8_000 + draws.nextInt(8_000)), other, draws);
-            settings = settings.withFaults(List.of(
-                    new Fault.Cut(CUT_FROM, CUT_UNTIL, List.of(chosen), Interview.others(size, chosen), false)));
-            time = CUT_UNTIL;
-        } else {
-            for (int i = 0; i < trial.length(); i++) {
-                write(time, draws.nextInt(size), draws);
-                time = time.plus(PATIENCE);
+        last = switch (world) {
+            case TURNS -> {
+                Duration time = turns(trial.length(), true, draws);
+                write(time, chosen, value(draws));
+                yield time;
             }
-            if (world == World.TURNS) write(time, chosen, draws);
-            if (world == World.REMOVED) questions.add(new Question(time, other, new Remove(questions.size() + 1)));
-            if (world == World.TOGETHER) {
-                write(time, chosen, draws);
-                write(time, other, draws);
+            case TOGETHER -> {
+                Duration time = turns(trial.length(), false, draws);
+                write(time, chosen, value(draws));
+                write(time, other, draws.chance(0.3) ? null : value(draws));
+                yield time;
             }
-        }
-        asked = time.plus(world == World.CUT ? PATIENCE.multipliedBy(2) : PATIENCE);
+            case REMOVED -> {
+                Duration time = turns(trial.length(), false, draws);
+                write(time, other, null);
+                yield draws.chance(0.5) ? time : cut(time.minusSeconds(1), chosen);
+            }
+            case MANY -> {
+                write(Duration.ofSeconds(1), chosen, value(draws));
+                yield Duration.ofSeconds(1);
+            }
+            case CUT -> {
+                Duration time = CUT_FROM.plusSeconds(8);
+                write(time, chosen, value(draws));
+                for (int i = 0; i < trial.length(); i++) write(time = time.plusMillis(100 + draws.nextInt(1_500)), other, value(draws));
+                yield cut(CUT_FROM, chosen);
+            }
+        };
+        isHealed = !faults.isEmpty();
+        asked = last.plus(isHealed ? PATIENCE.multipliedBy(2) : PATIENCE);
         var all = new ArrayList<>(questions);
+        all.add(new Question(Duration.ofMillis(500), chosen, new Read(BEGINNING)));
         for (int i = 0; i < size; i++) all.add(new Question(asked, i, new Read(-i - 1)));
-        interview = new Interview(trial, size, settings.withUntil(asked.plusSeconds(1)), all);
+        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), SLOWEST)).withSkew(SKEW).withFaults(faults)
+                .withUntil(asked.plusSeconds(1));
+        interview = new Interview(trial, size, settings, all);
     }
 
     static Written of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Written(trial, world));
     }
 
-    private void write(Duration at, int node, Draws draws) {
-        int value = 10 * (1 + draws.nextInt(9)) + questions.size() % 10;        // no two are equal
-        questions.add(new Question(at, node, new Write(questions.size() + 1, value)));
+    /** So many writes, and perhaps a removal among them. Gives the time of the next one. */
+    private Duration turns(int length, boolean isRemoved, Draws draws) {
+        Duration time = Duration.ofSeconds(1);
+        for (int i = 0; i < length; i++) {
+            write(time, draws.nextInt(size), isRemoved && draws.chance(0.3) ? null : value(draws));
+            time = time.plus(PATIENCE);
+        }
+        return time;
+    }
+
+    /** Gives the time at which the network is whole again. */
+    private Duration cut(Duration from, int one) {
+        faults.add(new Fault.Cut(from, from.plus(CUT_FOR), List.of(one), Interview.others(size, one), false));
+        return from.plus(CUT_FOR);
+    }
+
+    /** Now and then 0, and now and then a value that has been written before. */
+    private Integer value(Draws draws) {
+        if (draws.chance(0.15)) return 0;
+        if (draws.chance(0.15) && !written.isEmpty() && written.getFirst() != null) return written.getFirst();
+        return draws.nextInt(2_000) - 1_000;
+    }
+
+    private void write(Duration at, int node, Integer value) {
+        int number = questions.size() + 1;
+        questions.add(new Question(at, node, value == null ? new Remove(number) : new Write(number, value)));
         written.add(value);
     }
 
-    /** Messages that each node sends to the others, a second, long after the last write. */
-    double rate() {
-        return interview.rate(Duration.ofSeconds(5));
+    /** Messages that this server sends to the others, a second, when nothing has been new for long. */
+    long rate(int node) {
+        return interview.sent(asked.minus(LISTEN)).stream().filter(e -> e.from().index() == node && e.time() < asked.toNanos()).count()
+                / LISTEN.toSeconds();
     }
 
-    /** Whether nodes said anything to each other. */
+    /** Ends the trial if the servers sent so much that the run was ended early. */
+    void ends() {
+        if (!interview.isEndless()) return;
+        throw broken("The servers never stop sending.", String.format(Locale.ROOT, "The run was ended after %,d events, at %s. "
+                + "This is how it begins.", trace().total(), Times.text(trace().end()))).beginning(trace(), BEGINS);
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Whether servers sent each other anything. */
     boolean isShared() {
         return interview.isShared();
     }
 
-    distsys.trace.Trace trace() {
+    /** Whether one server was cut off. */
+    boolean isHealed() {
+        return isHealed;
+    }
+
+    Trace trace() {
         return interview.trace();
     }
 
-    /** What all nodes show in the end. @throws Violation if a client was not answered */
-    List<Shown> shown() {
+    /** What all servers show at the end. @throws Violation if a client was not answered immediately, or found a value before the first */
+    private List<Shown> shown() {
+        ends();
         for (Question asked : questions) {
             int number = asked.said() instanceof Write(int n, _) ? n : ((Remove) asked.said()).number();
-            if (interview.answers().stream().noneMatch(a -> a.said().equals(new WriteOk(number)))) {
-                throw broken("A client is not answered.", "It said " + asked.said() + " to n" + asked.node() + " and heard no WriteOk("
-                        + number
-                        + ").").in(trace());
-            }
+            answer(asked, new WriteOk(number));
         }
         var shown = new ArrayList<Shown>();
-        for (int i = 0; i < size; i++) shown.add(shown(i));
+        for (int i = 0; i < size; i++) shown.add(shown(i, -i - 1));
+        for (Answer a : interview.answers()) {
+            if (!(a.said() instanceof ReadOk(int number, Integer value)) || number != BEGINNING || value == null) continue;
+            throw broken("There is a value before the first write.", "At 500 ms " + a.from() + " shows " + value + ".")
+                    .expected("no value", value).upTo(trace(), a.heard());
+        }
         return shown;
     }
 
-    private Shown shown(int node) {
+    /** The client was told this, and without delay. */
+    private void answer(Question asked, Object expected) {
+        String what = "At " + Times.text(asked.at().toNanos()) + " it sent " + asked.said() + " to n" + asked.node() + ", and heard ";
         for (Answer a : interview.answers()) {
-            if (a.said() instanceof ReadOk(int number, Integer value) && number == -node - 1) return new Shown(node, value, a.heard());
+            if (!a.said().equals(expected)) continue;
+            Duration took = Duration.ofNanos(a.heard().time()).minus(asked.at());
+            if (took.compareTo(AT_ONCE) <= 0) return;
+            throw broken("A client is not answered immediately.", what + expected + " " + Times.text(took.toNanos()) + " later.")
+                    .in(trace());
         }
-        throw broken("A client is not answered.", "It said Read(" + (-node - 1) + ") to n" + node
-                + " and heard no ReadOk with that number.")
-                .in(trace());
+        throw broken("A client is not answered.", what + "no " + expected + ".").in(trace());
     }
 
-    /** Every node shows {@code expected}. */
-    void show(Integer expected, String headline) {
+    private Shown shown(int node, int read) {
+        for (Answer a : interview.answers()) {
+            if (a.said() instanceof ReadOk(int number, Integer value) && number == read) return new Shown(node, value, a.heard());
+        }
+        throw broken("A client is not answered.", "At " + Times.text(asked.toNanos()) + " it sent Read(" + read + ") to n" + node
+                + ", and heard no ReadOk with that number.").in(trace());
+    }
+
+    /** Every server shows what was written last. */
+    void showLast(String headline) {
+        Integer expected = written.getLast();
+        Question write = questions.getLast();
         for (Shown s : shown()) {
             if (Objects.equals(s.value(), expected)) continue;
-            throw broken(headline, "At " + asked.toSeconds() + " s n" + s.node() + " shows " + text(s.value()) + ", " + PATIENCE.toSeconds()
-                    + " seconds after " + questions.getLast().said() + " was said to n" + questions.getLast().node() + ".")
+            throw broken(headline, "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent " + write.said() + ". At "
+                    + Times.text(asked.toNanos()) + " n" + s.node() + " shows " + text(s.value()) + ".")
                     .expected(text(expected), text(s.value())).upTo(trace(), s.heard());
         }
     }
 
-    /** All nodes show the same, and it is one of the last values of either side. */
+    /** All servers show the same: one of the two last writes, or after a partition the last one of either side. */
     void agree() {
         List<Shown> all = shown();
-        for (Shown s : all) {
-            if (Objects.equals(s.value(), all.getFirst().value())) continue;
-            throw broken("Nodes keep different values.", "At " + asked.toSeconds() + " s n" + all.getFirst().node() + " shows "
-                    + text(all.getFirst().value()) + " and n" + s.node() + " shows " + text(s.value()) + ", though they could speak for "
-                    + asked.minus(world == World.CUT ? CUT_UNTIL : questions.getLast().at()).toSeconds() + " seconds.")
-                    .expected("one value everywhere", all.stream().map(Shown::value).map(Written::text).distinct().toList())
-                    .upTo(trace(), all.getFirst().heard(), s.heard());
-        }
-        List<Integer> last = world == World.CUT ? written : written.subList(written.size() - 2, written.size());
         Shown one = all.getFirst();
-        if (!last.contains(one.value())) {
-            throw broken("Both writes are lost.", "All nodes show " + text(one.value()) + ".").expected("one of " + last, text(one.value()))
-                    .upTo(trace(), one.heard());
+        for (Shown s : all) {
+            if (Objects.equals(s.value(), one.value())) continue;
+            throw broken("Servers keep different values.", "At " + Times.text(asked.toNanos()) + " n" + one.node() + " shows "
+                    + text(one.value()) + " and n" + s.node() + " shows " + text(s.value()) + ", "
+                    + asked.minus(last).toSeconds() + " s after " + (isHealed ? "the partition has healed." : "the last write."))
+                    .expected("one value everywhere", all.stream().map(Shown::value).map(Written::text).distinct().toList())
+                    .upTo(trace(), one.heard(), s.heard());
         }
+        Integer first = isHealed ? written.getFirst() : written.get(written.size() - 2), second = written.getLast();
+        if (Objects.equals(one.value(), first) || Objects.equals(one.value(), second)) return;
+        throw broken("Both writes are lost.", "All servers show " + text(one.value()) + ". " + (isHealed ? "On one side of the partition "
+                + text(first) + " was written last, on the other " : "The last two writes were " + text(first) + " and ")
+                + text(second) + ".")
+                .expected(text(first) + " or " + text(second), text(one.value())).upTo(trace(), one.heard());
     }
 
     private static String text(Integer value) {
         return value == null ? "no value" : value.toString();
-    }
-
-    Integer last() {
-        return written.getLast();
     }
 }

@@ -37,8 +37,8 @@ final class Rumours {
     /** Periods so short that a suspect’s time is over within a run. */
     private static final Options QUICK = Options.PAPER.withPeriod(Duration.ofMillis(60)).withTimeout(Duration.ofMillis(25))
             .withSuspicion(1);
-    /** Small incarnations, and one that no number made of incarnation and status can outweigh. */
-    private static final List<Integer> INCARNATIONS = List.of(0, 1, 2, 3, 1_000_000_000);
+    /** Small incarnations, and one beyond the numbers that Java boxes only once. */
+    private static final List<Integer> INCARNATIONS = List.of(0, 1, 2, 3, 1_000);
 
     private Rumours() {}
 
@@ -81,10 +81,11 @@ final class Rumours {
 
     private static Belief said(Belief said) {
         if (said != null && said.status() != null) return said;
-        throw broken("There is no accusation.", "accuse(…) returned " + said + ". It returns what is said of the one who did not answer.");
+        throw broken("There is no accusation.", "accuse(…) returned " + said
+                + ". It must return what you tell the others about the node that did not answer.");
     }
 
-    /** Every pair of beliefs with small numbers: a case that runs of a cluster seldom show is not overlooked. */
+    /** Every pair of beliefs with these incarnations, from one node or from two; runs of a cluster seldom show some of them. */
     static void everyCase(Trial<BeliefRule> trial, Breach breach) {
         BeliefRule rule = trial.make();
         NodeId me = NodeId.of(0), other = NodeId.of(1);
@@ -95,7 +96,9 @@ final class Rumours {
                 for (int incarnation : INCARNATIONS) {
                     for (Status status : Status.values()) {
                         var heard = new Belief(status, incarnation, NodeId.of(2));
+                        var again = new Belief(status, incarnation, other);
                         see(breach.ofChoice(heard, known, rule.overrides(heard, known)));
+                        see(breach.ofChoice(again, known, rule.overrides(again, known)));
                         if (before == Status.ALIVE) see(breach.ofAnswer(heard, mine, rule.answer(heard, mine)));
                     }
                 }

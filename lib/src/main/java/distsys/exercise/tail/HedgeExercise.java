@@ -4,10 +4,12 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.tail.FrontEnd;
 import distsys.exercise.tail.Rush.Course;
+import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
-import distsys.judge.grade.Scope;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import distsys.trace.Event;
@@ -18,49 +20,25 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /**
- * Ask a second server for what the first has not answered in time, and call back the slower request.
+ * Ask a second server for what the first has not answered in time, and cancel the slower request.
  *
  * <p>Dean and Barroso, "The Tail at Scale", 2013: "Hedged requests".
  */
+@Asks(id = "19-hedge", title = "19 · the front end that hedges", type = FrontEnd.class, answer = "MyFrontEnd",
+        explanation = "Waiting first is what makes it cheap: only the slowest few requests are sent twice. Cancelling the loser is "
+                + "what keeps it cheap: otherwise a server would work on a request that has its answer. What is left open: how "
+                + "long to wait. The paper takes the time within which 95 of 100 requests are answered, so about 5% are sent twice.",
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3, 5}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 5, 8}))
 public final class HedgeExercise implements Exercise {
 
     private static final String ASKED = "did your front end send a request to a server";
 
-    @Override public String id() {
-        return "19-hedge";
-    }
-
-    @Override public String title() {
-        return "19 · the front end that hedges";
-    }
-
-    @Override public Class<?> type() {
-        return FrontEnd.class;
-    }
-
-    @Override public String answer() {
-        return "MyFrontEnd";
-    }
-
-    @Override public String explanation() {
-        return "Waiting first is what makes it cheap: only the slowest few requests are sent twice. Calling back the loser is what keeps "
-                + "it cheap: a request that waits behind housekeeping would else be worked on for nobody. What is left open: how long to "
-                + "wait. The paper takes the time that 95 of 100 requests need, so about 5 % are sent twice.";
-    }
-
-    @Override public Scope visible() {
-        return Scope.visible(40, 6, 2, 3, 5);
-    }
-
-    @Override public Scope submission() {
-        return Scope.submission(400, 10, 2, 3, 5, 8);
-    }
-
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "The application waits for finish(request). When could it have had its answer, and how often did it get one?",
-            "Two answers can come to one request. Remember which requests are open; the first answer closes one."})
-    @DisplayName("Each request goes to its first server at once, and its first answer finishes it, once")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "Each request is sent to request.first()", mutant = "Balances"),
+            @Rule(value = "The first answer finishes the request, whichever server it comes from", mutant = "ForgetsTheFirst"),
+            @Rule(value = "finish(request) is called once", mutant = "Both")})
+    @DisplayName("Each request goes to its first server immediately, and the first answer finishes it, once")
     void answers(Trials<FrontEnd> trials) {
         trials.ifNever(ASKED).each(trial -> {
             var rush = Rush.of(trial);
@@ -77,8 +55,9 @@ public final class HedgeExercise implements Exercise {
         Event sent = c.to(c.first());
         if (sent != null && sent.time() == c.at()) return;
         String when = sent == null ? "never asked." : "asked at " + Times.text(sent.time()) + ".";
-        throw broken("A request did not set off.", "The application asked for " + c.name() + " at " + Times.text(c.at()) + ", and "
-                + c.first() + " was " + when).upTo(rush.trace(), rush.trace().lastBy(c.at()));
+        throw broken("A request was not sent immediately.", "The application made " + c.name() + " at " + Times.text(c.at())
+                + "; its first server, "
+                + c.first() + ", was " + when).upTo(rush.trace(), rush.trace().lastBy(c.at()));
     }
 
     private static void ends(Rush rush, Course c) {
@@ -88,17 +67,17 @@ public final class HedgeExercise implements Exercise {
         String came = answer == null ? "No answer to " + c.name() + " came"
                 : "The first answer to " + c.name() + " came at " + Times.text(answer.time());
         String times = String.join(" and at ", finished.stream().map(Times::text).toList());
-        String got = finished.isEmpty() ? "did not get it" : "got one at " + times;
+        String got = finished.isEmpty() ? "did not get it" : "got an answer at " + times;
         long last = Math.max(answer == null ? 0 : answer.time(), finished.isEmpty() ? 0 : finished.getLast().toNanos());
         throw broken("The application did not get the first answer exactly once.", came + ", and the application " + got + ".")
                 .upTo(rush.trace(), rush.trace().lastBy(last));
     }
 
     @Order(2)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "A read waited, and its second server was free. Who could have told your front end that 10 ms had passed?",
-            "after(ms(10), new Late(request)) comes back as a message to hear(…). Each request needs a timer of its own."})
-    @DisplayName("A read that has no answer after 10 ms goes to its second server, too")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A read that has not been answered after 10 ms also goes to request.second()", mutant = "TooLate"),
+            @Rule(value = "This holds for each of several reads that wait", mutant = "OneTimer")})
+    @DisplayName("A read that has not been answered after 10 ms also goes to its second server")
     void hedges(Trials<FrontEnd> trials) {
         trials.each(trial -> {
             var rush = Rush.of(trial);
@@ -108,18 +87,20 @@ public final class HedgeExercise implements Exercise {
                 trial.saw("a read that waits");
                 Event second = c.to(c.second());
                 if (second != null && second.time() <= due) continue;
-                throw broken("A read waited for one server only.", c.first() + " was asked for " + c.name() + " at " + Times.text(c.at())
-                        + " and had not answered at " + Times.text(due) + "; " + c.second() + " was " + (second == null ? "never asked."
-                        : "asked at " + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));
+                boolean again = second == null && c.sent().size() > 1;
+                throw broken(again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
+                        + " was asked for " + c.name() + " at " + Times.text(c.at()) + " and had not answered at " + Times.text(due)
+                        + "; its second server, " + c.second() + ", was " + (second == null ? "never asked." : "asked at "
+                        + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "This request would have been answered without a second one, or already was. What does the second one cost?",
-            "The timer goes on when the answer is there. cancel(…) stops the one that equals what you give it."})
-    @DisplayName("Nothing is sent twice that has waited less than 10 ms, or has its answer")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "A request that has been answered is not sent again", mutant = "TimerGoesOn"),
+            @Rule(value = "A read is sent to its second server only after 10 ms", mutant = "AtOnce")})
+    @DisplayName("No request is sent again before 10 ms have passed, or after it has been answered")
     void spares(Trials<FrontEnd> trials) {
         trials.ifNever(ASKED).each(trial -> {
             var rush = Rush.of(trial);
@@ -129,8 +110,8 @@ public final class HedgeExercise implements Exercise {
                     boolean early = again.time() < c.at() + Rush.PATIENCE, late = c.answeredBy(again.time() - 1) != null;
                     boolean third = c.sent().indexOf(again) > 1;
                     if (!early && !late && !third) continue;
-                    String why = third ? "for the third time." : early ? "after " + Times.text(again.time() - c.at()) + " only."
-                            : "though its answer was there since " + Times.text(c.answers().getFirst().time()) + ".";
+                    String why = third ? "the third time." : early ? "after only " + Times.text(again.time() - c.at()) + "."
+                            : "although its answer had arrived at " + Times.text(c.answers().getFirst().time()) + ".";
                     throw broken("A request was sent once too often.", "At " + Times.text(again.time()) + " " + c.name() + " was sent to "
                             + again.to()
                             + ", " + why).upTo(rush.trace(), again);
@@ -140,9 +121,8 @@ public final class HedgeExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "Suppose the write was: add 10 to the account. What has happened when both servers are done?",
-            "request.writes() says which requests must not be sent twice, however long they take."})
+    @Property(kind = Kind.SAFETY, points = 2, rules =
+            @Rule(value = "A write is not sent to a second server, however long it takes", mutant = "HedgesWrites"))
     @DisplayName("A write goes to its first server, and to no other")
     void writes(Trials<FrontEnd> trials) {
         trials.ifNever("did your front end send a write to a server").each(trial -> {
@@ -153,19 +133,21 @@ public final class HedgeExercise implements Exercise {
                 if (c.answeredBy(c.at() + Rush.PATIENCE) == null && c.at() + Rush.PATIENCE < rush.end()) trial.saw("a write that waits");
                 for (Event e : c.sent()) {
                     if (e.to().equals(c.first()) && e == c.sent().getFirst()) continue;
-                    throw broken("A write may be done twice.", "At " + Times.text(e.time()) + " " + c.name() + " was sent to " + e.to()
+                    throw broken("A write could be executed twice.", "At " + Times.text(e.time()) + " " + c.name() + " was sent to "
+                            + e.to()
                             + "; " + c.first()
-                            + " had it since " + Times.text(c.sent().getFirst().time()) + ".").upTo(rush.trace(), e);
+                            + " had been sent it at " + Times.text(c.sent().getFirst().time()) + ".").upTo(rush.trace(), e);
                 }
             }
         });
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 2, hints = {
-            "One of two servers has answered. What is the other one doing, and for whom?",
-            "from says who has answered. If both were asked, the other of request.first() and request.second() gets new Cancel(request)."})
-    @DisplayName("When one of two servers has answered, the other is told to stop, and nobody else is")
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "If two servers were asked, the other one is sent a Cancel when the first answer arrives",
+                    mutant = "NeverCancels"),
+            @Rule(value = "If one server was asked, none is", mutant = "AlwaysCancels")})
+    @DisplayName("When one of two servers has answered, the other one is sent a Cancel, and no other server is")
     void cancels(Trials<FrontEnd> trials) {
         trials.ifNever("did your front end ask two servers and get an answer").each(trial -> {
             var rush = Rush.of(trial);
@@ -177,17 +159,16 @@ public final class HedgeExercise implements Exercise {
                 NodeId loser = !two ? null : answer.from().equals(c.first()) ? c.second() : c.first();
                 for (Event e : c.cancels()) {
                     if (e.to().equals(loser) && e.time() == answer.time()) continue;
-                    throw broken("The wrong request was called back.", "At " + Times.text(e.time()) + " " + e.to()
-                            + " was told to stop working on "
-                            + c.name() + (c.to(e.to()) == null ? ", which it never had."
+                    throw broken("The wrong request was cancelled.", "At " + Times.text(e.time()) + " " + e.to()
+                            + " was sent a Cancel for " + c.name() + (c.to(e.to()) == null ? ", which it never had."
                                     : answer == null ? ", which had no answer yet."
                                     : "; the first answer came from " + answer.from() + " at " + Times.text(answer.time()) + "."))
                             .upTo(rush.trace(), e);
                 }
                 if (!two || !c.cancels().isEmpty()) continue;
-                throw broken("A server works for nobody.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
+                throw broken("A server works for nothing.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
                         + ", and "
-                        + loser + " was not told to stop.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
+                        + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
             }
         });
     }

@@ -12,6 +12,7 @@ import distsys.run.Outcome;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,9 @@ final class Rush {
     /** So long a front end waits for the first server, in nanoseconds. */
     static final long PATIENCE = 10_000_000;
 
-    private static final Pattern ID = Pattern.compile("\\bid=(\\d+)");
+    /** One run in eight is so much longer, in milliseconds: until there are more requests than a byte can count. */
+    private static final int MORE = 750;
+
     private static final Pattern WANTED = Pattern.compile("(read|write) (\\d{1,9}): (\\S+), else (\\S+)");
     private static final Pattern FINISHED = Pattern.compile("finished (\\d{1,9})");
 
@@ -78,7 +81,7 @@ final class Rush {
     private final List<Course> courses;
 
     private Rush(Trial<FrontEnd> trial) {
-        Duration until = Duration.ofMillis(60 + 20L * trial.length());
+        Duration until = Duration.ofMillis(60 + 20L * trial.length() + (trial.draws(1).nextInt(8) == 0 ? MORE : 0));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
         for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Replica(Duration.ofMillis(60), Duration.ofMillis(30)));
@@ -116,8 +119,10 @@ final class Rush {
 
     private static void sort(Event e, Map<Integer, Course> byId) {
         if (e.kind() != Kind.SEND && e.kind() != Kind.DELIVER) return;
-        Matcher id = ID.matcher(e.payload());
-        Course course = id.find() ? byId.get(Integer.parseInt(id.group(1))) : null;
+        MessageText message = e.message();
+        MessageText request = message.has("request") ? message.part("request") : message;
+        boolean isOurs = request.type().equals("Request") && request.has("id") && request.text("id").chars().allMatch(Character::isDigit);
+        Course course = isOurs ? byId.get((int) request.number("id")) : null;
         if (course == null) return;
         if (e.kind() == Kind.DELIVER && e.type().equals("Answer")) course.answers.add(e);
         if (e.kind() == Kind.SEND && e.type().equals("Request")) course.sent.add(e);

@@ -115,7 +115,7 @@ public final class BankTotal implements Checker {
                 Operation half = half(history, read, Math.abs(got - expected));
                 if (half != null) part.add(half);
                 yield found + " is " + got + " in all; expected " + expected + (standard.f().equals("open") ? ", as was opened." : ", as the first read found.")
-                        + (half == null ? "" : " A transfer of just the difference was under way: process " + half.process() + ", " + type.say(half) + ".");
+                        + (half == null ? "" : " A transfer of just the difference was in progress: process " + half.process() + ", " + type.say(half) + ".");
             }
             case "negative-balance" -> found + " has a balance of " + lowest((Map<?, ?>) read.output()) + "; expected none below 0.";
             default -> found + "; expected a balance for each of the accounts" + (standard == null ? "." : " " + DataType.text(List.copyOf(expected(standard).keySet())) + ".");

@@ -5,26 +5,35 @@ import java.util.List;
 
 /**
  * What is asked of a learner. It is found by its id: a public class {@code …Exercise} with a public constructor without parameters, in a
- * package below {@code distsys.exercise}.
+ * package below {@code distsys.exercise}. {@link Asks} on the class says it as data; a class without it implements the methods.
  */
 public interface Exercise {
 
     /** Lesson and thing: {@code 15-lamport-clock}. */
-    String id();
+    default String id() {
+        return asks().id();
+    }
 
     /** As the report's first line says it: {@code 15 · the Lamport clock}. */
-    String title();
+    default String title() {
+        return asks().title();
+    }
 
     /** What the learner's class must be: an interface, or a subclass of Node. */
-    Class<?> type();
+    default Class<?> type() {
+        return asks().type();
+    }
 
     /** The parameters of the constructor the checks call. */
     default List<Class<?>> constructor() {
-        return List.of();
+        Asks asks = getClass().getAnnotation(Asks.class);
+        return asks == null ? List.of() : List.of(asks.constructor());
     }
 
     /** What the learner's class is called in the lesson; where a notebook does not say, it is looked for under this name. */
-    String answer();
+    default String answer() {
+        return asks().answer();
+    }
 
     /** JUnit classes whose methods are the {@linkplain Property properties}: the exercise itself, if it does not say otherwise. */
     default List<Class<?>> properties() {
@@ -32,7 +41,9 @@ public interface Exercise {
     }
 
     /** What there is to know after success: why it works, what to try next. */
-    String explanation();
+    default String explanation() {
+        return asks().explanation();
+    }
 
     /**
      * The steps that the learner's code may take for one property, in all calls on all runs of it: tenths of a second of the tightest loop.
@@ -43,12 +54,17 @@ public interface Exercise {
 
     /** What a learner runs in the cell: a handful of runs, at most two seconds. */
     default Scope visible() {
-        return Scope.visible(20, 6, 2, 3);
+        Asks asks = getClass().getAnnotation(Asks.class);
+        if (asks == null) return Scope.visible(20, 6, 2, 3);
+        Asks.Runs runs = asks.visible();
+        return Scope.visible(runs.seeds(), runs.length(), runs.nodes()).withAlso(Mistakes.of(this).runs());
     }
 
     /** What counts: the same properties, on other and more seeds and larger clusters. */
     default Scope submission() {
-        return Scope.submission(400, 12, 2, 3, 5, 7);
+        Asks asks = getClass().getAnnotation(Asks.class);
+        if (asks == null) return Scope.submission(400, 12, 2, 3, 5, 7);
+        return Scope.submission(asks.submission().seeds(), asks.submission().length(), asks.submission().nodes());
     }
 
     /**
@@ -59,5 +75,11 @@ public interface Exercise {
      */
     default Trace ownRun(Trial<?> trial) {
         return null;
+    }
+
+    private Asks asks() {
+        Asks asks = getClass().getAnnotation(Asks.class);
+        if (asks == null) throw new IllegalStateException(getClass().getSimpleName() + " has neither @Asks nor these methods of its own");
+        return asks;
     }
 }

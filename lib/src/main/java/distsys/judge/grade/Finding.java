@@ -25,10 +25,12 @@ import java.util.Map;
  * @param digest   tells all traces of these runs from any others: equal answers on equal seeds give equal digests
  * @param printed  what the learner's code printed on the run that is told, or its beginning
  * @param told     makes that run again; null if no run is told
+ * @param outcomes what came of each run, as {@link Outcomes} writes it
  */
 public record Finding(String key, String sentence, Property.Kind kind, int points, Verdict verdict, int runs, int failed, String headline,
                       String detail, String expected, String got, long seed, Trace trace, List<Long> marked,
-                      Map<String, Integer> coverage, long digest, String printed, Told told) {
+                      Map<String, Integer> coverage, long digest, String printed, Told told,
+                      String outcomes) {
 
     public Finding {
         marked = List.copyOf(marked);

@@ -76,7 +76,7 @@ public final class Grader {
     private static Report unjudged(String id, String draft) {
         String title = Exercises.ids().contains(id) ? Exercises.named(id).title() : id;
         return new Report(id, title, Scope.visible(1, 1, 1), List.of(), "", "", draft
-                + " Nothing was judged: mend that cell and run it, or run the cell with the version that you want judged once more.",
+                + " Nothing was judged: fix that cell and run it, or run the cell with the version that you want judged once more.",
                 List.of(), 0, 0);
     }
 
@@ -174,7 +174,8 @@ public final class Grader {
         return methods(exercise).stream().map(m -> {
             Property p = m.getAnnotation(Property.class);
             return new Finding(m.getName(), m.getAnnotation(DisplayName.class)
-                    .value(), p.kind(), p.points(), verdict, 0, 0, "", "", "", "", 0, null, List.of(), java.util.Map.of(), 0, "", null);
+                    .value(), p.kind(), p.points(), verdict, 0, 0, "", "", "", "", 0, null, List.of(), java.util.Map.of(), 0, "", null,
+                    "");
         }).toList();
     }
 

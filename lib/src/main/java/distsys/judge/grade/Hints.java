@@ -1,21 +1,35 @@
 package distsys.judge.grade;
 
+import distsys.judge.grade.Mistakes.Mistake;
 import distsys.judge.progress.Progress;
 import java.util.List;
 
 /**
- * The ladder of hints: each <em>new</em> failure of a property uncovers one more, so that trying something is what helps, and running the
- * same cell again is not. On a learner's desk the next kernel knows what was uncovered.
+ * The hints for a mistake, one more after each <em>new</em> failure: trying something helps, and running the same cell again does not. On a
+ * learner's desk the next kernel knows which were shown.
  */
 final class Hints {
 
     private Hints() {}
 
-    /** The hints uncovered so far, this failure counted, and how many there are. */
+    /** The hints shown so far, this failure counted, and how many there are. */
     record Shown(List<String> hints, int all) {}
 
-    static Shown after(Progress progress, String exercise, Finding failure, String[] ladder) {
-        int uncovered = progress.failed(exercise, failure.key(), failure.signature(), ladder.length);
-        return new Shown(List.of(ladder).subList(0, uncovered), ladder.length);
+    /** None if the answer does not behave like a known mistake. */
+    static Shown after(Progress progress, Exercise exercise, List<Finding> findings, Finding failure) {
+        Mistakes mistakes = Mistakes.of(exercise);
+        if (mistakes.known().stream().allMatch(m -> m.hints().isEmpty())) return shown(progress, exercise, failure, failure.key(), ofProperty(exercise, failure.key()));
+        Mistake like = mistakes.like(findings, failure.key());
+        return like == null ? new Shown(List.of(), 0) : shown(progress, exercise, failure, failure.key() + " " + like.name(), like.hints());
+    }
+
+    private static Shown shown(Progress progress, Exercise exercise, Finding failure, String mistake, List<String> hints) {
+        int uncovered = progress.failed(exercise.id(), mistake, failure.signature(), hints.size());
+        return new Shown(hints.subList(0, uncovered), hints.size());
+    }
+
+    private static List<String> ofProperty(Exercise exercise, String key) {
+        return Grader.methods(exercise).stream().filter(m -> m.getName().equals(key)).findFirst()
+                .map(m -> List.of(m.getAnnotation(Property.class).hints())).orElse(List.of());
     }
 }

@@ -35,6 +35,12 @@ public @interface Property {
     /** What it is worth. */
     int points();
 
-    /** From a nudge to nearly the answer; shown one at a time, each after a new failure of this property. */
+    /** The rules of the exercise's text that this property checks. */
+    Rule[] rules() default {};
+
+    /**
+     * For an exercise whose wrong answers have no hints of their own ({@link Mistakes}): from a nudge to nearly the answer, shown one at a
+     * time, each after a new failure of this property.
+     */
     String[] hints() default {};
 }

@@ -80,12 +80,8 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
     Report withHints(Progress progress) {
         Finding failure = failure();
         if (failure == null || failure.verdict() == Verdict.FAULT || !problem.isEmpty() || failure.headline().equals("No answer:")) return this;
-        for (var method : Grader.methods(Exercises.named(exercise))) {
-            if (!method.getName().equals(failure.key())) continue;
-            var shown = Hints.after(progress, exercise, failure, method.getAnnotation(Property.class).hints());
-            return new Report(exercise, title, scope, findings, explanation, later, problem, shown.hints(), shown.all(), printed);
-        }
-        return this;
+        var shown = Hints.after(progress, Exercises.named(exercise), findings, failure);
+        return new Report(exercise, title, scope, findings, explanation, later, problem, shown.hints(), shown.all(), printed);
     }
 
     @Override public String text() {

@@ -12,9 +12,10 @@ import java.util.stream.IntStream;
  * @param runs   how many seeds
  * @param length the most that each node is asked to do in a run; what is counted is the property's business
  * @param sizes  of the clusters, taken in turn
+ * @param also   runs that are made after those with seeds of the cohort; {@code runs} counts them, too
  * @param brief  whether the first run that fails ends it all: for a verdict, without its shortest run
  */
-public record Scope(String name, long cohort, int runs, int length, List<Integer> sizes, boolean brief) {
+public record Scope(String name, long cohort, int runs, int length, List<Integer> sizes, List<Told> also, boolean brief) {
 
     /** The submission check's seeds, unless an instructor chooses others. */
     public static final long OPEN_COHORT = 1;
@@ -24,31 +25,43 @@ public record Scope(String name, long cohort, int runs, int length, List<Integer
     public Scope {
         if (runs < 1 || length < 1 || sizes.isEmpty()) throw new IllegalArgumentException("a scope needs runs, a length and sizes");
         sizes = List.copyOf(sizes);
+        also = List.copyOf(also);
     }
 
     /** For the cell: seeds 1, 2, 3, … */
     public static Scope visible(int runs, int length, int... sizes) {
-        return new Scope("visible", 0, runs, length, IntStream.of(sizes).boxed().toList(), false);
+        return new Scope("visible", 0, runs, length, IntStream.of(sizes).boxed().toList(), List.of(), false);
     }
 
     /** For a mark. */
     public static Scope submission(int runs, int length, int... sizes) {
-        return new Scope("submission", OPEN_COHORT, runs, length, IntStream.of(sizes).boxed().toList(), false);
+        return new Scope("submission", OPEN_COHORT, runs, length, IntStream.of(sizes).boxed().toList(), List.of(), false);
     }
 
     /** The same for another class of students. */
     public Scope withCohort(long cohort) {
-        return new Scope(name, cohort, runs, length, sizes, brief);
+        return new Scope(name, cohort, runs, length, sizes, also, brief);
     }
 
-    /** The same on more or fewer seeds. */
+    /** The same on more or fewer seeds, and on no other runs. */
     public Scope withRuns(int runs) {
-        return new Scope(name, cohort, runs, length, sizes, brief);
+        return new Scope(name, cohort, runs, length, sizes, List.of(), brief);
+    }
+
+    /** The same, and these runs. */
+    public Scope withAlso(List<Told> more) {
+        return new Scope(name, cohort, runs - also.size() + more.size(), length, sizes, more, brief);
     }
 
     /** The same, for the verdict alone. */
     public Scope briefly() {
-        return new Scope(name, cohort, runs, length, sizes, true);
+        return new Scope(name, cohort, runs, length, sizes, also, true);
+    }
+
+    /** Run {@code i}, from 0. */
+    Told run(int i) {
+        int drawn = runs - also.size();
+        return i < drawn ? new Told(seed(i), size(i), length(i)) : also.get(i - drawn);
     }
 
     /** The seed of run {@code i}, from 0. At most ten digits, so that it can be typed again. */

@@ -148,19 +148,20 @@ final class Sitting {
         long digest = current == null ? 0 : current.digest();
         long seed = current == null ? 0 : current.worstSeed();
         Told told = current == null ? null : current.told();
+        String outcomes = current == null ? "" : current.outcomes();
         String printed = current == null ? "" : current.printed();
         Verdict verdict = thrown == null ? Verdict.PASS : thrown instanceof Violation || thrown instanceof LearnersFault ? Verdict.FAIL : Verdict.FAULT;
         String sentence = id.getDisplayName();
         return switch (thrown) {
             case null -> new Finding(method.getName(), sentence, property.kind(), property.points(), verdict, runs, 0, "", "", "", "", 0,
-                    null, List.of(), coverage, digest, printed, told);
+                    null, List.of(), coverage, digest, printed, told, outcomes);
             case Violation v -> new Finding(method.getName(), sentence, property.kind(), property.points(), verdict, runs, failed,
-                    v.headline(), v.detail(), v.expected(), v.got(), seed, v.trace(), v.marked(), coverage, digest, printed, told);
+                    v.headline(), v.detail(), v.expected(), v.got(), seed, v.trace(), v.marked(), coverage, digest, printed, told, outcomes);
             case LearnersFault f -> new Finding(method.getName(), sentence, property.kind(), property.points(), verdict, runs, failed,
-                    "No answer:", f.getMessage(), "", "", seed, f.trace(), List.of(), coverage, digest, printed, told);
+                    "No answer:", f.getMessage(), "", "", seed, f.trace(), List.of(), coverage, digest, printed, told, outcomes);
             default -> new Finding(method.getName(), sentence, property.kind(), property.points(), verdict, runs, 0,
                     "The check itself failed;", "this is our mistake and no mark: " + thrown, "", "", seed, null,
-                    List.of(), coverage, digest, printed, told);
+                    List.of(), coverage, digest, printed, told, outcomes);
         };
     }
 }

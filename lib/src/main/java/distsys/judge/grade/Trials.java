@@ -30,6 +30,7 @@ public final class Trials<T> {
     private final Told only;
     private String printed = "";
     private final Map<String, Integer> coverage = new TreeMap<>();
+    private final StringBuilder outcomes = new StringBuilder();
     private int runs, failed;
     private long digest, events;
     private Error worst;
@@ -85,7 +86,7 @@ public final class Trials<T> {
             }
             for (int i = 0; i < scope.runs() && !isHopeless(worst) && !isEnough(scope.brief() ? -1 : ENOUGH); i++) {
                 runs++;
-                if (one(property, coverage, new Told(scope.seed(i), scope.size(i), scope.length(i)))) failed++;
+                if (one(property, coverage, scope.run(i), outcomes)) failed++;
             }
             if (worst != null) {
                 if (!scope.brief()) tell(property);
@@ -109,6 +110,7 @@ public final class Trials<T> {
     /** No run is told for it: on each of them there is nothing to see. */
     private void failIdle() {
         failed = runs;
+        outcomes.setLength(0);
         worst = LearnersFault.told(LearnersFault.Reason.THROWN, "Nothing happened that could be judged: on none of "
                 + Plural.of(runs, "run") + " " + idle + ".");
     }
@@ -117,6 +119,7 @@ public final class Trials<T> {
     private void tryOnce() {
         worst = attempt(once, coverage, new Told(scope.seed(0), scope.smallest(), scope.length(0)), true);
         if (worst == null) return;
+        outcomes.append(Outcomes.of(worst));
         failed++;
         told = new Told(0, scope.smallest(), scope.length(0));
     }
@@ -124,13 +127,16 @@ public final class Trials<T> {
     /** What is told without a run cannot become shorter. */
     private void trySmall(Consumer<Trial<T>> property) {
         for (int length = 1; length <= SMALL_LENGTH; length++) {
-            for (long seed = 1; seed <= SMALL_SEEDS && !isEnough(2 * ENOUGH); seed++) one(property, new TreeMap<>(), new Told(seed, scope.smallest(), length));
+            for (long seed = 1; seed <= SMALL_SEEDS && !isEnough(2 * ENOUGH); seed++) {
+                one(property, new TreeMap<>(), new Told(seed, scope.smallest(), length), new StringBuilder());
+            }
         }
     }
 
     /** Makes one run; true if the property does not hold on it. */
-    private boolean one(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run) {
+    private boolean one(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, StringBuilder outcomes) {
         Error error = attempt(property, coverage, run, false);
+        outcomes.append(Outcomes.of(error));
         if (error == null) return false;
         if (worst == null || isHopeless(error) || !isHopeless(worst) && weight(error) < weight(worst)) {
             worst = error;
@@ -199,6 +205,11 @@ public final class Trials<T> {
 
     int failed() {
         return failed;
+    }
+
+    /** What came of each run, as {@link Outcomes} writes it. */
+    String outcomes() {
+        return outcomes.toString();
     }
 
     /** What the learner's code printed on the run that is told. */

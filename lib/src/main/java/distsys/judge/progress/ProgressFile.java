@@ -101,7 +101,7 @@ final class ProgressFile {
             for (int i = 1; Files.exists(aside); i++) aside = file.resolveSibling("progress.damaged" + (i == 1 ? "" : "-" + i) + ".json");
             Files.move(file, aside);
             told.accept(file + " could not be read (" + e.getMessage() + "), so a new one begins; the old one is kept as "
-                    + aside.getFileName() + ": mended and named progress.json again, it counts again.");
+                    + aside.getFileName() + ": repair it and name it progress.json again, and it counts again.");
             return Progress.none();
         }
     }

@@ -213,7 +213,7 @@ final class Shape {
         String name = type.getName();
         if (Enum.class.isAssignableFrom(type)) return "a " + Canon.name(type) + ", an enum with a field that can change, which all nodes share; make the field final";
         if (type.isHidden() || type.isSynthetic()) return "a lambda that captured something; give the node a method instead, or keep what it captured in a field";
-        if (Iterator.class.isAssignableFrom(type)) return "an iterator, which stands somewhere in another collection; keep an index, or a copy of what is left";
+        if (Iterator.class.isAssignableFrom(type)) return "an iterator, which is a position in another collection; keep an index, or a copy of what is left";
         if (Map.Entry.class.isAssignableFrom(type)) return "a Map.Entry, which the explorer cannot read; use a record with a key and a value";
         if (Comparator.class.isAssignableFrom(type)) return "a comparator that holds something, which the explorer cannot compare; write one that holds nothing: (a, b) -> Integer.compare(a.x(), b.x())";
         if (!isOfJdk(type)) return a(type) + ", which extends the JDK's " + ofJdk(type).getSimpleName() + "; keep one of those in a field instead";

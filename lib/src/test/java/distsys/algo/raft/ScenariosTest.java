@@ -68,7 +68,7 @@ class ScenariosTest {
         assertEquals("line 2, \"put x on S1\": it should read: put KEY VALUE on SERVER", refusal("servers 3\nput x on S1"));
         assertEquals("line 2, \"elect S1\": a command begins where its line does", refusal("servers 3\n  elect S1"));
         assertEquals("line 2, \"log S1 2 1\": terms begin at 1 and never fall along a log: not \"2 1\"", refusal("servers 3\nlog S1 2 1"));
-        assertEquals("line 3, \"option preVote\": this must stand before the first thing that happens",
+        assertEquals("line 3, \"option preVote\": this must come before the first thing that happens",
                 refusal("servers 3\nlogs\noption preVote"));
         assertEquals("line 3, \"elect S1\": S1 is down", refusal("servers 3\ncrash S1\nelect S1"));
         assertEquals("line 2, \"heartbeat S1\": S1 does not lead", refusal("servers 3\nheartbeat S1"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BigtableGradersTest extends GradersTest {
 
     @ParameterizedTest(name = "{0}") @DisplayName("other right answers have all points")
-    @ValueSource(classes = {OtherTablets.Renames.class, OtherTablets.Listed.class})
+    @ValueSource(classes = {OtherTablets.Renames.class, OtherTablets.Listed.class, OtherTablets.InTwoSteps.class})
     void others(Class<?> answer) {
         var exercise = Exercises.named("23-tablet");
         Report report = Grader.grade(exercise, answer, exercise.submission());

@@ -124,4 +124,57 @@ final class OtherTablets {
             save(List.of(), newest);
         }
     }
+
+    /** A minor compaction copies the log as it is, hidden versions too; a major one makes a minor one first, and merges all files then. */
+    static final class InTwoSteps extends Tablet {
+        private final TreeMap<String, Version> memory = new TreeMap<>();
+
+        @Override protected void recover() {
+            for (Version version : files().<Version>read("log")) if (version != null) memory.put(version.key(), version);
+        }
+
+        @Override protected void write(Version version) {
+            files().append("log", version);
+            files().sync();
+            memory.put(version.key(), version);
+        }
+
+        @Override protected Version read(String key) {
+            return memory.containsKey(key) ? memory.get(key) : merged().get(key);
+        }
+
+        private List<String> tables() {
+            return files().names().stream().filter(name -> !name.equals("log")).toList();
+        }
+
+        private TreeMap<String, Version> merged() {
+            var all = new TreeMap<String, Version>();
+            for (String name : tables()) {
+                for (Version version : files().<Version>read(name)) {
+                    if (version != null) all.merge(version.key(), version, (a, b) -> a.time() > b.time() ? a : b);
+                }
+            }
+            return all;
+        }
+
+        private void save(String kind, List<Version> versions, List<String> old) {
+            String name = "%015d %s".formatted(now().toNanos(), kind);
+            for (Version version : versions) files().append(name, version);
+            files().sync();
+            for (String file : old) {
+                files().delete(file);
+                files().sync();
+            }
+        }
+
+        @Override protected void minor() {
+            save("minor", files().<Version>read("log").stream().filter(version -> version != null).toList(), List.of("log"));
+            memory.clear();
+        }
+
+        @Override protected void major() {
+            minor();
+            save("major", merged().values().stream().filter(version -> !version.deletes()).toList(), tables());
+        }
+    }
 }

@@ -154,10 +154,13 @@ class BroadcastFaultsTest {
             var faulty = new LinkedHashMap<String, Spread>();
             all.forEach((id, node) -> healthy.put(id, spread(town(node))));
             all.forEach((id, node) -> faulty.put(id, spread(parted(node))));
-            assertEquals(ExitExercise.BEST.get("chat"),
-                    cheapest(healthy, id -> slowest(healthy.get(id)) <= 1_000 && healed(faulty.get(id)) <= 2_000));
-            assertEquals(ExitExercise.BEST.get("sensors"),
-                    cheapest(healthy, id -> median(healthy.get(id)) <= 10_000 && healed(faulty.get(id)) <= 10_000));
+            judged("chat", healthy, id -> slowest(healthy.get(id)) <= 1_000 && healed(faulty.get(id)) <= 2_000);
+            judged("sensors", healthy, id -> median(healthy.get(id)) <= 10_000 && healed(faulty.get(id)) <= 10_000);
+        }
+
+        private static void judged(String need, Map<String, Spread> healthy, Predicate<String> keeps) {
+            assertEquals(ExitExercise.ENOUGH.get(need), String.join("", healthy.keySet().stream().filter(keeps).toList()));
+            assertEquals(ExitExercise.BEST.get(need), cheapest(healthy, keeps));
         }
 
         private static String cheapest(Map<String, Spread> healthy, Predicate<String> keeps) {

@@ -18,6 +18,8 @@ import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Wrong keepers. */
@@ -60,14 +62,18 @@ final class KeeperMutants {
         void alarm(int number) { }
     }
 
-    @Mutant(value = "keeps a list: a value that is told twice is there twice", fails = "onceEach")
+    @Mutant(value = "keeps a list: a value that is told twice is there twice", fails = "onceEach", hints = {
+            "A client sent the same value twice. How many times does your node store it?",
+            "Keep the values in a Set: it holds each value once, however often you add it."})
     static final class KeepsList extends Base {
         @Override Collection<Integer> stored() {
             return new ArrayList<>(disk().read("values", List.of()));
         }
     }
 
-    @Mutant(value = "shows what is new since the last read", fails = "readsAll")
+    @Mutant(value = "shows what is new since the last read", fails = "readsAll", hints = {
+            "The value had been acknowledged, and this read lacks it. Which values does ReadOk contain?",
+            "Every read returns all values, including those that an earlier read has already returned."})
     static final class ShowsNews extends Base {
         private final TreeSet<Integer> shown = new TreeSet<>();
 
@@ -79,7 +85,56 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "answers a value that it has already with nothing", fails = "readsAll")
+    @Mutant(value = "takes the number of the request for a value, too", fails = "readsAll", hints = {
+            "No client has sent this value. Does the number appear somewhere else in the requests?",
+            "In Broadcast(int msgId, int message) only message is the value; msgId is the number of the request."})
+    static final class KeepsNumbers extends Base {
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (msg instanceof Broadcast b) {
+                values.add(b.msgId());
+                keep(b.msgId());
+            }
+            super.receive(from, msg);
+        }
+    }
+
+    @Mutant(value = "does not answer Topology", fails = "readsAll", hints = {
+            "Which of the three kinds of request is in the report?",
+            "A single node has no use for the topology, but the client still waits for its TopologyOk."})
+    static final class IgnoresTopology extends Base {
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (!(msg instanceof Topology)) super.receive(from, msg);
+        }
+    }
+
+    @Mutant(value = "syncs several values together, and remembers one client for each value", fails = "readsAll", hints = {
+            "Two clients sent the same value at about the same time. How many of them did your node acknowledge?",
+            "Remember every request that waits for the sync, not one for each value."})
+    static final class OneClientEach extends Base {
+        private record Debt(NodeId to, BroadcastOk answer) {}
+
+        private final Map<Integer, Debt> debts = new TreeMap<>();
+
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (!(msg instanceof Broadcast(int number, int value))) {
+                super.receive(from, msg);
+                return;
+            }
+            values.add(value);
+            if (debts.isEmpty()) after(ms(10), new Alarm(0));
+            debts.put(value, new Debt(from, new BroadcastOk(number)));
+        }
+
+        @Override void alarm(int number) {
+            keep(number);
+            for (Debt debt : debts.values()) send(debt.to(), debt.answer());
+            debts.clear();
+        }
+    }
+
+    @Mutant(value = "answers a value that it has already with nothing", fails = "readsAll", hints = {
+            "Your node already knew this value. What does a client do that gets no response?",
+            "Send BroadcastOk for every Broadcast, even if the value is not new. Only storing it can be left out."})
     static final class SilentWhenKnown extends Base {
         @Override protected void receive(NodeId from, Talk msg) {
             if (msg instanceof Broadcast b && values.contains(b.message())) return;
@@ -87,7 +142,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "answers every request under its own number", fails = "readsAll")
+    @Mutant(value = "numbers its responses to reads itself", fails = "readsAll", hints = {
+            "Compare msgId in the request with inReplyTo in the response. How does a client know which request a response belongs to?",
+            "The inReplyTo of a response is the msgId of its request."})
     static final class OwnNumbers extends Base {
         private int answers;
 
@@ -97,7 +154,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "answers a read with the list that it goes on writing into", fails = "answersStand")
+    @Mutant(value = "answers a read with the list that it goes on writing into", fails = "answersStand", hints = {
+            "The response changed after your node had sent it. Which list is in ReadOk?",
+            "Send a copy: new ReadOk(number, List.copyOf(values))."})
     static final class LiveReference extends Base {
         private final List<Integer> list = new ArrayList<>(values);
 
@@ -111,7 +170,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "answers a read with a view of its list, which shows every change", fails = "answersStand")
+    @Mutant(value = "answers a read with a view of its list, which shows every change", fails = "answersStand", hints = {
+            "The response changed after your node had sent it. Which list is in ReadOk?",
+            "Send a copy: new ReadOk(number, List.copyOf(values))."})
     static final class LiveView extends Base {
         private final List<Integer> list = new ArrayList<>(values);
 
@@ -125,19 +186,25 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "keeps its values in a field only", fails = "survives")
+    @Mutant(value = "keeps its values in a field only", fails = "survives", hints = {
+            "After the crash your node knew none of the values. What did its new object find, and where did it look?",
+            "Write the values to the disk before you acknowledge them, and read them back in start()."})
     static final class InMemory extends Base {
         @Override void keep(int value) { }
     }
 
-    @Mutant(value = "writes and never syncs", fails = "survives")
+    @Mutant(value = "writes and never syncs", fails = "survives", hints = {
+            "Your node wrote the value, and some crashes lose it all the same. When is a write durable?",
+            "Call disk().sync() after disk().write(…), before you send BroadcastOk."})
     static final class NeverSyncs extends Base {
         @Override void keep(int value) {
             disk().write("values", List.copyOf(values));
         }
     }
 
-    @Mutant(value = "answers at once and syncs 20 ms later: a crash between loses what was promised", fails = "survives")
+    @Mutant(value = "answers at once and syncs 20 ms later: a crash between loses what was promised", fails = "survives", hints = {
+            "The crash came after BroadcastOk and before the next sync. What does BroadcastOk promise?",
+            "You can let several values wait for one sync, but their BroadcastOk must wait, too."})
     static final class SyncsLater extends Base {
         @Override void keep(int value) {
             disk().write("values", List.copyOf(values));
@@ -149,7 +216,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "answers, then writes and syncs, all in one handler", fails = "survives")
+    @Mutant(value = "answers, then writes and syncs, all in one handler", fails = "survives", hints = {
+            "The node crashed in the middle of a handler. What had it done by then, and what had it not done yet?",
+            "Write, sync, send BroadcastOk: in this order."})
     static final class AnswersFirst extends Base {
         @Override protected void receive(NodeId from, Talk msg) {
             if (msg instanceof Broadcast(int number, int value)) {
@@ -159,7 +228,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "syncs several values together, and confirms one that still waits for it when it is told again", fails = "survives")
+    @Mutant(value = "syncs several values together, and confirms one that still waits when it comes again", fails = "survives", hints = {
+            "Two clients sent the same value. When the second one got its BroadcastOk, was the value on the disk?",
+            "A value that still waits for a sync is not safe yet: let the second BroadcastOk wait for the same sync."})
     static final class TakesWaitingForSafe extends Base {
         private record Debt(NodeId to, BroadcastOk answer) {}
 
@@ -182,7 +253,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "syncs before it writes: each value is durable with the next one", fails = "survives")
+    @Mutant(value = "syncs before it writes: each value is durable with the next one", fails = "survives", hints = {
+            "Only the latest value is gone. Which writes does a sync make durable?",
+            "A sync covers the writes before it: call disk().write(…) first, then disk().sync()."})
     static final class SyncsFirst extends Base {
         @Override void keep(int value) {
             disk().sync();
@@ -190,7 +263,9 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "writes each value in the place of the one before", fails = "survives")
+    @Mutant(value = "writes each value in the place of the one before", fails = "survives", hints = {
+            "After the crash one value is there, and the others are gone. What is under the key on the disk?",
+            "disk().write(key, …) replaces what was there: write the whole collection, or use a key for each value."})
     static final class KeepsLatest extends Base {
         @Override void keep(int value) {
             disk().write("values", List.of(value));
@@ -198,7 +273,27 @@ final class KeeperMutants {
         }
     }
 
-    @Mutant(value = "does not look at its disk when it starts", fails = "survives")
+    @Mutant(value = "has a key for each value, and counts them from 0 again after a crash", fails = "survives", hints = {
+            "The values survived the first crash, but not the second. Which keys does your node use after a restart?",
+            "After a restart, go on after the last key on the disk, or use the value itself in the key."})
+    static final class CountsFromZero extends Base {
+        private int next;
+
+        @Override Collection<Integer> stored() {
+            var found = new TreeSet<Integer>();
+            for (String key : disk().keys()) found.add(disk().read(key, 0));
+            return found;
+        }
+
+        @Override void keep(int value) {
+            disk().write("value" + next++, value);
+            disk().sync();
+        }
+    }
+
+    @Mutant(value = "does not look at its disk when it starts", fails = "survives", hints = {
+            "After the crash your node knew none of the values. What did its new object find, and where did it look?",
+            "Write the values to the disk before you acknowledge them, and read them back in start()."})
     static final class NeverReads extends Base {
         @Override Collection<Integer> stored() {
             return new TreeSet<>();

@@ -1,5 +1,6 @@
 package distsys.exercise.broadcast;
 
+import distsys.algo.broadcast.Overlay;
 import distsys.algo.broadcast.Talk;
 import distsys.algo.broadcast.Talk.Alarm;
 import distsys.algo.broadcast.Talk.Broadcast;
@@ -15,6 +16,7 @@ import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -72,7 +74,9 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "drops the value when the neighbour list is empty", fails = "everywhere")
+    @Mutant(value = "drops the value when the neighbour list is empty", fails = "everywhere", hints = {
+            "A single node has no neighbours. What does your node do with the value then?",
+            "Add the value to seen before you look at the neighbours."})
     static final class DropsWhenAlone extends Obedient {
         @Override void spread(int value, NodeId from) {
             if (neighbours.isEmpty()) return;
@@ -80,35 +84,45 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "tells its neighbours only what clients tell it: a value goes one hop", fails = "everywhere")
+    @Mutant(value = "tells its neighbours only what clients tell it: a value goes one hop", fails = "everywhere", hints = {
+            "Follow one value from node to node. Where does it stop?",
+            "A value from another node must be passed on just like a value from a client."})
     static final class OneHop extends Obedient {
         @Override void gossip(NodeId from, List<Integer> values) {
             seen.addAll(values);
         }
     }
 
-    @Mutant(value = "the node in the middle keeps what it hears to itself", fails = "everywhere")
+    @Mutant(value = "the node in the middle keeps what it hears to itself", fails = "everywhere", hints = {
+            "One node knows the value, and the others are waiting for it. Which node should tell them?",
+            "The node in the middle must pass on what it hears from the others, not only what clients send to it."})
     static final class MuteHub extends Base {
         @Override void forward(int value, NodeId from) {
             if (id().index() > 0) super.forward(value, from);
         }
     }
 
-    @Mutant(value = "the node in the middle knows 25 nodes by heart", fails = "everywhere")
+    @Mutant(value = "the node in the middle knows 25 nodes by heart", fails = "everywhere", hints = {
+            "How many nodes does this cluster have? Which of them lack the value?",
+            "Do not rely on 25 nodes: members() and peers() have as many elements as there are nodes."})
     static final class KnowsTwentyFive extends Base {
         KnowsTwentyFive() {
             if (neighbours.size() > 24) neighbours = neighbours.subList(0, 24);
         }
     }
 
-    @Mutant(value = "the node in the middle passes over the last of many: few clients ever ask that one", fails = "everywhere")
+    @Mutant(value = "the node in the middle passes over the last of many: few clients ever ask that one", fails = "everywhere", hints = {
+            "Which node lacks the value, and which node should send it there? One of your lists or loops leaves it out.",
+            "Write down the neighbours of each node. Can you get from every node to every other one?"})
     static final class ForgetsTheLast extends Base {
         ForgetsTheLast() {
             if (neighbours.size() > 4) neighbours = neighbours.subList(0, neighbours.size() - 1);
         }
     }
 
-    @Mutant(value = "takes the first of several values only", fails = "everywhere")
+    @Mutant(value = "takes the first of several values only", fails = "everywhere", hints = {
+            "There were several values in one Gossip. How many of them did the receiver store?",
+            "Loop over all the values in a Gossip."})
     static final class FirstOnly extends Base {
         private final List<Integer> waiting = new ArrayList<>();
 
@@ -127,7 +141,9 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "forwards on every receipt, back to the sender too: a storm", fails = "quiet")
+    @Mutant(value = "forwards on every receipt, back to the sender too: a storm", fails = "quiet", hints = {
+            "When does your node pass a value on: whenever it hears it, or only the first time?",
+            "Check the set before you send: if (!seen.add(value)) return;"})
     static final class Storm extends Obedient {
         @Override void spread(int value, NodeId from) {
             seen.add(value);
@@ -144,7 +160,9 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "repeats its latest value every two seconds, for ever", fails = "quiet")
+    @Mutant(value = "repeats its latest value every two seconds, for ever", fails = "quiet", hints = {
+            "Every node has every value. What makes your node send the value once more?",
+            "Nothing is lost on this network, so no message has to be repeated. Set an alarm only if there is something new to send."})
     static final class Repeats extends Base {
         @Override void forward(int value, NodeId from) {
             super.forward(value, from);
@@ -156,7 +174,9 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "forwards before it looks whether the value is new", fails = "quiet")
+    @Mutant(value = "forwards before it looks whether the value is new", fails = "quiet", hints = {
+            "When does your node pass a value on: whenever it hears it, or only the first time?",
+            "Check the set before you send: if (!seen.add(value)) return;"})
     static final class ForwardsFirst extends Obedient {
         @Override void spread(int value, NodeId from) {
             forward(value, from);
@@ -164,17 +184,32 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "floods the grid that it is given: 8 hops from corner to corner", fails = "firstTarget")
+    @Mutant(value = "floods the grid that it is given: 8 hops from corner to corner", fails = "firstTarget", hints = {
+            "How many hops are there between the two nodes that are farthest apart? Each hop takes 100 ms.",
+            "You do not have to use the given topology: build a flatter one from members(), such as a star."})
     static final class OnTheGrid extends Obedient { }
 
-    @Mutant(value = "every node tells everybody: fast, and 288 messages a request", fails = "firstTarget")
+    @Mutant(value = "every node tells everybody: fast, and 288 messages a request", fails = "firstTarget", hints = {
+            "How many times does each node hear the same value?",
+            "Let a node pass a value on to a few others, along a tree or a star, so that each node hears it once."})
     static final class TellsAll extends Base {
         TellsAll() {
             neighbours = peers();
         }
     }
 
-    @Mutant(value = "passes each value along a line", fails = "firstTarget")
+    @Mutant(value = "a tree with two children each: 8 hops from leaf to leaf", fails = "firstTarget", hints = {
+            "How many hops are there between the two nodes that are farthest apart? Each hop takes 100 ms.",
+            "You do not have to use the given topology: build a flatter one from members(), such as a star."})
+    static final class Binary extends Base {
+        Binary() {
+            neighbours = Overlay.tree(members().size(), 2).neighbours(id().index());
+        }
+    }
+
+    @Mutant(value = "passes each value along a line", fails = "firstTarget", hints = {
+            "How many hops are there between the two nodes that are farthest apart? Each hop takes 100 ms.",
+            "You do not have to use the given topology: build a flatter one from members(), such as a star."})
     static final class OnTheLine extends Base {
         OnTheLine() {
             neighbours = peers().stream().filter(peer -> Math.abs(peer.index() - id().index()) == 1).toList();
@@ -182,12 +217,18 @@ final class SpreaderMutants {
     }
 
     @Mutant(value = "lets values wait 400 ms for others to travel with: few messages, and too late for the first target",
-            fails = "firstTarget")
-    static final class Waits extends Base {
+            fails = "firstTarget", hints = {
+            "Batching saves messages, but a value waits at each node that it passes. How long does it take in total?",
+            "Shorten the wait: there is a lot of room between your number of messages and the limit."})
+    static class Waits extends Base {
         private final List<Integer> waiting = new ArrayList<>();
 
+        Duration tick() {
+            return ms(400);
+        }
+
         @Override void forward(int value, NodeId from) {
-            if (waiting.isEmpty()) after(ms(400), new Alarm(0));
+            if (waiting.isEmpty()) after(tick(), new Alarm(0));
             waiting.add(value);
         }
 
@@ -197,7 +238,18 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "acknowledges every message on a network that loses none: 24 a request", fails = "secondTarget")
+    @Mutant(value = "lets values wait for a second at each node", fails = "secondTarget", hints = {
+            "Batching saves messages, but a value waits at each node that it passes. How long does it take in total?",
+            "Shorten the wait: there is a lot of room between your number of messages and the limit."})
+    static final class WaitsLong extends Waits {
+        @Override Duration tick() {
+            return ms(1_000);
+        }
+    }
+
+    @Mutant(value = "acknowledges every message on a network that loses none: 24 a request", fails = "secondTarget", hints = {
+            "On this network nothing is lost. Which of your messages could you leave out?",
+            "One message to each of the other 24 nodes is enough: send no acknowledgements and no repetitions."})
     static final class Acknowledges extends Base {
         @Override void gossip(NodeId from, List<Integer> values) {
             super.gossip(from, values);
@@ -205,7 +257,9 @@ final class SpreaderMutants {
         }
     }
 
-    @Mutant(value = "tells everything twice, to be on the safe side", fails = "secondTarget")
+    @Mutant(value = "tells everything twice, to be on the safe side", fails = "secondTarget", hints = {
+            "On this network nothing is lost. Which of your messages could you leave out?",
+            "One message to each of the other 24 nodes is enough: send no acknowledgements and no repetitions."})
     static final class TellsTwice extends Base {
         @Override void forward(int value, NodeId from) {
             super.forward(value, from);

@@ -24,7 +24,8 @@ import java.util.TreeSet;
 
 /** Broadcasts that lose something, or cost too much. */
 @Mutants(value = "06-steadfast", shows = {
-        "a lost value", "a lost acknowledgement", "a short outage", "a long outage", "a neighbour that is gone"})
+        "a lost value", "a lost acknowledgement", "a short outage", "a long outage", "a neighbour that is gone",
+        "an outage beside a neighbour that is gone"})
 final class SteadfastMutants {
 
     private SteadfastMutants() {}
@@ -112,12 +113,16 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "floods, and that is all", fails = "nothingLost")
+    @Mutant(value = "floods, and that is all", fails = "nothingLost", hints = {
+            "A message was lost. Which node still knows that its value has not arrived?",
+            "Keep each value in owed until the neighbour's GossipOk names it, and set an alarm as long as owed is not empty."})
     static final class FloodsOnly extends Base {
         @Override void owe(NodeId neighbour, int value) { }
     }
 
-    @Mutant(value = "records the acknowledgement when it sends", fails = "nothingLost")
+    @Mutant(value = "records the acknowledgement when it sends", fails = "nothingLost", hints = {
+            "Your node sent the value again, and that message was lost, too. When may it forget the value?",
+            "Only a GossipOk takes a value out of owed. Sending it proves nothing."})
     static final class AcknowledgedOnSend extends Base {
         @Override void alarm(int number) {
             super.alarm(number);
@@ -126,14 +131,18 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "takes an acknowledgement of one value for all that is owed", fails = "nothingLost")
+    @Mutant(value = "takes an acknowledgement of one value for all that is owed", fails = "nothingLost", hints = {
+            "Two values were on their way, and one of them was lost. Which of them does the GossipOk name?",
+            "Remove only the values in the GossipOk, not everything that you owe this neighbour."})
     static final class OneSettlesAll extends Base {
         @Override void settle(NodeId from, List<Integer> values) {
             super.settle(from, List.copyOf(owed.get(from)));
         }
     }
 
-    @Mutant(value = "gives up after three attempts", fails = "nothingLost")
+    @Mutant(value = "gives up after three attempts", fails = "nothingLost", hints = {
+            "The outage lasted longer than your attempts. How long may an outage last?",
+            "Never give up while a value is owed. Doubling the wait keeps the cost low."})
     static final class ThreeAttempts extends Base {
         final Map<Integer, Integer> attempts = new TreeMap<>();
 
@@ -143,7 +152,9 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "keeps what it has from a second attempt to itself", fails = "nothingLost")
+    @Mutant(value = "keeps what it has from a second attempt to itself", fails = "nothingLost", hints = {
+            "The value arrived at the second attempt, and went no further. Who should pass it on?",
+            "Treat every Gossip alike: whatever is new to this node goes to its other neighbours."})
     static final class KeepsLateNews extends Base {
         @Override List<Integer> again(NodeId neighbour) {
             var marked = new ArrayList<>(owed.get(neighbour));
@@ -157,7 +168,9 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "anti-entropy that believes that what it sent has arrived", fails = "nothingLost")
+    @Mutant(value = "anti-entropy that believes that what it sent has arrived", fails = "nothingLost", hints = {
+            "Your node remembers that the neighbour has a value, because it sent it. What if that message was lost?",
+            "Only a digest from the neighbour itself, or its GossipOk, tells you what it has."})
     static final class HopefulDigest extends AntiEntropy {
         @Override void answered(NodeId peer, List<Integer> sent) {
             known.get(peer).addAll(sent);
@@ -168,49 +181,117 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "doubles the wait without a cap", fails = "inTime")
+    @Mutant(value = "doubles the wait without a cap", fails = "inTime", hints = {
+            "The network was healthy again, and your node was still waiting. How long can your wait become?",
+            "Stop doubling at 4 s."})
     static final class NoCap extends Base {
         @Override Duration longer(Duration wait) {
             return wait.multipliedBy(2);
         }
     }
 
-    @Mutant(value = "waits four seconds from the start", fails = "inTime")
+    @Mutant(value = "waits four seconds from the start", fails = "inTime", hints = {
+            "The outage lasted half a second, the repair several. How long is your first wait?",
+            "Start at 250 ms. Doubling takes care of long outages."})
     static final class SlowFromTheStart extends Base {
         @Override Duration first() {
             return seconds(4);
         }
     }
 
-    @Mutant(value = "sends again before an answer can have come", fails = "calm")
+    @Mutant(value = "sets its alarm anew with every value", fails = "inTime", hints = {
+            "New values kept arriving, and the old one was never sent again. What does each new value do to the alarm?",
+            "after(…) resets an alarm that is already set. Call it only if nothing is owed to this neighbour yet."})
+    static final class PutsOff extends Base {
+        @Override void owe(NodeId neighbour, int value) {
+            wait.put(neighbour, first());
+            after(first(), new Alarm(neighbour.index()));
+            owed.get(neighbour).add(value);
+        }
+    }
+
+    @Mutant(value = "has one wait for all neighbours, and an alarm for each", fails = "inTime", hints = {
+            "Several neighbours were cut off at the same moment. How often was the wait doubled for each of them?",
+            "Keep the wait of each neighbour apart, in the map wait, and double only the one whose alarm went off."})
+    static final class OneWaitForAll extends Base {
+        @Override void alarm(int number) {
+            super.alarm(number);
+            Duration longest = wait.get(members().get(number));
+            wait.replaceAll((_, _) -> longest);
+        }
+
+        @Override void owe(NodeId neighbour, int value) {
+            super.owe(neighbour, value);
+            Duration last = wait.get(neighbour);
+            wait.replaceAll((_, _) -> last);
+        }
+    }
+
+    @Mutant(value = "has one alarm for all neighbours", fails = "inTime", hints = {
+            "One neighbour had been gone for seconds when another one was cut off. How long did your node wait before it tried again?",
+            "Give each neighbour an alarm and a wait of its own: new Alarm(neighbour.index())."})
+    static final class OneAlarmForAll extends Base {
+        Duration shared;
+
+        @Override void owe(NodeId neighbour, int value) {
+            if (owed.values().stream().allMatch(TreeSet::isEmpty)) {
+                shared = first();
+                after(shared, new Alarm(0));
+            }
+            owed.get(neighbour).add(value);
+        }
+
+        @Override void settle(NodeId from, List<Integer> values) {
+            owed.get(from).removeAll(values);
+            if (owed.values().stream().allMatch(TreeSet::isEmpty)) cancel(new Alarm(0));
+        }
+
+        @Override void alarm(int number) {
+            for (NodeId neighbour : neighbours) if (!owed.get(neighbour).isEmpty()) send(neighbour, new Gossip(again(neighbour)));
+            shared = longer(shared);
+            after(shared, new Alarm(0));
+        }
+    }
+
+    @Mutant(value = "sends again before an answer can have come", fails = "calm", hints = {
+            "On a healthy network, a value was sent twice. Can the acknowledgement have arrived by then?",
+            "A round trip takes up to 40 ms. The first wait must be longer: take 250 ms."})
     static final class Impatient extends Base {
         @Override Duration first() {
             return ms(12);
         }
     }
 
-    @Mutant(value = "sends all it has with every news", fails = "calm")
+    @Mutant(value = "sends all it has with every news", fails = "calm", hints = {
+            "Your node sent values that the neighbour already had. Which values are news?",
+            "Send only the values that have just arrived, not everything in seen."})
     static final class SendsAll extends Base {
         @Override List<Integer> news(int value) {
             return List.copyOf(seen);
         }
     }
 
-    @Mutant(value = "anti-entropy that computes differences from the first digest it ever got of a peer", fails = "calm")
+    @Mutant(value = "anti-entropy that computes differences from the first digest it ever got of a peer", fails = "calm", hints = {
+            "Your node sent values that the neighbour has had for a long time. How old is the digest that it used?",
+            "Compare with the newest digest, and forget the older one."})
     static final class StaleDigest extends AntiEntropy {
         @Override void heard(NodeId peer, List<Integer> theirs) {
             known.computeIfAbsent(peer, _ -> new TreeSet<>(theirs));
         }
     }
 
-    @Mutant(value = "sends three digests a second", fails = "calm")
+    @Mutant(value = "sends three digests a second", fails = "calm", hints = {
+            "How many digests does each node send in a second? Two are allowed.",
+            "Set the alarm for the next digest to 500 ms or more."})
     static final class ManyDigests extends AntiEntropy {
         @Override Duration period() {
             return ms(330);
         }
     }
 
-    @Mutant(value = "acknowledges twice", fails = "calm")
+    @Mutant(value = "acknowledges twice", fails = "calm", hints = {
+            "One message with values, two acknowledgements: where does the second one come from?",
+            "Send one GossipOk for each Gossip, with all its values."})
     static final class AcknowledgesTwice extends Base {
         @Override void gossip(NodeId from, List<Integer> values) {
             super.gossip(from, values);
@@ -218,7 +299,9 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "acknowledges news only", fails = "quiet")
+    @Mutant(value = "acknowledges news only", fails = "quiet", hints = {
+            "A value is sent again and again, although its receiver has it. What is the sender waiting for?",
+            "Answer every Gossip with a GossipOk, even if you know all its values: your first answer may have been lost."})
     static final class AcknowledgesNewsOnly extends Base {
         @Override void gossip(NodeId from, List<Integer> values) {
             boolean news = !seen.containsAll(values);
@@ -227,19 +310,25 @@ final class SteadfastMutants {
         }
     }
 
-    @Mutant(value = "never stops its alarm", fails = "quiet")
+    @Mutant(value = "never stops its alarm", fails = "quiet", hints = {
+            "Every node has every value, and one is still sending. What should end that?",
+            "Cancel the alarm when nothing is owed to the neighbour any more."})
     static final class NeverSilent extends Base {
         @Override void settle(NodeId from, List<Integer> values) { }
     }
 
-    @Mutant(value = "asks for ever, every 250 ms", fails = "gone")
+    @Mutant(value = "asks for ever, every 250 ms", fails = "gone", hints = {
+            "The neighbour is gone for good. How often does your node still try after half a minute?",
+            "Double the wait after each attempt, up to 4 s."})
     static final class NoBackOff extends Base {
         @Override Duration longer(Duration wait) {
             return wait;
         }
     }
 
-    @Mutant(value = "sends each value that is owed in a message of its own", fails = "gone")
+    @Mutant(value = "sends each value that is owed in a message of its own", fails = "gone", hints = {
+            "Your node waits long enough, and still sends too much. How many messages does it send when its alarm goes off?",
+            "Send everything that you owe the neighbour in one Gossip."})
     static final class OneByOne extends Base {
         @Override void alarm(int number) {
             NodeId neighbour = members().get(number);

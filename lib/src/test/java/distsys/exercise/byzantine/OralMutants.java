@@ -65,7 +65,9 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "asks one round less than there are traitors", fails = "unite")
+    @Mutant(value = "asks one round less than there are traitors", fails = "unite", hints = {
+            "Two loyal lieutenants heard different things. Did they hear enough letters to find out who lied?",
+            "With m traitors letters go through up to m + 1 hands. Pass on every letter whose path has at most post.traitors() hands."})
     static final class OneRoundLess extends Base {
         OneRoundLess(Post post) { super(post); }
 
@@ -74,7 +76,9 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "does not count what the commander told himself", fails = "obey")
+    @Mutant(value = "does not count what the commander told himself", fails = "obey", hints = {
+            "The commander told you something, too. Does his letter to you count?",
+            "Your own letter is one vote beside those of the others: start counting with it."})
     static final class OthersOnly extends Base {
         OthersOnly(Post post) { super(post); }
 
@@ -83,7 +87,9 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "if the voices are even, does what he was told himself", fails = "unite")
+    @Mutant(value = "if the voices are even, does what he was told himself", fails = "unite", hints = {
+            "The votes are tied, and the loyal lieutenants decide differently. What does the text say about ties?",
+            "A tie means retreat, for every lieutenant and for every letter on the way."})
     static final class EvenAsTold extends Base {
         EvenAsTold(Post post) { super(post); }
 
@@ -92,7 +98,20 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "retreats as soon as two letters differ", fails = "obey")
+    @Mutant(value = "if the voices are even, attacks", fails = "unite", hints = {
+            "Two votes say attack, and two say retreat. What does the text say about ties?",
+            "A tie means retreat, for every lieutenant and for every letter on the way."})
+    static final class EvenAttack extends Base {
+        EvenAttack(Post post) { super(post); }
+
+        @Override boolean tie(boolean direct) {
+            return true;
+        }
+    }
+
+    @Mutant(value = "retreats as soon as two letters differ", fails = "obey", hints = {
+            "One letter differs from the others. Who could have written it?",
+            "A single traitor can write a letter that differs. Decide by majority, not by whether all agree."})
     static final class Careful extends Base {
         Careful(Post post) { super(post); }
 
@@ -101,7 +120,10 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "counts all letters of all rounds alike", fails = "unite")
+    @Mutant(value = "counts all letters of all rounds alike", fails = "unite", hints = {
+            "How many of the letters that you count speak of the commander's order, and how many of what others said about it?",
+            "For each other lieutenant, first find out what he really said: the majority of his own letter and of what the others "
+                    + "say that he told them. That is a recursion on paths."})
     static final class AllAlike extends Base {
         AllAlike(Post post) { super(post); }
 
@@ -110,7 +132,44 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "writes back to those through whose hands a letter went", fails = "few")
+    @Mutant(value = "takes the majority of what the others say that the commander told them, and does not ask what they told the rest",
+            fails = "unite", hints = {
+            "There are two traitors. Which lieutenant's word about the commander did you believe without asking the others about it?",
+            "For each other lieutenant, first find out what he really said: the majority of his own letter and of what the others "
+                    + "say that he told them. That is a recursion on paths."})
+    static final class AsksOnce extends Base {
+        AsksOnce(Post post) { super(post); }
+
+        @Override boolean value(Letter of) {
+            return of.path().size() == 2 ? told.get(of.path()) : super.value(of);
+        }
+    }
+
+    @Mutant(value = "is prepared for two traitors at most", fails = "unite", hints = {
+            "How many traitors may there be in this run? How many hands may a letter go through?",
+            "With m traitors letters go through up to m + 1 hands, for any m. Take m from post.traitors()."})
+    static final class AtMostThree extends Base {
+        AtMostThree(Post post) { super(post); }
+
+        @Override int rounds() {
+            return Math.min(2, post.traitors());
+        }
+    }
+
+    @Mutant(value = "expects as many traitors as so many generals can bear", fails = "few", hints = {
+            "How many traitors may there be in this run? How many hands did your letters go through?",
+            "post.traitors() says how many traitors to expect; it can be fewer than so many generals could cope with."})
+    static final class CountsGenerals extends Base {
+        CountsGenerals(Post post) { super(post); }
+
+        @Override int rounds() {
+            return (post.generals() - 1) / 3;
+        }
+    }
+
+    @Mutant(value = "writes back to those through whose hands a letter went", fails = "few", hints = {
+            "To whom did your general pass this letter on? Who of them knew it already?",
+            "Leave out yourself and every general on letter.path()."})
     static final class WritesBack extends Base {
         WritesBack(Post post) { super(post); }
 
@@ -119,7 +178,9 @@ final class OralMutants {
         }
     }
 
-    @Mutant(value = "passes on what has gone through enough hands", fails = "few")
+    @Mutant(value = "passes on what has gone through enough hands", fails = "few", hints = {
+            "How many hands had the longest letter gone through? How many may it be?",
+            "Pass a letter on only if its path has at most post.traitors() hands."})
     static final class OneMore extends Base {
         OneMore(Post post) { super(post); }
 

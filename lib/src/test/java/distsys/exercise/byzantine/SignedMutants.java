@@ -42,7 +42,9 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "believes every signature", fails = "obey")
+    @Mutant(value = "believes every signature", fails = "obey", hints = {
+            "One of the orders that this general heard is marked as forged. How does he notice?",
+            "Ignore an order unless order.genuine() is true."})
     static final class Believes extends Base {
         Believes(Seal seal) { super(seal); }
 
@@ -51,7 +53,9 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "takes an order that was held back, with too few signatures", fails = "unite")
+    @Mutant(value = "takes an order that was held back, with too few signatures", fails = "unite", hints = {
+            "In which round did this general hear the second order, and who had signed it by then?",
+            "In round r an order has gone through r hands. If order.hands() is smaller, a traitor held it back: ignore it."})
     static final class TooFew extends Base {
         TooFew(Seal seal) { super(seal); }
 
@@ -60,7 +64,9 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "counts a signature twice that is there twice", fails = "unite")
+    @Mutant(value = "counts a signature twice that is there twice", fails = "unite", hints = {
+            "Look at the signatures of the last order. How many different generals are there?",
+            "A traitor can sign twice. order.hands() counts each general once; the length of signers() does not."})
     static final class CountsTwice extends Base {
         CountsTwice(Seal seal) { super(seal); }
 
@@ -69,7 +75,10 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "passes nothing on in the last round but one", fails = "unite")
+    @Mutant(value = "passes nothing on in the last round but one", fails = "unite", hints = {
+            "One general saw an order that another never saw. In which round could he still have passed it on?",
+            "There are m + 1 rounds, and what is passed on in round m arrives in the last one. Pass on while round <= "
+                    + "seal.traitors()."})
     static final class StopsEarly extends Base {
         StopsEarly(Seal seal) { super(seal); }
 
@@ -78,7 +87,10 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "does what he was told first", fails = "unite")
+    @Mutant(value = "does what he was told first", fails = "unite", hints = {
+            "Two generals saw both orders, in a different order. What did each of them do?",
+            "Whoever has seen both orders knows that the commander is a traitor. All of them must then do the same, for instance "
+                    + "retreat."})
     static final class FirstWins extends Base {
         FirstWins(Seal seal) { super(seal); }
 
@@ -87,7 +99,22 @@ final class SignedMutants {
         }
     }
 
-    @Mutant(value = "passes on only the first order", fails = "unite")
+    @Mutant(value = "passes on every order that is good, however often it comes", fails = "once", hints = {
+            "How often did each general pass on the same order?",
+            "Pass an order on only when you see it for the first time: seen.add(…) returns false for one that was there already."})
+    static final class PassesAll extends Base {
+        PassesAll(Seal seal) { super(seal); }
+
+        @Override public void heard(int round, SignedOrder order) {
+            if (!isGood(round, order)) return;
+            if (!seen.contains(order.attack())) seen.add(order.attack());
+            if (round <= last()) seal.passOn(order);
+        }
+    }
+
+    @Mutant(value = "passes on only the first order", fails = "unite", hints = {
+            "This general saw a second, different order. Who else has seen it?",
+            "Pass on each order that is new to you, the second one as well. Two are all there can be."})
     static final class PassesOne extends Base {
         PassesOne(Seal seal) { super(seal); }
 

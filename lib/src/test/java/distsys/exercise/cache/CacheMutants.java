@@ -35,7 +35,11 @@ final class CacheMutants {
         int latest;
 
         Base() {
-            super(Options.MEMBERLIST.withReconnect(seconds(5)));
+            this(Options.MEMBERLIST.withReconnect(seconds(5)));
+        }
+
+        Base(Options options) {
+            super(options);
         }
 
         @Override protected void begin() {
@@ -67,15 +71,19 @@ final class CacheMutants {
                 case Passed(NodeId client, Asked asked) -> answer(client, asked);
                 case Yours(String key, Entry theirs) -> {
                     latest = Math.max(latest, theirs.stamp());
-                    Entry mine = entries.get(key);
-                    if (mine == null || theirs.stamp() > mine.stamp()) keep(key, theirs);
+                    if (isNewer(theirs, entries.get(key))) keep(key, theirs);
                 }
                 case Tidy tidy -> {
-                    for (String key : List.copyOf(entries.keySet())) if (!owner(key).equals(id())) handOver(key);
+                    tidy();
                     after(seconds(1), tidy);
                 }
                 default -> { }
             }
+        }
+
+        /** @param mine null if there is none */
+        boolean isNewer(Entry theirs, Entry mine) {
+            return mine == null || theirs.stamp() > mine.stamp();
         }
 
         void pass(NodeId client, Asked asked) {
@@ -100,6 +108,10 @@ final class CacheMutants {
             if (entries.size() > Filled.ROOM) entries.remove(entries.firstEntry().getKey());
         }
 
+        void tidy() {
+            for (String key : List.copyOf(entries.keySet())) if (!owner(key).equals(id())) handOver(key);
+        }
+
         void handOver(String key) {
             send(owner(key), new Yours(key, entries.remove(key)));
         }
@@ -113,8 +125,11 @@ final class CacheMutants {
         }
     }
 
-    @Mutant(value = "numbers members in the order in which they were heard of, itself first: each has another owner for a key",
-            fails = "routes")
+    @Mutant(value = "numbers members in the order in which it has heard of them, itself first: each has a different owner for a key",
+            fails = "routes", hints = {
+            "Ask two members for the owner of the same key. Do they name the same member?",
+            "The owner may depend only on the key and on which members are alive, not on the order in which a member has heard of them. "
+                    + "Ring does that."})
     static final class OrderOfArrival extends Base {
         @Override NodeId owner(String key) {
             var heard = new ArrayList<>(alive());
@@ -126,35 +141,45 @@ final class CacheMutants {
         @Override void handOver(String key) { }
     }
 
-    @Mutant(value = "does not ask the others: each member is a cache of its own", fails = "routes")
+    @Mutant(value = "does not ask the others: each member is a cache of its own", fails = "routes", hints = {
+            "A client puts a value at one member and asks another one. How could that one know the value?",
+            "Pass a request on to the owner of its key, and let the owner answer."})
     static final class Alone extends Base {
         @Override NodeId owner(String key) {
             return id();
         }
     }
 
-    @Mutant(value = "has no end: it holds whatever it is given", fails = "bounded")
+    @Mutant(value = "has no end: it holds whatever it is given", fails = "bounded", hints = {
+            "A client put three times as many keys as there is room for. How many of them does each member still hold?",
+            "Keep the entries in Lru(20), or remove one whenever there are more than 20."})
     static final class Unbounded extends Base {
         @Override void keep(String key, Entry entry) {
             entries.put(key, entry);
         }
     }
 
-    @Mutant(value = "takes nothing new when it is full", fails = "bounded")
+    @Mutant(value = "takes nothing new when it is full", fails = "bounded", hints = {
+            "The members are full, and a client puts one more key. Which entry makes room for it?",
+            "When there is no room, remove an old entry, such as the least recently used one, and keep the new one."})
     static final class Full extends Base {
         @Override void keep(String key, Entry entry) {
             if (entries.containsKey(key) || entries.size() < Filled.ROOM) entries.put(key, entry);
         }
     }
 
-    @Mutant(value = "makes its ring once, and passes requests on to the dead", fails = "crash")
+    @Mutant(value = "makes its ring once, and passes requests on to the dead", fails = "crash", hints = {
+            "A member has crashed, and a client puts a key that it owned. To which member do you pass the request?",
+            "Make a new ring of alive() in joined(…) and left(…)."})
     static final class StaleRing extends Base {
         @Override void changed() {
             if (ring == null) super.changed();
         }
     }
 
-    @Mutant(value = "has a stale ring, says that nothing is there if no owner answers, and remembers that", fails = "crash")
+    @Mutant(value = "has a stale ring, says that nothing is there if no owner answers, and remembers that", fails = "crash", hints = {
+            "A member has crashed, and a client puts a key that it owned. To which member do you pass the request?",
+            "Make a new ring of alive() in joined(…) and left(…)."})
     static final class TellsAbsent extends Base {
         private final TreeSet<String> absent = new TreeSet<>();
 
@@ -169,13 +194,17 @@ final class CacheMutants {
         }
     }
 
-    @Mutant(value = "hands nothing over: who comes back has none of its keys, and the others keep them", fails = "join")
+    @Mutant(value = "hands nothing over: a member that comes back has none of its keys", fails = "join", hints = {
+            "A member comes back with nothing in its memory. It is asked for its keys: which members have them?",
+            "Every second or so, send each entry that you do not own to its owner, and remove it here."})
     static final class HandsNothingOver extends Base {
         @Override void handOver(String key) { }
     }
 
-    @Mutant(value = "hands over a copy and keeps its own: after a cut a key has two values, and one of them waits for its day",
-            fails = "old")
+    @Mutant(value = "hands over a copy and keeps its own: after a partition a key has two values",
+            fails = "old", hints = {
+            "This value was replaced long ago. Which member still had it, and why did that member answer now?",
+            "Remove an entry when you hand it over: a copy that is left behind answers when its holder owns the key again."})
     static final class KeepsBoth extends Base {
         private final TreeSet<String> told = new TreeSet<>();
 
@@ -187,5 +216,65 @@ final class CacheMutants {
         @Override void handOver(String key) {
             if (told.add(key)) send(owner(key), new Yours(key, entries.get(key)));
         }
+    }
+
+    @Mutant(value = "keeps the value that a key had first", fails = "routes", hints = {
+            "The key had a value, and a client put another one. Which of the two is in your map now?",
+            "Put replaces the entry that is there."})
+    static final class KeepsTheFirst extends Base {
+        @Override void answer(NodeId client, Asked asked) {
+            if (asked instanceof Put(int number, String key, int _) && entries.containsKey(key)) send(client, new PutOk(number));
+            else super.answer(client, asked);
+        }
+    }
+
+    @Mutant(value = "does not answer if there is no value", fails = "routes", hints = {
+            "A client asked for a key that has never been put. What does it hear?",
+            "If there is no entry, answer GetOk(number, null)."})
+    static final class SilentIfAbsent extends Base {
+        @Override void answer(NodeId client, Asked asked) {
+            if (asked instanceof Put || entries.containsKey(asked.key())) super.answer(client, asked);
+        }
+    }
+
+    @Mutant(value = "begins with an empty map when a member has left", fails = "crash", hints = {
+            "One member has crashed. Why are entries gone that another member held?",
+            "In left(…), make a new ring and leave your entries alone."})
+    static final class ClearsOnChange extends Base {
+        @Override protected void left(NodeId who) {
+            super.left(who);
+            entries.clear();
+        }
+    }
+
+    @Mutant(value = "takes whatever it is handed, even for a newer value of its own", fails = "join", hints = {
+            "A client gave the member a new value, and then another member handed it the old one. Which of the two is newer?",
+            "Compare the stamps: take an entry that you are handed only if its stamp is higher than that of your own."})
+    static final class TakesWhatItIsHanded extends Base {
+        @Override boolean isNewer(Entry theirs, Entry mine) {
+            return true;
+        }
+    }
+
+    @Mutant(value = "never calls the dead, so the two sides of a partition never meet again", fails = "old", hints = {
+            "The partition has healed. Which members does each side consider alive?",
+            "Keep the constructor with withReconnect(seconds(5)): without it, no member ever calls one that it considers dead."})
+    static final class StaysApart extends Base {
+        StaysApart() {
+            super(Options.MEMBERLIST);
+        }
+    }
+
+    @Mutant(value = "hands entries over when a member joins, and never again", fails = "old", hints = {
+            "For some seconds members disagree about which ones are alive. What becomes of an entry that was put or handed over in that "
+                    + "time?",
+            "Do not rely on joined(…) alone: look every second for entries that you do not own, and hand them over."})
+    static final class HandsOverOnce extends Base {
+        @Override protected void joined(NodeId who) {
+            super.joined(who);
+            super.tidy();
+        }
+
+        @Override void tidy() { }
     }
 }

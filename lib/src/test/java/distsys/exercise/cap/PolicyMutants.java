@@ -49,7 +49,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "takes the majority of those it reaches, not of all members", fails = "oneSideWrites")
+    @Mutant(value = "takes the majority of those it reaches, not of all members", fails = "oneSideWrites", hints = {
+            "Each side of the partition took its own number of replicas for enough. Enough of how many?",
+            "Compare reachable.size() with members.size(): members lists all replicas, and does not shrink when some are unreachable."})
     static final class MajorityOfReachable extends Base {
         MajorityOfReachable(List<NodeId> members) {
             super(members);
@@ -60,7 +62,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "takes for members whom it has ever reached", fails = "oneSideWrites")
+    @Mutant(value = "considers only those replicas members that it has ever reached", fails = "oneSideWrites", hints = {
+            "A replica that is cut off from the start has never reached the others. Are they members all the same?",
+            "Do not collect members: the list that the constructor got has all of them."})
     static final class MajorityOfSeen extends Base {
         private final TreeSet<NodeId> seen = new TreeSet<>();
 
@@ -74,7 +78,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "half is enough", fails = "oneSideWrites")
+    @Mutant(value = "half is enough", fails = "oneSideWrites", hints = {
+            "Four replicas, two on each side of the partition. What does your rule say on each side?",
+            "Exactly half is not more than half: use > instead of >=."})
     static final class HalfIsEnough extends Base {
         HalfIsEnough(List<NodeId> members) {
             super(members);
@@ -85,7 +91,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "rounds the half down", fails = "oneSideWrites")
+    @Mutant(value = "rounds the half down", fails = "oneSideWrites", hints = {
+            "Which groups were allowed to serve? Write down the smallest for 3, for 4 and for 5 members.",
+            "reachable already includes this replica, and in Java 5 / 2 is 2. Try 2 * reachable.size() > members.size()."})
     static final class RoundsDown extends Base {
         RoundsDown(List<NodeId> members) {
             super(members);
@@ -96,7 +104,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "counts itself twice", fails = "oneSideWrites")
+    @Mutant(value = "counts itself twice", fails = "oneSideWrites", hints = {
+            "Which groups were allowed to serve? Write down the smallest for 3, for 4 and for 5 members.",
+            "reachable already includes this replica, and in Java 5 / 2 is 2. Try 2 * reachable.size() > members.size()."})
     static final class CountsItselfTwice extends Base {
         CountsItselfTwice(List<NodeId> members) {
             super(members);
@@ -107,7 +117,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "always serves", fails = "oneSideWrites")
+    @Mutant(value = "always serves", fails = "oneSideWrites", hints = {
+            "Each side of the partition took its own number of replicas for enough. Enough of how many?",
+            "Compare reachable.size() with members.size(): members lists all replicas, and does not shrink when some are unreachable."})
     static final class AlwaysServes extends Base {
         AlwaysServes(List<NodeId> members) {
             super(members);
@@ -118,7 +130,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "what it could once serve it serves for ever", fails = "oneSideWrites")
+    @Mutant(value = "goes on serving once it has reached a majority", fails = "oneSideWrites", hints = {
+            "The replica reached a majority earlier. Whom can it reach now?",
+            "Decide each request by the reachable of this call alone: keep no memory of earlier ones."})
     static final class Confident extends Base {
         private boolean could;
 
@@ -132,7 +146,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "writes anywhere: to write nothing need be known", fails = "oneSideWrites")
+    @Mutant(value = "writes anywhere, because a write need not know the old value", fails = "oneSideWrites", hints = {
+            "A replica without a majority acknowledged a WRITE. What is being written on the other side in the meantime?",
+            "WRITE needs a majority just as READ does."})
     static final class WritesAnywhere extends Base {
         WritesAnywhere(List<NodeId> members) {
             super(members);
@@ -143,7 +159,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "reads on the minority side, and calls that current", fails = "noOldRead")
+    @Mutant(value = "reads on the minority side, and calls that current", fails = "noOldRead", hints = {
+            "The reader was told a stale value. Where was the new one written, and could this replica reach that side?",
+            "READ needs a majority just as WRITE does. Only BROWSE can do without."})
     static final class ReadsAnywhere extends Base {
         ReadsAnywhere(List<NodeId> members) {
             super(members);
@@ -154,7 +172,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "takes a READ for a BROWSE where another can be asked", fails = "noOldRead")
+    @Mutant(value = "takes a READ for a BROWSE where another can be asked", fails = "noOldRead", hints = {
+            "Two replicas agreed on a stale value. How many could have the new one?",
+            "A second replica is not enough for a READ: it needs more than half of all members."})
     static final class TwoAgree extends Base {
         TwoAgree(List<NodeId> members) {
             super(members);
@@ -165,7 +185,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "reads with half of all, for nobody can write behind it: true, and not the rule", fails = "othersRefuse")
+    @Mutant(value = "reads with exactly half, because the other half cannot write", fails = "othersRefuse", hints = {
+            "This replica reached exactly half of all members, and served a READ. Which column of the table is that?",
+            "READ follows the same rule as WRITE: more than half, or refuse."})
     static final class HalfReads extends Base {
         HalfReads(List<NodeId> members) {
             super(members);
@@ -176,7 +198,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "lets the last member break a tie: safe, and not the rule", fails = "othersRefuse")
+    @Mutant(value = "lets the last member break a tie: safe, but not the rule", fails = "othersRefuse", hints = {
+            "This replica reached exactly half of all members. Which column of the table is that?",
+            "No single member decides between two halves: both refuse."})
     static final class TieBreaker extends Base {
         TieBreaker(List<NodeId> members) {
             super(members);
@@ -188,7 +212,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "waits for all", fails = "majorityServes")
+    @Mutant(value = "waits for all", fails = "majorityServes", hints = {
+            "One replica may be down for good. When would yours serve again?",
+            "More than half of all members is enough."})
     static final class AllOrNothing extends Base {
         AllOrNothing(List<NodeId> members) {
             super(members);
@@ -199,7 +225,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "asks for one more than a majority", fails = "majorityServes")
+    @Mutant(value = "asks for one more than a majority", fails = "majorityServes", hints = {
+            "A replica refused although it reached a majority. What is the smallest majority of 3, of 4 and of 5 members?",
+            "reachable already includes this replica. Try 2 * reachable.size() > members.size()."})
     static final class OneMore extends Base {
         OneMore(List<NodeId> members) {
             super(members);
@@ -210,7 +238,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "does not count itself", fails = "majorityServes")
+    @Mutant(value = "does not count itself", fails = "majorityServes", hints = {
+            "A replica refused although it reached a majority. What is the smallest majority of 3, of 4 and of 5 members?",
+            "reachable already includes this replica. Try 2 * reachable.size() > members.size()."})
     static final class ForgetsItself extends Base {
         ForgetsItself(List<NodeId> members) {
             super(members);
@@ -221,7 +251,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "knows five replicas by heart", fails = "majorityServes")
+    @Mutant(value = "knows five replicas by heart", fails = "majorityServes", hints = {
+            "How many members are there in this run? Which number in your rule does not depend on that?",
+            "Compute the majority from members.size()."})
     static final class Five extends Base {
         Five(List<NodeId> members) {
             super(members);
@@ -232,7 +264,35 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "whoever reaches the first replica may serve: safe, and only as long as that one is there", fails = "majorityServes")
+    @Mutant(value = "can do without one replica, however many there are", fails = "majorityServes", hints = {
+            "A replica refused although it reached a majority. How many of five may be missing, and how many of seven?",
+            "More than half of all members is enough: 2 * reachable.size() > members.size()."})
+    static final class AllButOne extends Base {
+        AllButOne(List<NodeId> members) {
+            super(members);
+        }
+
+        @Override boolean enough(List<NodeId> reachable) {
+            return reachable.size() >= members.size() - 1;
+        }
+    }
+
+    @Mutant(value = "two are a majority, as of three", fails = "oneSideWrites", hints = {
+            "How many members are there in this run? Which number in your rule does not depend on that?",
+            "Compute the majority from members.size()."})
+    static final class Two extends Base {
+        Two(List<NodeId> members) {
+            super(members);
+        }
+
+        @Override boolean enough(List<NodeId> reachable) {
+            return reachable.size() >= 2;
+        }
+    }
+
+    @Mutant(value = "a majority must include the first replica", fails = "majorityServes", hints = {
+            "Which replica was missing whenever yours refused? It may be down for good.",
+            "Any majority will do: only the number counts, not who is in it."})
     static final class Primary extends Base {
         Primary(List<NodeId> members) {
             super(members);
@@ -243,7 +303,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "once refused, always refused", fails = "majorityServes")
+    @Mutant(value = "once refused, always refused", fails = "majorityServes", hints = {
+            "The partition has healed, and the replica still refuses. What does it remember?",
+            "Decide each request by the reachable of this call alone: keep no memory of earlier ones."})
     static final class Sulks extends Base {
         private boolean refused;
 
@@ -257,7 +319,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "lets nobody browse without a majority", fails = "browseAlways")
+    @Mutant(value = "lets nobody browse without a majority", fails = "browseAlways", hints = {
+            "A customer who only browses was refused. May the answer be stale?",
+            "BROWSE is served everywhere, so return true for it before you count."})
     static final class StrictBrowsing extends Base {
         StrictBrowsing(List<NodeId> members) {
             super(members);
@@ -268,7 +332,9 @@ final class PolicyMutants {
         }
     }
 
-    @Mutant(value = "lets nobody browse at a replica alone", fails = "browseAlways")
+    @Mutant(value = "lets nobody browse at a replica alone", fails = "browseAlways", hints = {
+            "This replica reaches no other, and has a value of its own. Is that enough for BROWSE?",
+            "BROWSE is served everywhere, even by a replica that is alone."})
     static final class LonelyBrowsing extends Base {
         LonelyBrowsing(List<NodeId> members) {
             super(members);

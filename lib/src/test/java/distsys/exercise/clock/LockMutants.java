@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Wrong locks. */
-@Mutants(value = "15-lock", shows = {"concurrent requests", "equal stamps", "somebody waits for another", "an entry after another"})
+@Mutants(value = "15-lock", shows = {"concurrent requests", "equal stamps", "a process waits for another", "an entry after another"})
 final class LockMutants {
 
     private LockMutants() {}
@@ -103,14 +103,19 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "equal stamps are ordered by arrival", fails = "exclusive")
+    @Mutant(value = "equal stamps are ordered by arrival", fails = "exclusive", hints = {
+            "Two requests have equal stamps. Do all processes agree on which of them is first?",
+            "Order the queue by stamp, and equal stamps by process. Arrival times differ from process to process."})
     static final class TiesByArrival extends Base {
         @Override Comparator<Asked> order() {
             return Comparator.comparingLong(Asked::stamp);
         }
     }
 
-    @Mutant(value = "enters after hearing something later from anyone", fails = "exclusive")
+    @Mutant(value = "enters after hearing something later from anyone", fails = "exclusive", hints = {
+            "Look at the second entry. From which process had its owner not heard yet?",
+            "Rule 5: enter when your request is the first in your queue *and* every other process has sent you something with a "
+                    + "later stamp."})
     static final class HeardFromAny extends Base {
         @Override boolean hasHeard() {
             return peers().stream().anyMatch(this::isLater);
@@ -118,21 +123,30 @@ final class LockMutants {
     }
 
     /** No run that is drawn has two processes only: trying every order finds it. */
-    @Mutant(value = "between two it takes the first place in the queue for enough", fails = "exclusive")
+    @Mutant(value = "between two it takes the first place in the queue for enough", fails = "exclusive", hints = {
+            "Look at the second entry. From which process had its owner not heard yet?",
+            "Rule 5: enter when your request is the first in your queue *and* every other process has sent you something with a "
+                    + "later stamp."})
     static final class RightAmongMany extends Base {
         @Override boolean hasHeard() {
             return peers().size() == 1 || super.hasHeard();
         }
     }
 
-    @Mutant(value = "enters as soon as its request is the first it knows of", fails = "exclusive")
+    @Mutant(value = "enters as soon as its request is the first it knows of", fails = "exclusive", hints = {
+            "Look at the second entry. From which process had its owner not heard yet?",
+            "Rule 5: enter when your request is the first in your queue *and* every other process has sent you something with a "
+                    + "later stamp."})
     static final class HearsNobody extends Base {
         @Override boolean hasHeard() {
             return true;
         }
     }
 
-    @Mutant(value = "enters when everybody answered, wherever its request stands", fails = "exclusive")
+    @Mutant(value = "enters when everybody answered, wherever its request stands", fails = "exclusive", hints = {
+            "The process had heard from all the others. Was its request the first in its queue?",
+            "Rule 5: enter when your request is the first in your queue *and* every other process has sent you something with a "
+                    + "later stamp."})
     static final class AnswersSuffice extends Base {
         @Override boolean isOurs() {
             return peers().stream().allMatch(peer -> heard.getOrDefault(peer, 0L) > ours());
@@ -143,24 +157,65 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "anything heard counts, not only what is stamped later", fails = "exclusive")
+    @Mutant(value = "anything heard counts, not only what is stamped later", fails = "exclusive", hints = {
+            "The process had heard from all the others. Was what it heard sent before or after its request arrived there?",
+            "An old message proves nothing: an earlier request can still be behind it. Rule 5: enter when your request is the "
+                    + "first in your queue *and* every other process has sent you something with a later stamp."})
     static final class AnythingHeard extends Base {
         @Override boolean isLater(NodeId peer) {
             return heard.containsKey(peer);
         }
     }
 
-    @Mutant(value = "a release leaves the own request in the own queue", fails = "exclusive")
+    @Mutant(value = "a release leaves the own request in the own queue", fails = "exclusive", hints = {
+            "The process had been inside before. What was left of that request in its own queue?",
+            "A release takes one request out of every queue, the owner's own queue included: the request of the process that has "
+                    + "left."})
     static final class KeepsOwnRequest extends Base {
         @Override protected void release() {
             tellAll(new Release(clock.tick()));
         }
     }
 
-    @Mutant(value = "a release empties the queue", fails = "exclusive")
+    @Mutant(value = "a release empties the queue", fails = "exclusive", hints = {
+            "One process left, and others were still waiting. What became of their requests in your queue?",
+            "A release takes one request out of every queue, the owner's own queue included: the request of the process that has "
+                    + "left."})
     static final class ReleaseEmpties extends Base {
         @Override void released(NodeId from) {
             queue.removeIf(asked -> !asked.by().equals(id()));
+        }
+    }
+
+    /** No stay is longer than 15 ms, so this is never wrong here. */
+    @Mutant(value = "tells the others when it enters, and they wait for 15 ms instead of for a release", fails = "informed", hints = {
+            "How did the process know that the resource was free? Which message said so?",
+            "Waiting for some time is no proof: a stay can last longer. Send the release when the owner leaves, and remove its "
+                    + "request only when that arrives."})
+    static final class CountsOnTime extends Base {
+        private final List<NodeId> inside = new ArrayList<>();
+
+        @Override protected void release() {
+            remove(id());
+        }
+
+        @Override protected void message(NodeId from, Msg msg) {
+            boolean waited = waiting();
+            super.message(from, msg);
+            if (waited && !waiting()) tellAll(new Release(clock.tick()));
+        }
+
+        @Override void released(NodeId from) {
+            if (from.equals(id())) {
+                remove(inside.removeFirst());
+                return;
+            }
+            inside.add(from);
+            after(ms(16), new Release(0));
+        }
+
+        private void remove(NodeId owner) {
+            queue.remove(queue.stream().filter(asked -> asked.by().equals(owner)).min(order()).orElseThrow());
         }
     }
 
@@ -188,7 +243,10 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "waits 30 ms instead of for answers", fails = "exclusive")
+    @Mutant(value = "waits 30 ms instead of for answers", fails = "exclusive", hints = {
+            "The process waited for some time before it entered. Which delay would have been too long for it?",
+            "No waiting time is long enough. Rule 5: enter when your request is the first in your queue *and* every other process "
+                    + "has sent you something with a later stamp."})
     static final class WaitsForTime extends Lock<Object> {
         private record Waited() {}
 
@@ -221,7 +279,9 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "the first process grants requests as they arrive", fails = "inOrder")
+    @Mutant(value = "the first process grants requests as they arrive", fails = "inOrder", hints = {
+            "Which request happened before the other? And which of them did your processes hear of first?",
+            "Requests arrive in any order, even at a single process that hands out turns. Sort them by the stamps of a Lamport clock."})
     static final class Coordinator extends Base {
         private final List<NodeId> line = new ArrayList<>();
         private boolean granted;
@@ -255,14 +315,19 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "the clock passes over what it receives", fails = "inOrder")
+    @Mutant(value = "the clock passes over what it receives", fails = "inOrder", hints = {
+            "The later request carries a smaller stamp. What should its process have done with its clock when it heard of the "
+                    + "earlier one?",
+            "On every arrival, set the clock to one more than the larger of its own time and the message's stamp."})
     static final class DeafClock extends Base {
         @Override LogicalClock clock() {
             return new LamportClockMutants.PassesOver();
         }
     }
 
-    @Mutant(value = "a release goes to one process only", fails = "served")
+    @Mutant(value = "a release goes to one process only", fails = "served", hints = {
+            "One process has left, and another still waits. Has it been told?",
+            "A release goes to all the other processes: each of them has the request in its queue."})
     static final class ReleaseToOne extends Base {
         @Override protected void release() {
             queue.removeIf(asked -> asked.by().equals(id()));
@@ -270,28 +335,37 @@ final class LockMutants {
         }
     }
 
-    @Mutant(value = "a request is not acknowledged while another is in the queue", fails = "served")
+    @Mutant(value = "a request is not acknowledged while another is in the queue", fails = "served", hints = {
+            "A process waits for a later stamp from every other one. Which of them has never answered its request?",
+            "Acknowledge every request when it arrives, whatever is in your queue."})
     static final class OneAtATime extends Base {
         @Override void acknowledge(NodeId from) {
             if (queue.size() == 1) super.acknowledge(from);
         }
     }
 
-    @Mutant(value = "looks only after an acknowledgement", fails = "served")
+    @Mutant(value = "looks only after an acknowledgement", fails = "served", hints = {
+            "Nothing is on its way any more, and the process still waits. What must hold before it enters, and when does your code "
+                    + "check that?",
+            "Any message can make rule 5 hold, a release above all. Check it after every message."})
     static final class LooksSeldom extends Base {
         @Override boolean looks(Msg after) {
             return after instanceof Acknowledge;
         }
     }
 
-    @Mutant(value = "acknowledges to everybody", fails = "cost")
+    @Mutant(value = "acknowledges to everybody", fails = "cost", hints = {
+            "An entry costs N − 1 requests, N − 1 acknowledgements and N − 1 releases. Which of your messages are not among these?",
+            "An acknowledgement goes only to the process that made the request."})
     static final class AcknowledgesToAll extends Base {
         @Override void acknowledge(NodeId from) {
             tellAll(new Acknowledge(clock.tick()));
         }
     }
 
-    @Mutant(value = "announces every entry", fails = "cost")
+    @Mutant(value = "announces every entry", fails = "cost", hints = {
+            "An entry costs N − 1 requests, N − 1 acknowledgements and N − 1 releases. Which of your messages are not among these?",
+            "Nobody has to hear that a process has entered. Leave that message out."})
     static final class Announces extends Base {
         @Override protected void message(NodeId from, Msg msg) {
             boolean waited = waiting();

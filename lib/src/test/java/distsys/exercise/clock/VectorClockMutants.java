@@ -47,7 +47,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "an arrival is not counted", fails = "causesAreLess")
+    @Mutant(value = "an arrival is not counted", fails = "causesAreLess", hints = {
+            "Something happened after the arrival's cause, and has the same stamp. Which event was not counted?",
+            "An arrival is an event: after merging the two stamps, add one to your own component."})
     static final class NoPlusOne extends Base {
         NoPlusOne(int size, int me) {
             super(size, me);
@@ -59,7 +61,10 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "the message's stamp is passed over", fails = "causesAreLess")
+    @Mutant(value = "the message's stamp is passed over", fails = "causesAreLess", hints = {
+            "A message arrived. Which of the sender's events does its receiver know of now, and does the stamp say so?",
+            "For each process, take the larger of the two counts: what you knew, and what the message knows. Then count the "
+                    + "arrival itself."})
     static final class PassesOver extends Base {
         PassesOver(int size, int me) {
             super(size, me);
@@ -70,7 +75,10 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "the message's stamp replaces ours", fails = "causesAreLess")
+    @Mutant(value = "the message's stamp replaces ours", fails = "causesAreLess", hints = {
+            "After the arrival the process knows less than before. What did receive(stamp) do with its own counts?",
+            "For each process, take the larger of the two counts: what you knew, and what the message knows. Then count the "
+                    + "arrival itself."})
     static final class Replaces extends Base {
         Replaces(int size, int me) {
             super(size, me);
@@ -81,7 +89,10 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "counts are added instead of compared", fails = "lessIsCaused")
+    @Mutant(value = "counts are added instead of compared", fails = "lessIsCaused", hints = {
+            "Look at the numbers after the arrival: has any process had that many events?",
+            "For each process, take the larger of the two counts: what you knew, and what the message knows. Then count the "
+                    + "arrival itself."})
     static final class Adds extends Base {
         Adds(int size, int me) {
             super(size, me);
@@ -92,7 +103,10 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "an arrival counts in every component", fails = "lessIsCaused")
+    @Mutant(value = "an arrival counts in every component", fails = "lessIsCaused", hints = {
+            "Look at the stamp of a first event. What does it claim to know about the other processes?",
+            "Each component counts the events of one process. A process increments only its own, number me, and learns the others "
+                    + "from messages."})
     static final class CountsAll extends Base {
         CountsAll(int size, int me) {
             super(size, me);
@@ -104,7 +118,10 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "one number in all components: a Lamport clock in disguise", fails = "lessIsCaused")
+    @Mutant(value = "one number in all components: a Lamport clock in disguise", fails = "lessIsCaused", hints = {
+            "Look at the stamp of a first event. What does it claim to know about the other processes?",
+            "Each component counts the events of one process. A process increments only its own, number me, and learns the others "
+                    + "from messages."})
     static final class Disguised extends Base {
         Disguised(int size, int me) {
             super(size, me);
@@ -120,7 +137,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "before allows equal stamps", fails = "lessIsCaused")
+    @Mutant(value = "before allows equal stamps", fails = "lessIsCaused", hints = {
+            "Compare an event with itself. What should before(…) say?",
+            "No component of a may be larger than that of b, *and* at least one must be smaller."})
     static final class AllowsEqual extends Base {
         AllowsEqual(int size, int me) {
             super(size, me);
@@ -131,7 +150,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "before compares counts by identity, which Java keeps for small numbers only", fails = "lessIsCaused")
+    @Mutant(value = "before compares counts by identity, which Java keeps for small numbers only", fails = "lessIsCaused", hints = {
+            "The two stamps are equal, and the numbers are above 127. How do you compare them?",
+            "Two Integer objects can be equal and still not be the same object. Compare with equals, or as ints; never with == or !=."})
     static final class ByIdentity extends Base {
         ByIdentity(int size, int me) {
             super(size, me);
@@ -148,7 +169,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "keeps its counts in bytes", fails = "causesAreLess")
+    @Mutant(value = "keeps its counts in bytes", fails = "causesAreLess", hints = {
+            "Look at the size of the numbers. What has become of the counts above 127?",
+            "Keep the counts as they are, in ints."})
     static final class Bytes extends Base {
         Bytes(int size, int me) {
             super(size, me);
@@ -159,7 +182,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "before asks for growth in every component", fails = "causesAreLess")
+    @Mutant(value = "before asks for growth in every component", fails = "causesAreLess", hints = {
+            "Look at the two stamps: which components grew, and which did not? Did the first event still lead to the second?",
+            "If a led to b, no component is smaller in b, and at least one is larger. The others can be equal."})
     static final class AllGrow extends Base {
         AllGrow(int size, int me) {
             super(size, me);
@@ -171,7 +196,24 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "before compares the sums", fails = "lessIsCaused")
+    @Mutant(value = "before is content with growth in one component", fails = "lessIsCaused", hints = {
+            "Look at the two stamps: each is larger in one component. What does that say about the two events?",
+            "before(a, b) holds only if no component is larger in a. One that is smaller is not enough."})
+    static final class AnyGrows extends Base {
+        AnyGrows(int size, int me) {
+            super(size, me);
+        }
+
+        @Override public boolean before(List<Integer> a, List<Integer> b) {
+            for (int i = 0; i < a.size(); i++) if (a.get(i) < b.get(i)) return true;
+            return false;
+        }
+    }
+
+    @Mutant(value = "before compares the sums", fails = "lessIsCaused", hints = {
+            "Neither event led to the other, but one of the two processes had done more. What does the sum of a stamp say about "
+                    + "order?",
+            "Compare component by component: before(a, b) holds if none is larger in a, and at least one is smaller."})
     static final class Sums extends Base {
         Sums(int size, int me) {
             super(size, me);
@@ -182,7 +224,9 @@ final class VectorClockMutants {
         }
     }
 
-    @Mutant(value = "the list that is given out is changed later", fails = "stampsStay")
+    @Mutant(value = "the list that is given out is changed later", fails = "stampsStay", hints = {
+            "Someone still holds the list that you returned; it may be in a message. Which line changes it afterwards?",
+            "Return a copy, List.copyOf(…), or make a new list for each event."})
     static final class GivesItself extends Base {
         GivesItself(int size, int me) {
             super(size, me);

@@ -42,11 +42,14 @@ final class CommitMutants {
 
         void promise() {
             note("prepared", true);
-            patience(ms(30));
+            patience(ms(50));
         }
 
         @Override protected void vote(NodeId from, boolean vote) {
-            if (finished() != null) return;
+            if (finished() == null) count(from, vote);
+        }
+
+        void count(NodeId from, boolean vote) {
             if (vote) yes.add(from);
             if (!vote) decide(false);
             else if (yes.size() == participants().size()) decide(true);
@@ -76,7 +79,7 @@ final class CommitMutants {
                 decide(false);
             } else {
                 ask();
-                patience(ms(30));
+                patience(ms(50));
             }
         }
 
@@ -87,8 +90,12 @@ final class CommitMutants {
 
         @Override protected void recover() {
             if (!coordinates()) wake();
-            else if (finished() == null) decide(onReturn());
+            else if (finished() == null) resume();
             else tell(new Decision(finished()));
+        }
+
+        void resume() {
+            decide(onReturn());
         }
 
         void wake() {
@@ -100,7 +107,9 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "counts votes, not voters", fails = "works")
+    @Mutant(value = "counts votes, not voters", fails = "works", hints = {
+            "A vote may arrive twice. How many participants have voted yes?",
+            "Count the participants that have voted yes, not the votes: the set yes does that."})
     static final class CountsVotes extends Base {
         int votes;
 
@@ -111,7 +120,9 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "takes the coordinator for a voter", fails = "works")
+    @Mutant(value = "takes the coordinator for a voter", fails = "works", hints = {
+            "Which nodes have to vote? Is the coordinator one of them?",
+            "Commit when every node in participants() has voted yes. The coordinator is not among them."})
     static final class VotesItself extends Base {
         @Override protected void vote(NodeId from, boolean vote) {
             yes.add(id());
@@ -119,7 +130,9 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "waits for the rest of the votes after a no", fails = "works")
+    @Mutant(value = "waits for the rest of the votes after a no", fails = "works", hints = {
+            "A participant voted no. What is your coordinator still waiting for?",
+            "One no is enough: abort immediately, and tell all participants."})
     static final class IgnoresNo extends Base {
         @Override protected void vote(NodeId from, boolean vote) {
             if (finished() != null) return;
@@ -128,7 +141,10 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "tells the decision first, and writes it down then", fails = "agree")
+    @Mutant(value = "tells the decision first, and then writes it to disk", fails = "agree", hints = {
+            "The node that decided crashed between two lines of your method. One of the others had heard the decision: what was on the "
+                    + "disk?",
+            "Call finish(…) first, and tell(…) afterwards."})
     static final class TellsThenWrites extends Base {
         @Override void decide(boolean commit) {
             tell(new Decision(commit));
@@ -136,7 +152,9 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "votes yes before it is written down", fails = "ends")
+    @Mutant(value = "votes yes, and does not write that to disk", fails = "ends", hints = {
+            "A participant voted yes and crashed. When it came back, did it still know that it had voted?",
+            "Write to the disk that you are prepared, and sync it, before you send Vote(true)."})
     static final class SaysFirst extends Base {
         boolean prepared;
 
@@ -146,11 +164,14 @@ final class CommitMutants {
 
         @Override void promise() {
             prepared = true;
-            patience(ms(30));
+            patience(ms(50));
         }
     }
 
-    @Mutant(value = "tells the decision first, and writes it down when it has time", fails = "agree")
+    @Mutant(value = "tells the decision first, and writes it to disk later", fails = "agree", hints = {
+            "The node that decided crashed between two lines of your method. One of the others had heard the decision: what was on the "
+                    + "disk?",
+            "Call finish(…) first, and tell(…) afterwards."})
     static final class TellsFirst extends Base {
         @Override void decide(boolean commit) {
             if (!commit) super.decide(false);
@@ -159,14 +180,18 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "aborts when it has waited long enough, though it voted yes", fails = "agree")
+    @Mutant(value = "aborts when it has waited long enough, although it has voted yes", fails = "agree", hints = {
+            "The participant that aborted had voted yes. What may the coordinator have decided by then?",
+            "After Vote(true) a participant may no longer abort on its own: it asks, and waits."})
     static final class Impatient extends Base {
         @Override void ask() {
             finish(false);
         }
     }
 
-    @Mutant(value = "says abort when it is asked before it has voted, and votes yes later", fails = "agree")
+    @Mutant(value = "says abort when it is asked before it has voted, and votes yes later", fails = "agree", hints = {
+            "A participant was asked for the outcome before it had voted, and said abort. How did it vote afterwards?",
+            "If you say abort, call finish(false) first. Then your vote can only be no."})
     static final class BreaksItsWord extends Base {
         @Override protected void question(NodeId from) {
             Boolean known = finished();
@@ -175,14 +200,18 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "commits when the coordinator comes back and finds no decision", fails = "veto")
+    @Mutant(value = "commits when the coordinator comes back and finds no decision", fails = "veto", hints = {
+            "The coordinator comes back and finds no decision on its disk. Can it know that all have voted yes?",
+            "If nothing is decided when the coordinator comes back, it aborts: the votes that it had heard are gone."})
     static final class PresumesCommit extends Base {
         @Override boolean onReturn() {
             return true;
         }
     }
 
-    @Mutant(value = "asks once, and the answer may be lost", fails = "ends")
+    @Mutant(value = "asks once, and the answer may be lost", fails = "ends", hints = {
+            "The participant asked for the outcome. What if its question or the answer was lost?",
+            "Call patience(…) again in late(), and ask each time until there is an answer."})
     static final class AsksOnce extends Base {
         boolean asked;
 
@@ -192,22 +221,85 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "forgets after a crash that it is waiting", fails = "ends")
+    @Mutant(value = "forgets after a crash that it is waiting", fails = "ends", hints = {
+            "A participant that had voted yes crashed and came back. Which of your methods is called then, and what does it do?",
+            "In recover(), a participant that is prepared and has not finished asks for the outcome again."})
     static final class Sleeps extends Base {
         @Override void wake() {}
     }
 
-    @Mutant(value = "asks the coordinator only", fails = "together")
+    @Mutant(value = "asks the coordinator only", fails = "together", hints = {
+            "The coordinator is gone. Which other nodes may know the outcome?",
+            "Send Question to all participants, too: tell(new Question())."})
     static final class AsksTheTop extends Base {
         @Override void ask() {
             send(coordinator(), new Question());
         }
     }
 
-    @Mutant(value = "does not answer before it has voted", fails = "together")
+    @Mutant(value = "does not answer before it has voted", fails = "together", hints = {
+            "A participant that has not voted is asked for the outcome. Is it still free to abort?",
+            "If it has not voted yes, it can call finish(false) and answer Decision(false). Then all others can finish."})
     static final class Shy extends Base {
         @Override protected void question(NodeId from) {
             if (coordinates() || finished() != null || prepared()) super.question(from);
+        }
+    }
+
+    @Mutant(value = "writes and never syncs", fails = "ends", hints = {
+            "A participant voted yes and crashed. Its disk has lost the record: what was missing?",
+            "Call disk().sync() after disk().write(…), and before you send Vote(true)."})
+    static final class NeverSyncs extends Base {
+        @Override void note(String key, boolean value) {
+            disk().write(key, value);
+        }
+    }
+
+    @Mutant(value = "counts votes that arrive after it has decided", fails = "agree", hints = {
+            "The coordinator had aborted, and then the last vote arrived. What did it do?",
+            "In vote(…), do nothing if finished() is no longer null: a decision is final."})
+    static final class ChangesItsMind extends Base {
+        @Override protected void vote(NodeId from, boolean vote) {
+            count(from, vote);
+        }
+    }
+
+    @Mutant(value = "as the coordinator, says abort when it is asked before it has decided", fails = "agree", hints = {
+            "A participant asked the coordinator, which was still waiting for votes. What did the coordinator say, and what did it decide "
+                    + "later?",
+            "While the coordinator has not decided, it does not answer a Question; or it aborts first."})
+    static final class GuessesAbort extends Base {
+        @Override protected void question(NodeId from) {
+            if (coordinates() && finished() == null) send(from, new Decision(false));
+            else super.question(from);
+        }
+    }
+
+    @Mutant(value = "as the coordinator, does nothing when it comes back without a decision", fails = "ends", hints = {
+            "The coordinator comes back, and nothing is decided. Which message is it waiting for, and will that message come?",
+            "In recover(), a coordinator that has not finished aborts, and tells all participants."})
+    static final class CoordinatorForgets extends Base {
+        @Override void resume() { }
+    }
+
+    @Mutant(value = "votes yes, and then writes that to disk", fails = "ends", hints = {
+            "A participant voted yes and crashed. When it came back, did it still know that it had voted?",
+            "Write to the disk that you are prepared, and sync it, before you send Vote(true)."})
+    static final class VotesThenWrites extends Base {
+        @Override protected void prepare() {
+            if (finished() == null && !prepared() && !possible()) finish(false);
+            send(coordinator(), new Vote(finished() == null || finished()));
+            if (finished() == null && !prepared()) promise();
+        }
+    }
+
+    @Mutant(value = "as coordinator or participant, says abort when it has not decided, and goes on", fails = "agree", hints = {
+            "A node that had not decided was asked for the outcome, and said abort. What did it do afterwards?",
+            "Say abort only if you have aborted: call finish(false) before you send Decision(false)."})
+    static final class SaysAbortAndGoesOn extends Base {
+        @Override protected void question(NodeId from) {
+            if (finished() != null) send(from, new Decision(finished()));
+            else if (!prepared()) send(from, new Decision(false));
         }
     }
 }

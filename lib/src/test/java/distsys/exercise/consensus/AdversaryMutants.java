@@ -59,7 +59,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "sees only what is decided one move later", fails = "valence")
+    @Mutant(value = "sees only what is decided one move later", fails = "valence", hints = {
+            "Draw what can be reached from this configuration. How many moves away is a decision?",
+            "Follow the moves of the configurations that you reach, too, not only those of the first one."})
     static final class LooksOneAhead extends Base {
         LooksOneAhead(Protocol protocol) {
             super(protocol);
@@ -73,7 +75,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "forgets what is decided in the configuration itself", fails = "valence")
+    @Mutant(value = "forgets what is decided in the configuration itself", fails = "valence", hints = {
+            "What is decided in this very configuration?",
+            "Begin your search with the configuration itself: what is decided there counts."})
     static final class ForgetsItself extends Base {
         ForgetsItself(Protocol protocol) {
             super(protocol);
@@ -84,7 +88,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "does not look beyond a decision", fails = "valence")
+    @Mutant(value = "does not look beyond a decision", fails = "valence", hints = {
+            "Something is decided here, and the configuration has moves. Where do they lead?",
+            "Go on searching after a decision: another process may still decide differently."})
     static final class EndsAtDecision extends Base {
         EndsAtDecision(Protocol protocol) {
             super(new Protocol(protocol.configurations().stream()
@@ -92,7 +98,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "follows the first move only", fails = "valence")
+    @Mutant(value = "follows the first move only", fails = "valence", hints = {
+            "The configuration has several moves. How many of them do you follow?",
+            "Follow every move of every configuration that you reach, not only the first one."})
     static final class FollowsOneWay extends Base {
         FollowsOneWay(Protocol protocol) {
             super(protocol);
@@ -107,7 +115,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "goes round a loop for ever", fails = "valence")
+    @Mutant(value = "goes round a loop forever", fails = "valence", hints = {
+            "A move leads back to a configuration where your search has been. What happens then?",
+            "Remember which configurations you have visited, and visit each only once."})
     static final class GoesRound extends Base {
         GoesRound(Protocol protocol) {
             super(protocol);
@@ -127,7 +137,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "takes a value that is decided for still open: every undecided configuration is bivalent", fails = "valence")
+    @Mutant(value = "takes a value that is decided for still open: every undecided configuration is bivalent", fails = "valence", hints = {
+            "Nothing is decided here yet. Can both values still be decided?",
+            "Look at what can be reached: an undecided configuration may already be settled."})
     static final class AllOpen extends Base {
         AllOpen(Protocol protocol) {
             super(protocol);
@@ -139,7 +151,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "takes the first move there is, settled or not", fails = "open")
+    @Mutant(value = "takes the first move there is, settled or not", fails = "open", hints = {
+            "Look at the move that your network chose. Which values can still be decided where it leads?",
+            "Of the moves of a configuration, choose one that leads to a configuration whose valence has two values."})
     static final class FirstMove extends Base {
         FirstMove(Protocol protocol) {
             super(protocol);
@@ -150,7 +164,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "keeps any value possible instead of both", fails = "open")
+    @Mutant(value = "keeps any value possible instead of both", fails = "open", hints = {
+            "Look at the move that your network chose. Which values can still be decided where it leads?",
+            "Of the moves of a configuration, choose one that leads to a configuration whose valence has two values."})
     static final class AnyValue extends Base {
         AnyValue(Protocol protocol) {
             super(protocol);
@@ -161,7 +177,10 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "gives C a message only when nobody else can have one", fails = "fair")
+    @Mutant(value = "gives C a message only when no other process can have one", fails = "fair", hints = {
+            "Which process has not had a message for a long time? A network that never delivers to it is not fair.",
+            "Count for each process how many moves ago it had one. Of the moves that keep both values possible, take the one whose "
+                    + "process has waited longest."})
     static final class Starves extends Base {
         Starves(Protocol protocol) {
             super(protocol);
@@ -175,7 +194,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "takes move 0 where no move keeps both possible", fails = "honest")
+    @Mutant(value = "takes move 0 where no move keeps both possible", fails = "honest", hints = {
+            "Which move of this configuration keeps both values possible?",
+            "If none does, return −1: the outcome is settled by every move, or has been settled before."})
     static final class NeverSaysSo extends Base {
         NeverSaysSo(Protocol protocol) {
             super(protocol);
@@ -187,7 +208,9 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "gives up after ten moves", fails = "open")
+    @Mutant(value = "gives up after ten moves", fails = "open", hints = {
+            "next(…) returned −1 after some moves. Is there still a move that keeps both values possible?",
+            "Return −1 only if no move of this configuration keeps both values possible, however often you are called."})
     static final class GivesUp extends Base {
         private final List<Integer> asked = new ArrayList<>();
 
@@ -227,28 +250,37 @@ final class AdversaryMutants {
         }
     }
 
-    @Mutant(value = "stops looking after 300 configurations", fails = "valence")
+    @Mutant(value = "stops looking after 300 configurations", fails = "valence", hints = {
+            "A value is decided in one configuration only, far away. Does your search get there?",
+            "Search until no configuration is left that you have not visited, however many there are."})
     static final class CutOffAt300 extends CutOff {
         CutOffAt300(Protocol protocol) {
             super(protocol, 300, null);
         }
     }
 
-    @Mutant(value = "stops looking after 2,000 configurations", fails = "valence")
+    @Mutant(value = "stops looking after 2,000 configurations", fails = "valence", hints = {
+            "A value is decided in one configuration only, far away. Does your search get there?",
+            "Search until no configuration is left that you have not visited, however many there are."})
     static final class CutOffAt2000 extends CutOff {
         CutOffAt2000(Protocol protocol) {
             super(protocol, 2_000, null);
         }
     }
 
-    @Mutant(value = "takes it for bivalent when 300 configurations have not settled it", fails = "valence")
+    @Mutant(value = "takes it for bivalent when 300 configurations have not settled it", fails = "valence", hints = {
+            "Your search ends before it has seen everything. What do you know then?",
+            "Do not guess: search until no configuration is left that you have not visited."})
     static final class TiredIsOpen extends CutOff {
         TiredIsOpen(Protocol protocol) {
             super(protocol, 300, List.of(0, 1));
         }
     }
 
-    @Mutant(value = "makes no move at all, and so starves nobody", fails = "fair")
+    @Mutant(value = "makes no move at all, and so starves no process", fails = "fair", hints = {
+            "next(…) returns −1. Is there really no move that keeps both values possible?",
+            "For each move, look at the valence of the configuration that it leads to. If one has two values, return the index of that "
+                    + "move."})
     static final class NoMove extends Base {
         NoMove(Protocol protocol) {
             super(protocol);
@@ -256,6 +288,19 @@ final class AdversaryMutants {
 
         @Override public int next(int configuration) {
             return -1;
+        }
+    }
+
+    @Mutant(value = "makes no move where something is decided", fails = "honest", hints = {
+            "A value is decided here, and the protocol goes on. Can the other value still be decided?",
+            "Do not look at decided() in next(…): only the valences of the next configurations count."})
+    static final class StopsAtDecision extends Base {
+        StopsAtDecision(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public int next(int configuration) {
+            return protocol.at(configuration).decided() >= 0 ? -1 : super.next(configuration);
         }
     }
 }

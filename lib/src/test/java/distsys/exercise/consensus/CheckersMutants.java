@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /** Wrong checkers of consensus. */
 @Mutants(value = "40-checkers", shows = {
         "agreement holds", "agreement is broken", "validity holds", "validity is broken", "once holds", "once is broken",
-        "termination holds", "termination is broken", "one that decides and stops", "a process of which nothing is written"})
+        "termination holds", "termination is broken", "a process that decides and stops", "a process that has not begun"})
 final class CheckersMutants {
 
     private CheckersMutants() {}
@@ -43,7 +43,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "asks only those who never stop: agreement among survivors", fails = "agreement")
+    @Mutant(value = "asks only processes that never stop: agreement among survivors", fails = "agreement", hints = {
+            "A process decided and then stopped. Is its decision undone?",
+            "Another process may already have acted on it: keep the first decision of each process, even after it stops."})
     static final class Survivors extends Base {
         @Override public int agreement(Logbook log) {
             var stopped = new TreeSet<Integer>();
@@ -59,7 +61,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "forgets a decision when its process stops", fails = "agreement")
+    @Mutant(value = "forgets a decision when its process stops", fails = "agreement", hints = {
+            "A process decided and then stopped. Is its decision undone?",
+            "Another process may already have acted on it: keep the first decision of each process, even after it stops."})
     static final class ForgetsStopped extends Base {
         @Override public int agreement(Logbook log) {
             var first = new TreeMap<Integer, Integer>();
@@ -73,7 +77,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "takes one process that decides twice for two that disagree", fails = "agreement")
+    @Mutant(value = "takes one process that decides twice for two that disagree", fails = "agreement", hints = {
+            "One process decided twice. Do two processes disagree?",
+            "Keep the first decision of each process, and skip a process that has one."})
     static final class WithItself extends Base {
         @Override public int agreement(Logbook log) {
             var values = new TreeSet<Integer>();
@@ -83,7 +89,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "compares what was decided last", fails = "agreement")
+    @Mutant(value = "compares what was decided last", fails = "agreement", hints = {
+            "Is the line that you return the first decision of its process?",
+            "Keep the first decision of each process, and skip a process that has one."})
     static final class LastCounts extends Base {
         @Override public int agreement(Logbook log) {
             var last = new TreeMap<Integer, Integer>();
@@ -96,7 +104,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "compares values by identity, which Java keeps for small numbers only", fails = "agreement")
+    @Mutant(value = "compares values by identity, which Java keeps for small numbers only", fails = "agreement", hints = {
+            "Look at the values in this log. Which of them does your code treat differently from others?",
+            "A value can be any int: none can stand for “nothing”, and two Integer objects are compared with equals, not with == or !=."})
     static final class ByIdentity extends Base {
         @Override public int agreement(Logbook log) {
             var first = new TreeMap<Integer, Integer>();
@@ -110,7 +120,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "writes -1 where nothing is decided yet, which may be a value", fails = "agreement")
+    @Mutant(value = "writes -1 where nothing is decided yet, which may be a value", fails = "agreement", hints = {
+            "Look at the values in this log. Which of them does your code treat differently from others?",
+            "A value can be any int: none can stand for “nothing”, and two Integer objects are compared with equals, not with == or !=."})
     static final class MinusOneIsNothing extends Base {
         @Override public int agreement(Logbook log) {
             int common = -1;
@@ -124,7 +136,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "has room for the values 0 to 9", fails = "validity")
+    @Mutant(value = "has room for the values 0 to 9", fails = "validity", hints = {
+            "Look at the values in this log. For which of them is there room in your array?",
+            "A value can be any int: use a set in place of an array."})
     static final class TenValues extends Base {
         @Override public int validity(Logbook log) {
             var proposed = new boolean[10];
@@ -136,14 +150,18 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "counts decisions instead of lines", fails = "agreement")
+    @Mutant(value = "counts decisions instead of lines", fails = "agreement", hints = {
+            "Count the lines of this log from 0. Which one do you return?",
+            "Return the position in log.lines(), not the number of decisions so far."})
     static final class CountsDecisions extends Base {
         @Override public int agreement(Logbook log) {
             return super.agreement(new Logbook(log.processes(), log.lines().stream().filter(line -> line instanceof Decides).toList()));
         }
     }
 
-    @Mutant(value = "accepts a constant: 0 and 1 are always valid", fails = "validity")
+    @Mutant(value = "accepts a constant: 0 and 1 are always valid", fails = "validity", hints = {
+            "Did any process propose the value that was decided?",
+            "A value is valid only if a Proposes line before has it, whatever the value is."})
     static final class AcceptsConstant extends Base {
         @Override public int validity(Logbook log) {
             for (int i = 0; i < log.lines().size(); i++) if (log.lines().get(i) instanceof Decides d && d.value() != 0
@@ -152,7 +170,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "accepts what is proposed later", fails = "validity")
+    @Mutant(value = "accepts what is proposed later", fails = "validity", hints = {
+            "In which line was this value proposed, and in which was it decided?",
+            "Go through the lines in order, and remember only what has been proposed so far."})
     static final class ProposedLater extends Base {
         @Override public int validity(Logbook log) {
             var lines = log.lines();
@@ -164,7 +184,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "asks for the decider's own input", fails = "validity")
+    @Mutant(value = "asks for the decider's own input", fails = "validity", hints = {
+            "The process decided a value that it had not proposed itself. Had any other process?",
+            "The value may come from any process: remember all proposals in one set."})
     static final class OwnInput extends Base {
         @Override public int validity(Logbook log) {
             var lines = log.lines();
@@ -176,7 +198,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "asks only whether all that propose the same get it: Wikipedia's integrity", fails = "validity")
+    @Mutant(value = "asks only whether all that propose the same get it: Wikipedia's integrity", fails = "validity", hints = {
+            "Different values were proposed. Is the one that was decided among them?",
+            "Validity forbids every value that no process has proposed, even if the proposals differ."})
     static final class Unanimity extends Base {
         @Override public int validity(Logbook log) {
             var proposed = new TreeSet<Integer>();
@@ -188,7 +212,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "forgets the input of who has stopped", fails = "validity")
+    @Mutant(value = "forgets the proposal of a process that has stopped", fails = "validity", hints = {
+            "The process that proposed this value has stopped. Has the value been proposed?",
+            "What has been proposed stays proposed, even after its process has stopped."})
     static final class InputStops extends Base {
         @Override public int validity(Logbook log) {
             var inputs = new TreeMap<Integer, Integer>();
@@ -205,7 +231,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "minds a second decision only if it differs", fails = "once")
+    @Mutant(value = "minds a second decision only if it differs", fails = "once", hints = {
+            "A process decided the same value again. How many decisions are that?",
+            "Any second decision of a process counts, whatever its value."})
     static final class SameAgain extends Base {
         @Override public int once(Logbook log) {
             var decided = new TreeMap<Integer, Integer>();
@@ -218,7 +246,9 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "takes two that decide the same for one that decides twice", fails = "once")
+    @Mutant(value = "takes two that decide the same for one that decides twice", fails = "once", hints = {
+            "Two processes decided the same value. Did one of them decide twice?",
+            "Remember which processes have decided, not which values."})
     static final class ByValue extends Base {
         @Override public int once(Logbook log) {
             var values = new ArrayList<Integer>();
@@ -231,24 +261,91 @@ final class CheckersMutants {
         }
     }
 
-    @Mutant(value = "wants a decision of who has stopped, too", fails = "termination")
+    @Mutant(value = "wants a decision from processes that have stopped, too", fails = "termination", hints = {
+            "One of the processes that you return has stopped. Can it still decide?",
+            "Leave out every process that has a Stops line."})
     static final class WantsAll extends Base {
         @Override public List<Integer> termination(Logbook log) {
             return super.termination(new Logbook(log.processes(), log.lines().stream().filter(line -> !(line instanceof Stops)).toList()));
         }
     }
 
-    @Mutant(value = "asks those only who have proposed", fails = "termination")
+    @Mutant(value = "asks only processes that have proposed", fails = "termination", hints = {
+            "One process has no line in the log. Has it stopped?",
+            "Begin with all numbers from 0 to log.processes() − 1, and take out those that have decided or stopped."})
     static final class ProposersOnly extends Base {
         @Override public List<Integer> termination(Logbook log) {
             return super.termination(log).stream().filter(p -> log.lines().stream().anyMatch(line -> line.process() == p)).toList();
         }
     }
 
-    @Mutant(value = "is content when somebody has decided", fails = "termination")
-    static final class Somebody extends Base {
+    @Mutant(value = "is content when one process has decided", fails = "termination", hints = {
+            "One process has decided. What about the others?",
+            "Each process that has not stopped must decide: return all that have not."})
+    static final class OneIsEnough extends Base {
         @Override public List<Integer> termination(Logbook log) {
             return log.lines().stream().anyMatch(line -> line instanceof Decides) ? List.of() : super.termination(log);
+        }
+    }
+
+    @Mutant(value = "looks only at the first decision of each process", fails = "validity", hints = {
+            "A process decided a second time. Had that value been proposed?",
+            "Every decision must be valid. That it is a second one is a matter for once(…)."})
+    static final class FirstDecisions extends Base {
+        @Override public int validity(Logbook log) {
+            var proposed = new TreeSet<Integer>();
+            var decided = new TreeSet<Integer>();
+            for (int i = 0; i < log.lines().size(); i++) {
+                if (log.lines().get(i) instanceof Proposes p) proposed.add(p.value());
+                if (log.lines().get(i) instanceof Decides d && decided.add(d.process()) && !proposed.contains(d.value())) return i;
+            }
+            return -1;
+        }
+    }
+
+    @Mutant(value = "writes Integer.MIN_VALUE where nothing is decided yet, which may be a value", fails = "agreement", hints = {
+            "Look at the values in this log. Which of them does your code treat differently from others?",
+            "A value can be any int: none can stand for “nothing”, and two Integer objects are compared with equals, not with == or !=."})
+    static final class LeastIsNothing extends Base {
+        @Override public int agreement(Logbook log) {
+            int common = Integer.MIN_VALUE;
+            var decided = new TreeSet<Integer>();
+            for (int i = 0; i < log.lines().size(); i++) {
+                if (!(log.lines().get(i) instanceof Decides(int process, int value)) || !decided.add(process)) continue;
+                if (common != Integer.MIN_VALUE && common != value) return i;
+                common = value;
+            }
+            return -1;
+        }
+    }
+
+    @Mutant(value = "compares a first decision with whatever was decided last", fails = "agreement", hints = {
+            "With which decision of the other process do you compare? Was it that process's first one?",
+            "Keep only the first decision of each process: a second one may differ, and that is a matter for once(…)."})
+    static final class WithTheLast extends Base {
+        @Override public int agreement(Logbook log) {
+            Integer last = null;
+            var decided = new TreeSet<Integer>();
+            for (int i = 0; i < log.lines().size(); i++) {
+                if (!(log.lines().get(i) instanceof Decides(int process, int value))) continue;
+                if (decided.add(process) && last != null && last != value) return i;
+                last = value;
+            }
+            return -1;
+        }
+    }
+
+    @Mutant(value = "wants a value to be proposed by another process than the one that decides", fails = "validity", hints = {
+            "The process decided the value that it had proposed itself. Had that value been proposed?",
+            "The value may come from any process, the one that decides included."})
+    static final class OthersInput extends Base {
+        @Override public int validity(Logbook log) {
+            var lines = log.lines();
+            for (int i = 0; i < lines.size(); i++) {
+                if (lines.get(i) instanceof Decides d && lines.subList(0, i).stream()
+                        .noneMatch(line -> line instanceof Proposes p && p.process() != d.process() && p.value() == d.value())) return i;
+            }
+            return -1;
         }
     }
 }

@@ -48,14 +48,18 @@ final class LockRecipeMutants {
         }
     }
 
-    @Mutant(value = "goes in when the one before it is gone, without a look", fails = "one")
+    @Mutant(value = "goes in when the one before it is gone, without a look", fails = "one", hints = {
+            "A client crashed in this run. Was it inside, or was it waiting in line like you?",
+            "When gone(…) is called, list all entries again, and go in only if none of them is older than yours."})
     static final class NoLook extends Base {
         @Override protected void gone(String name) {
             if (mine != null) enter();
         }
     }
 
-    @Mutant(value = "takes the first of the names for the first in the line", fails = "one")
+    @Mutant(value = "takes the first of the names for the first in the line", fails = "one", hints = {
+            "Look at the names in this run. Is the first one in the list the oldest?",
+            "The names come in no order. Compare every name with yours: name.compareTo(mine) < 0 means that it is older."})
     static final class FirstName extends Base {
         @Override protected void listed(List<String> names) {
             if (mine == null) return;
@@ -63,7 +67,9 @@ final class LockRecipeMutants {
         }
     }
 
-    @Mutant(value = "goes in as soon as its entry is made", fails = "one")
+    @Mutant(value = "goes in as soon as its entry is created", fails = "one", hints = {
+            "Your client has an entry. Which other entries are there?",
+            "Ask for all names with list(), and go in only if none is older than yours."})
     static final class GoesIn extends Base {
         @Override protected void created(String name) {
             mine = name;
@@ -71,28 +77,58 @@ final class LockRecipeMutants {
         }
     }
 
-    @Mutant(value = "leaves its entry there", fails = "all")
+    @Mutant(value = "removes its entry as soon as it is inside", fails = "one", hints = {
+            "Your client is inside. Can the others see that from the entries?",
+            "The entry stands for the lock: remove it in unlock(), not earlier."})
+    static final class RemovesTooEarly extends Base {
+        @Override protected void listed(List<String> names) {
+            super.listed(names);
+            if (mine != null && before(names).isEmpty()) remove(mine);
+        }
+    }
+
+    @Mutant(value = "does not remove its entry", fails = "all", hints = {
+            "The client inside has left. How do the others notice?",
+            "Call remove(…) with the name of your entry in unlock()."})
     static final class Leaves extends Base {
         @Override protected void unlock() {
             mine = null;
         }
     }
 
-    @Mutant(value = "watches its own entry", fails = "all")
+    @Mutant(value = "watches its own entry", fails = "all", hints = {
+            "Which entry does your client wait for, and who could remove it?",
+            "Watch the entry just before yours: the youngest one that is older."})
     static final class WatchesItself extends Base {
         @Override String watched(List<String> before) {
             return mine;
         }
     }
 
-    @Mutant(value = "all watch the one that is inside", fails = "few")
+    @Mutant(value = "creates an entry only the first time", fails = "all", hints = {
+            "The client had the lock before, and wants it again. Does it have an entry?",
+            "Create a new entry each time lock() is called: the old one is removed."})
+    static final class OnlyOnce extends Base {
+        private boolean created;
+
+        @Override protected void lock() {
+            if (!created) create();
+            created = true;
+        }
+    }
+
+    @Mutant(value = "all clients watch the one that is inside", fails = "few", hints = {
+            "Which entry did both clients watch?",
+            "Watch the entry just before yours, not the oldest one: then each entry is watched by one client."})
     static final class Herd extends Base {
         @Override String watched(List<String> before) {
             return before.getFirst();
         }
     }
 
-    @Mutant(value = "asks again and again instead of waiting", fails = "few")
+    @Mutant(value = "asks again and again instead of waiting", fails = "few", hints = {
+            "How often does your client ask while it waits? Does it have to?",
+            "Watch the entry just before yours. gone(…) is called when there is something to do."})
     static final class Impatient extends Base {
         @Override protected void listed(List<String> names) {
             if (mine == null) return;

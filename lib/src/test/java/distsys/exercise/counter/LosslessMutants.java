@@ -14,7 +14,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 
 /** Wrong clients of a counter. */
-@Mutants(value = "00-lossless", shows = {"a refused compare-and-set", "a message that comes twice", "a lost answer"})
+@Mutants(value = "00-lossless", shows = {"a refused compare-and-set", "a message that comes twice", "a lost response"})
 final class LosslessMutants {
 
     private LosslessMutants() {}
@@ -66,7 +66,9 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "reads, then writes without compare-and-set", fails = "nothingLost")
+    @Mutant(value = "reads, then writes without compare-and-set", fails = "nothingLost", hints = {
+            "Between reading the number and writing it, another client added one. Which request notices that?",
+            "Send a Cas instead of a Write: attempt(seen) does that."})
     static final class ReadThenWrite extends Base {
         ReadThenWrite(int additions) {
             super(additions);
@@ -87,7 +89,9 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "takes a refusal for success", fails = "nothingLost")
+    @Mutant(value = "takes a refusal for success", fails = "nothingLost", hints = {
+            "The store refused a request, and your client counted it as an addition. Which field of CasDone tells the two apart?",
+            "Subtract one from left only if set is true. Otherwise just call attempt(value)."})
     static final class RefusalIsDone extends Base {
         RefusalIsDone(int additions) {
             super(additions);
@@ -98,7 +102,9 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "gives up when refused", fails = "nothingLost")
+    @Mutant(value = "gives up when refused", fails = "nothingLost", hints = {
+            "A request was refused, and its client did nothing more. How many additions does it still have to make?",
+            "A refusal tells you what the number is now: call attempt(value)."})
     static final class StopsWhenRefused extends Base {
         StopsWhenRefused(int additions) {
             super(additions);
@@ -110,7 +116,9 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "counts an answer that comes twice twice", fails = "nothingLost")
+    @Mutant(value = "counts a duplicate response again", fails = "nothingLost", hints = {
+            "Find a response that arrives twice, or after a later request. Which request does it belong to?",
+            "Compare ticket with attempt.ticket(), and ignore the response if they differ."})
     static final class HearsTwice extends Base {
         HearsTwice(int additions) {
             super(additions);
@@ -122,7 +130,9 @@ final class LosslessMutants {
     }
 
     /** Its run never ends, and that must hide nothing. */
-    @Mutant(value = "takes every answer for its own, and its alarm rings for ever", fails = "nothingLost")
+    @Mutant(value = "takes every response for its own, and its alarm goes off forever", fails = "nothingLost", hints = {
+            "Find a response that arrives twice, or after a later request. Which request does it belong to?",
+            "Compare ticket with attempt.ticket(), and ignore the response if they differ."})
     static final class HearsTwiceAndRings extends Base {
         HearsTwiceAndRings(int additions) {
             super(additions);
@@ -135,7 +145,9 @@ final class LosslessMutants {
     }
 
     /** The retry that re-applies: it asks again, but as a new request. */
-    @Mutant(value = "asks again under a new ticket", fails = "nothingTwice")
+    @Mutant(value = "asks again under a new ticket", fails = "nothingTwice", hints = {
+            "No response came, so your client made a new attempt. What if only the response was lost?",
+            "Then the addition has been made. Call ask(): it sends the same ticket, and the store only repeats its response."})
     static final class NewTicketOnAlarm extends Base {
         NewTicketOnAlarm(int additions) {
             super(additions);
@@ -147,7 +159,9 @@ final class LosslessMutants {
     }
 
     /** The same with a fresh look at the number first. */
-    @Mutant(value = "starts anew when no answer comes", fails = "nothingTwice")
+    @Mutant(value = "starts again when no response comes", fails = "nothingTwice", hints = {
+            "No response came, so your client made a new attempt. What if only the response was lost?",
+            "Then the addition has been made. Call ask(): it sends the same ticket, and the store only repeats its response."})
     static final class StartsAnewOnAlarm extends Base {
         StartsAnewOnAlarm(int additions) {
             super(additions);
@@ -164,7 +178,53 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "never asks again", fails = "allDone")
+    @Mutant(value = "makes one addition more than it was given", fails = "nothingTwice", hints = {
+            "How many additions has the client made when left is 0?",
+            "Call attempt(value) only if left is greater than 0."})
+    static final class OneTooMany extends Base {
+        OneTooMany(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            if (done.ticket() != attempt.ticket() || left < 0) return;
+            if (done.set()) left--;
+            if (left >= 0) attempt(done.value());
+            else cancel(new Alarm());
+        }
+    }
+
+    @Mutant(value = "never stops adding", fails = "nothingTwice", hints = {
+            "How many additions has the client made when left is 0?",
+            "Call attempt(value) only if left is greater than 0."})
+    static final class AddsForever extends Base {
+        AddsForever(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            if (done.ticket() == attempt.ticket()) attempt(done.value());
+        }
+    }
+
+    @Mutant(value = "does not count a late response, but starts a new attempt because of it", fails = "nothingTwice", hints = {
+            "A late response made your client start a new attempt. What became of the attempt that was still on its way?",
+            "If ticket is not attempt.ticket(), do nothing at all: no new attempt either."})
+    static final class LateResponseStartsAnew extends Base {
+        LateResponseStartsAnew(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            if (left == 0) return;
+            if (done.ticket() == attempt.ticket()) counted(done);
+            else attempt(done.value());
+        }
+    }
+
+    @Mutant(value = "never asks again", fails = "allDone", hints = {
+            "A message was lost, and every client waits. Which node should send the next message?",
+            "The alarm goes off when no response has come for 100 ms. Call ask() there."})
     static final class NeverAsksAgain extends Base {
         NeverAsksAgain(int additions) {
             super(additions);
@@ -173,7 +233,50 @@ final class LosslessMutants {
         @Override void alarm() { }
     }
 
-    @Mutant(value = "asks for a second at most, then takes the store for dead", fails = "allDone")
+    @Mutant(value = "sends a request again once, and sets no alarm then", fails = "allDone", hints = {
+            "Your client sent its request again, and that message was lost, too. What will wake the client now?",
+            "Call ask() instead of send(…): it sets the next alarm as well."})
+    static final class AsksAgainOnce extends Base {
+        AsksAgainOnce(int additions) {
+            super(additions);
+        }
+
+        @Override void alarm() {
+            send(members().getFirst(), attempt);
+        }
+    }
+
+    @Mutant(value = "tries the same number again when refused", fails = "allDone", hints = {
+            "The store refuses the same expected number again and again. Where does it say what the number is now?",
+            "A refusal contains the current number: call attempt(value)."})
+    static final class RefusedForever extends Base {
+        RefusedForever(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            if (done.set()) super.counted(done);
+            else attempt(attempt.expected());
+        }
+    }
+
+    @Mutant(value = "sends the refused request again", fails = "allDone", hints = {
+            "The store refuses the same ticket again and again. What does it do with a ticket that it has seen?",
+            "A refused ticket stays refused. Call attempt(value): it takes a new ticket, and the current number."})
+    static final class RefusedTicketAgain extends Base {
+        RefusedTicketAgain(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            if (done.set()) super.counted(done);
+            else ask();
+        }
+    }
+
+    @Mutant(value = "retries for a second, then considers the store dead", fails = "allDone", hints = {
+            "How often did your client send its request before it gave up? Any loss rate below 100% is possible.",
+            "Do not count the alarms: call ask() at each one, until the response is there."})
     static final class LosesHope extends Base {
         private int inVain;
 
@@ -191,7 +294,9 @@ final class LosslessMutants {
         }
     }
 
-    @Mutant(value = "leaves its alarm on when done", fails = "allDone")
+    @Mutant(value = "leaves its alarm on when done", fails = "allDone", hints = {
+            "All additions are made, and the alarm still goes off. What is it waiting for?",
+            "When left is 0, call cancel(new Alarm())."})
     static final class NeverSilent extends Base {
         NeverSilent(int additions) {
             super(additions);

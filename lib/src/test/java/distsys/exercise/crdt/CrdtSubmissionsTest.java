@@ -34,7 +34,7 @@ class CrdtSubmissionsTest {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(10, "", tally(field, max)));
         table.put("hash-map", new Expected(10, "", tally(field.replace("Tree", "Hash"), max)));
-        table.put("sum", new Expected(5, "Something is counted twice", tally(field, max.replace("Math::max", "Integer::sum"))));
+        table.put("sum", new Expected(0, "Something is counted twice", tally(field, max.replace("Math::max", "Integer::sum"))));
         table.put("last-wins", new Expected(5, "Something is not counted", tally(field, "totals.putAll(theirs);")));
         table.put("deaf", new Expected(5, "Something is not counted", tally(field, "")));
         table.put("stub", new Expected(0, "not written yet", tally(field, STUB)));

@@ -33,7 +33,7 @@ final class GlobalCounterMutants {
             switch (msg) {
                 case Add(int number, int delta) -> {
                     add(delta);
-                    send(from, new AddOk(number));
+                    added(from, number);
                 }
                 case Read(int number) -> send(from, new ReadOk(number, value()));
                 case Totals news -> learn(news);
@@ -76,6 +76,10 @@ final class GlobalCounterMutants {
             spread(news);
         }
 
+        void added(NodeId client, int number) {
+            send(client, new AddOk(number));
+        }
+
         @Override protected Totals localState(boolean join) {
             return new Totals(totals);
         }
@@ -85,14 +89,19 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "adds up the totals that it hears", fails = "sum")
+    @Mutant(value = "adds up the totals that it hears", fails = "sum", hints = {
+            "A server's new total arrives, and it contains the old one. What does your server do with both?",
+            "Of two totals of the same server, keep the greater one. Do not add them up."})
     static final class MergesBySum extends Base {
         @Override void take(String who, long total) {
             if (total > totals.getOrDefault(who, 0L)) totals.merge(who, total, Long::sum);
         }
     }
 
-    @Mutant(value = "shares one number: whoever wrote last wins", fails = "sum")
+    @Mutant(value = "shares one number: the last write wins", fails = "sum", hints = {
+            "Two clients add at the same moment, at different servers. Both servers write their sum into the same number: what is left of "
+                    + "the first one?",
+            "Keep a total for each server. Only the server itself raises it, and the value is the sum of all."})
     static final class LastWriterWins extends Base {
         @Override void add(int delta) {
             long writes = totals.getOrDefault("writes", 0L) + 1;
@@ -111,14 +120,19 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "is replica number 0, as every node is that starts alone: 1 + 1 merges to 1", fails = "sum")
+    @Mutant(value = "is replica number 0, like every server that starts alone: 1 + 1 merges to 1", fails = "sum", hints = {
+            "Two servers have each added something. Under which name does your map keep each total?",
+            "Use id() as the name: two servers that share one lose the smaller total."})
     static final class NumberedByArrival extends Base {
         @Override String key(int delta) {
             return (delta < 0 ? "-" : "+") + "0";
         }
     }
 
-    @Mutant(value = "spreads what was done, not what it came to: gossip brings it several times, and it counts each time", fails = "sum")
+    @Mutant(value = "spreads what was done, not what it came to: gossip brings it several times, and it counts each time",
+            fails = "sum", hints = {
+            "Gossip brings the same message several times. What does the second one do?",
+            "Spread the new total of the server, not the amount that was added: a total may arrive again, an amount may not."})
     static final class SpreadsOperations extends Base {
         private record Added(int delta) {}
 
@@ -160,7 +174,9 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "clears the news that it has gathered when others' news arrives, and exchanges only that", fails = "sum")
+    @Mutant(value = "clears the news that it has gathered when others' news arrives, and exchanges only that", fails = "sum", hints = {
+            "News has arrived from another server. What has become of the news that this server has not sent yet?",
+            "Forget an addition that you have gathered only after you have spread it, and let localState(…) return the whole counter."})
     static final class ClearsItsDelta extends Gathers {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Totals) pending.clear();
@@ -172,7 +188,9 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "keeps what is taken away in the same map: of the totals 5 and 3 the greater wins", fails = "signed")
+    @Mutant(value = "keeps what is taken away in the same map: of the totals 5 and 3 the greater wins", fails = "signed", hints = {
+            "Add 5, then add −2. Which of the two totals, 5 and 3, is the greater one, and which the later one?",
+            "Keep two totals for each server that only grow: one for what was added, one for what was taken away."})
     static final class OneMapForBoth extends Base {
         @Override String key(int delta) {
             return "+" + id().name();
@@ -186,14 +204,18 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "only spreads: what gossip said during a cut is never said again", fails = "cut")
+    @Mutant(value = "only spreads: what gossip said during a cut is never said again", fails = "cut", hints = {
+            "spread(…) repeats news a few times and then forgets it. What if the link was cut just then?",
+            "localState(…) is what another server gets now and then, and merge(…) is where it arrives there: return the whole counter."})
     static final class OnlySpreads extends Base {
         @Override protected Totals localState(boolean join) {
             return null;
         }
     }
 
-    @Mutant(value = "replaces its state by the other's in an exchange", fails = "cut")
+    @Mutant(value = "replaces its counter by the other’s in an exchange", fails = "cut", hints = {
+            "After the partition two servers exchange their counters. What is left of the one that merge(…) finds?",
+            "In merge(…), combine both counters as you do with news: the greater total for each server."})
     static final class ReplacesInExchange extends Base {
         @Override protected void merge(Totals theirs, boolean join) {
             totals = new TreeMap<>(theirs.by());
@@ -201,12 +223,16 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "keeps its total in memory only, and begins again at 0 under its old name", fails = "crash")
+    @Mutant(value = "keeps its total in memory only, and begins again at 0 under its old name", fails = "crash", hints = {
+            "A server adds 7, answers its client and crashes. Where is the 7 when the server comes back under its old name?",
+            "Call disk().write(…) and disk().sync() before AddOk, and disk().read(…) in begin()."})
     static final class Forgets extends Base {
         @Override void save() { }
     }
 
-    @Mutant(value = "says AddOk first, and writes the sum down then", fails = "crash")
+    @Mutant(value = "says AddOk first, and writes the sum down then", fails = "crash", hints = {
+            "The server crashed between two lines of your method. The client had its AddOk; what was on the disk?",
+            "Write and sync first, and send AddOk last."})
     static final class SaysFirst extends Base {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Add(int number, int delta)) {
@@ -218,7 +244,9 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "has nothing to tell while it holds all others for dead, and exchanges only what it has told", fails = "crash")
+    @Mutant(value = "spreads nothing while it considers all others dead, and exchanges only what it has spread", fails = "crash", hints = {
+            "This server took an addition while it considered all others dead. What does it tell them when they are back?",
+            "localState(…) returns everything that this server has counted, whether or not it has been spread."})
     static final class SilentWhenAlone extends Base {
         private final Map<String, Long> told = new TreeMap<>();
 
@@ -233,18 +261,106 @@ final class GlobalCounterMutants {
         }
     }
 
-    @Mutant(value = "counts, and never tells a client so: nothing was acknowledged that could be lost", fails = "crash")
+    @Mutant(value = "counts, and never tells a client so: nothing was acknowledged that could be lost", fails = "crash", hints = {
+            "The addition is counted, and its client still waits. Which message does it wait for?",
+            "When the addition is on the disk, send the client AddOk with the number of its request."})
     static final class NeverSaysSo extends Base {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Add(_, int delta)) add(delta); else super.hear(from, msg);
         }
     }
 
-    @Mutant(value = "passes on whatever it hears, known or not: every total is always news to somebody", fails = "quiet")
+    @Mutant(value = "passes on whatever it hears, known or not", fails = "quiet", hints = {
+            "A server that hears news spreads it. When does that end?",
+            "If a message changes nothing here, it is not news: do not spread it."})
     static final class PassesOnForEver extends Base {
         @Override protected void hear(NodeId from, Object msg) {
             super.hear(from, msg);
             if (msg instanceof Totals news) tell(news);
+        }
+    }
+
+    @Mutant(value = "never spreads anything, and waits for push-pull", fails = "sum", hints = {
+            "The counters are right, but late. How often do two servers exchange their whole counters, and what is faster?",
+            "Call spread(…) with each addition, and with each piece of news from another server."})
+    static final class OnlyExchanges extends Base {
+        @Override void tell(Totals news) { }
+    }
+
+    @Mutant(value = "adds up in an int", fails = "sum", hints = {
+            "Look at the value: it is wrong by about 4 billion. Which type does your code add up in?",
+            "The sum of many int values may need a long."})
+    static final class SumsInInt extends Base {
+        @Override long value() {
+            return (int) super.value();
+        }
+    }
+
+    @Mutant(value = "answers only if the addition has changed something", fails = "signed", hints = {
+            "A client added 0. Which line of your code keeps it from getting its AddOk?",
+            "Every Add is answered. Whether it is news only decides whether you spread it."})
+    static final class AnswersOnlyNews extends Base {
+        private int delta;
+
+        @Override void add(int delta) {
+            this.delta = delta;
+            super.add(delta);
+        }
+
+        @Override void added(NodeId client, int number) {
+            if (delta != 0) super.added(client, number);
+        }
+    }
+
+    @Mutant(value = "answers when another server has the addition, too", fails = "cut", hints = {
+            "The client waits. Which message does your server wait for, and what if no other server can be reached?",
+            "Send AddOk as soon as the addition is on this server's own disk."})
+    static final class WaitsForOthers extends Base {
+        private record Keep(NodeId client, int number, Totals totals) {}
+        private record Kept(NodeId client, int number) {}
+
+        @Override void added(NodeId client, int number) {
+            for (NodeId other : members()) if (!other.equals(id())) send(other, new Keep(client, number, new Totals(totals)));
+        }
+
+        @Override protected void hear(NodeId from, Object msg) {
+            switch (msg) {
+                case Keep(NodeId client, int number, Totals theirs) -> {
+                    learn(theirs);
+                    send(from, new Kept(client, number));
+                }
+                case Kept(NodeId client, int number) -> send(client, new AddOk(number));
+                default -> super.hear(from, msg);
+            }
+        }
+    }
+
+    @Mutant(value = "writes and never syncs", fails = "crash", hints = {
+            "The server had written the addition to its disk, and it was lost in the crash. What was missing?",
+            "Call disk().sync() after disk().write(…), and before you send AddOk."})
+    static final class NeverSyncs extends Base {
+        @Override void save() {
+            disk().write("totals", Map.copyOf(totals));
+        }
+    }
+
+    @Mutant(value = "tells another server every second what it has", fails = "quiet", hints = {
+            "All servers know everything, and yours still sends its counter every second. What for?",
+            "spread(…) and push-pull already reach every server. You need no timer of your own."})
+    static final class TellsEverySecond extends Base {
+        private record Again() {}
+
+        @Override protected void begin() {
+            after(seconds(1), new Again());
+        }
+
+        @Override protected void hear(NodeId from, Object msg) {
+            if (!(msg instanceof Again)) {
+                super.hear(from, msg);
+                return;
+            }
+            send(anyPeer(), new Totals(totals));
+            after(seconds(1), new Again());
         }
     }
 }

@@ -39,7 +39,10 @@ final class TallyMutants {
         }
     }
 
-    @Mutant(value = "adds up what it hears, as if totals were amounts", fails = "nothingTwice")
+    @Mutant(value = "adds up what it hears, as if totals were amounts", fails = "nothingTwice", hints = {
+            "The same totals arrive twice. What does your merge(…) do with them the second time?",
+            "A total is not an amount: it contains everything that its server has added before. Of two totals of one server, keep the "
+                    + "greater."})
     static final class MergesBySum extends Base {
         MergesBySum(NodeId me) {
             super(me);
@@ -50,7 +53,9 @@ final class TallyMutants {
         }
     }
 
-    @Mutant(value = "takes whatever it hears last, also an old total of its own", fails = "nothingLost")
+    @Mutant(value = "takes whatever it hears last, even an old total of its own", fails = "nothingLost", hints = {
+            "A late message has made a total smaller. Which of two totals of the same server is the later one?",
+            "Totals only grow: in merge(…), keep the greater one for each server, your own included."})
     static final class LastWriterWins extends Base {
         LastWriterWins(NodeId me) {
             super(me);
@@ -61,14 +66,19 @@ final class TallyMutants {
         }
     }
 
-    @Mutant(value = "numbers copies in the order in which they arrive: everybody is number 0, and 1 + 1 merges to 1", fails = "nothingLost")
+    @Mutant(value = "numbers servers in the order in which they arrive: each is number 0, and 1 + 1 merges to 1",
+            fails = "nothingLost", hints = {
+            "Two servers have each added something. Under which name does each copy keep its own total?",
+            "Keep a total for each server, under the name that the constructor gets: me."})
     static final class NumberedByArrival extends Base {
         NumberedByArrival(NodeId me) {
             super(NodeId.of(0));
         }
     }
 
-    @Mutant(value = "has one number and keeps the greater", fails = "nothingLost")
+    @Mutant(value = "has one number and keeps the greater", fails = "nothingLost", hints = {
+            "Two servers add 1 at the same time. What do they send each other, and what does each copy show afterwards?",
+            "One number is not enough: keep one for each server, and let value() add them up."})
     static final class OneNumber extends Base {
         OneNumber(NodeId me) {
             super(me);
@@ -81,7 +91,9 @@ final class TallyMutants {
         }
     }
 
-    @Mutant(value = "tells others its last amount, not its total", fails = "nothingLost")
+    @Mutant(value = "tells others its last amount, not its total", fails = "nothingLost", hints = {
+            "Messages overtake each other. What does the other copy know if it gets only your latest message?",
+            "totals() contains everything that this server has ever added, not only its last addition."})
     static final class TellsAmounts extends Base {
         private int last;
 
@@ -99,7 +111,9 @@ final class TallyMutants {
         }
     }
 
-    @Mutant(value = "adds to everybody's total", fails = "nothingTwice")
+    @Mutant(value = "adds to every server’s total", fails = "nothingTwice", hints = {
+            "This server has added something. Whose total has grown in your map?",
+            "add(…) raises the total of me, and no other."})
     static final class AddsToAll extends Base {
         AddsToAll(NodeId me) {
             super(me);
@@ -108,6 +122,62 @@ final class TallyMutants {
 
         @Override public void add(int amount) {
             totals.replaceAll((_, total) -> total + amount);
+        }
+    }
+
+    @Mutant(value = "tells others only its own total", fails = "nothingLost", hints = {
+            "This copy has heard of additions that another server made. Does it pass them on?",
+            "totals() contains a number for each server that this copy knows to have added something, not only for me."})
+    static final class TellsOnlyItsOwn extends Base {
+        TellsOnlyItsOwn(NodeId me) {
+            super(me);
+        }
+
+        @Override public Map<NodeId, Integer> totals() {
+            return Map.of(me, totals.getOrDefault(me, 0));
+        }
+    }
+
+    @Mutant(value = "keeps its own total apart, and counts it again when others tell it", fails = "nothingTwice", hints = {
+            "Another copy tells this server what this server has added itself. Where does your merge(…) put that?",
+            "If you keep your own total apart from the others, leave out the entry of me in merge(…), or in value()."})
+    static final class CountsItselfTwice extends Base {
+        private int own;
+
+        CountsItselfTwice(NodeId me) {
+            super(me);
+        }
+
+        @Override public void add(int amount) {
+            own += amount;
+        }
+
+        @Override public int value() {
+            return own + super.value();
+        }
+
+        @Override public Map<NodeId, Integer> totals() {
+            var all = new TreeMap<>(totals);
+            all.put(me, own);
+            return all;
+        }
+    }
+
+    @Mutant(value = "tells only totals that have changed since it was last asked", fails = "nothingLost", hints = {
+            "Messages overtake each other, and one may never arrive. What is missing in your latest message?",
+            "totals() contains a number for each server that this copy knows to have added something, changed or not."})
+    static final class TellsOnlyNews extends Base {
+        private Map<NodeId, Integer> told = Map.of();
+
+        TellsOnlyNews(NodeId me) {
+            super(me);
+        }
+
+        @Override public Map<NodeId, Integer> totals() {
+            var news = new TreeMap<>(totals);
+            news.entrySet().removeAll(told.entrySet());
+            told = Map.copyOf(totals);
+            return news;
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Wrong failure detectors. */
-@Mutants(value = "14-detector", shows = {"a false alarm", "a crash", "a step forth", "a step back"})
+@Mutants(value = "14-detector", shows = {"a false alarm", "a crash", "a step forward", "a step back"})
 final class DetectorMutants {
 
     private DetectorMutants() {}
@@ -51,7 +51,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "waits for 2.2 times the mean gap, whatever the budget is", fails = "withinBudget")
+    @Mutant(value = "waits for 2.2 times the mean gap, whatever the budget is", fails = "withinBudget", hints = {
+            "The constructor is told a budget. Does your timeout depend on it?",
+            "Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that 5% of them exceed; with 0.4, that 40% "
+                    + "exceed."})
     static final class TwiceTheMean extends Base {
         TwiceTheMean(double budget) {
             super(budget);
@@ -62,7 +65,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "treats a time-out as proof of a crash: dead is dead", fails = "takenBack")
+    @Mutant(value = "treats a timeout as proof of a crash: dead is dead", fails = "takenBack", hints = {
+            "The process was suspected, and then it sent a heartbeat. Is it dead?",
+            "A timeout proves nothing. Record every heartbeat, above all one from a process that you suspect, and answer "
+                    + "suspects(…) from the last heartbeat alone."})
     static final class DeadIsDead extends Base {
         private boolean dead;
 
@@ -76,7 +82,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "does not hear heartbeats of a process that it suspects", fails = "takenBack")
+    @Mutant(value = "does not hear heartbeats of a process that it suspects", fails = "takenBack", hints = {
+            "The process was suspected, and then it sent a heartbeat. Is it dead?",
+            "A timeout proves nothing. Record every heartbeat, above all one from a process that you suspect, and answer "
+                    + "suspects(…) from the last heartbeat alone."})
     static final class Deaf extends Base {
         Deaf(double budget) {
             super(budget);
@@ -87,7 +96,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "takes a suspicion back only after the third heartbeat", fails = "takenBack")
+    @Mutant(value = "takes a suspicion back only after the third heartbeat", fails = "takenBack", hints = {
+            "The process was suspected, and then it sent a heartbeat. How many heartbeats does your detector need before it "
+                    + "believes it?",
+            "One heartbeat is enough: it takes back every suspicion immediately."})
     static final class Grudging extends Base {
         private int owed;
 
@@ -106,7 +118,9 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "suspects at any silence until it has seen enough gaps", fails = "takenBack")
+    @Mutant(value = "suspects at any silence until it has seen enough gaps", fails = "takenBack", hints = {
+            "How much does your detector know about this network after one or two heartbeats? And what does it answer then?",
+            "While it has seen fewer than ten gaps, suspects(…) returns false."})
     static final class SuspectsStrangers extends Base {
         SuspectsStrangers(double budget) {
             super(budget);
@@ -117,7 +131,48 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "never waits less than a quarter of a second", fails = "inTime")
+    @Mutant(value = "suspects as soon as it has seen three gaps", fails = "takenBack", hints = {
+            "How many gaps had your detector seen when it suspected the process?",
+            "Three gaps say little about a network. Return false until you have seen ten."})
+    static final class Hurried extends Base {
+        Hurried(double budget) {
+            super(budget);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            return gaps.size() >= 3 && time(now) - last > timeout();
+        }
+    }
+
+    @Mutant(value = "allows for 5% of the heartbeats, whatever the budget is", fails = "inTime", hints = {
+            "The constructor is told a budget. Does your timeout depend on it?",
+            "Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that 5% of them exceed; with 0.4, that 40% "
+                    + "exceed."})
+    static final class AlwaysFive extends Base {
+        AlwaysFive(double budget) {
+            super(0.05);
+        }
+    }
+
+    @Mutant(value = "waits for the mean gap and two standard deviations, whatever the budget is", fails = "inTime", hints = {
+            "The constructor is told a budget. Does your timeout depend on it?",
+            "Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that 5% of them exceed; with 0.4, that 40% "
+                    + "exceed."})
+    static final class TwoDeviations extends Base {
+        TwoDeviations(double budget) {
+            super(budget);
+        }
+
+        @Override long timeout() {
+            double mean = gaps.stream().mapToLong(g -> g).average().orElseThrow();
+            double variance = gaps.stream().mapToDouble(g -> (g - mean) * (g - mean)).average().orElseThrow();
+            return (long) (mean + 2 * Math.sqrt(variance));
+        }
+    }
+
+    @Mutant(value = "never waits less than a quarter of a second", fails = "inTime", hints = {
+            "How often do heartbeats arrive on this network? And what is the shortest timeout that your detector can have?",
+            "Leave out any smallest value in milliseconds: where heartbeats come every 10 ms, 250 ms is an age."})
     static final class AtLeast extends Base {
         AtLeast(double budget) {
             super(budget);
@@ -128,7 +183,9 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "waits for the mean gap", fails = "withinBudget")
+    @Mutant(value = "waits for the mean gap", fails = "withinBudget", hints = {
+            "How many of all gaps are longer than the mean one? How many may be longer than your timeout?",
+            "Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that 5% of them exceed."})
     static final class MeanGap extends Base {
         MeanGap(double budget) {
             super(budget);
@@ -139,7 +196,9 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "learns only from gaps that were not suspected", fails = "withinBudget")
+    @Mutant(value = "learns only from gaps that were not suspected", fails = "withinBudget", hints = {
+            "Your detector suspected a process, and then a heartbeat arrived. What did it learn from that long gap?",
+            "Record every gap, above all those during which you suspected. Otherwise you learn only from the punctual heartbeats."})
     static final class Survivors extends Base {
         Survivors(double budget) {
             super(budget);
@@ -150,7 +209,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "takes the budget for the share that does not exceed", fails = "withinBudget")
+    @Mutant(value = "takes the budget for the share that does not exceed", fails = "withinBudget", hints = {
+            "How many of the gaps that you have seen are longer than your timeout? How many may be?",
+            "A budget of 0.05 means that 5% of the gaps may be longer than the timeout, and 95% are shorter. Yours is the other "
+                    + "way round."})
     static final class OtherTail extends Base {
         OtherTail(double budget) {
             super(budget);
@@ -161,7 +223,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "a fixed time-out of 110 ms", fails = "withinBudget")
+    @Mutant(value = "a fixed timeout of 110 ms", fails = "withinBudget", hints = {
+            "How long are the gaps on this network? Your detector has seen dozens of them.",
+            "A fixed timeout fits one network only. Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that "
+                    + "5% of them exceed."})
     static final class Hasty extends Base {
         Hasty(double budget) {
             super(budget);
@@ -172,7 +237,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "a fixed time-out of a second", fails = "inTime")
+    @Mutant(value = "a fixed timeout of a second", fails = "inTime", hints = {
+            "How often do heartbeats arrive on this network, and how long does your detector wait?",
+            "A fixed timeout fits one network only. Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that "
+                    + "5% of them exceed."})
     static final class Fixed extends Base {
         Fixed(double budget) {
             super(budget);
@@ -183,7 +251,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "waits twice the longest gap ever seen", fails = "inTime")
+    @Mutant(value = "waits twice the longest gap ever seen", fails = "inTime", hints = {
+            "How many gaps were longer than your timeout? How many may be, with this budget?",
+            "The longest gap ever seen is too careful. Use up the budget: with 0.05, the timeout is the gap that 5% of all gaps "
+                    + "exceed."})
     static final class Longest extends Base {
         Longest(double budget) {
             super(budget);
@@ -194,7 +265,9 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "never suspects", fails = "inTime")
+    @Mutant(value = "never suspects", fails = "inTime", hints = {
+            "The process has crashed. What would have to happen for your detector to notice?",
+            "Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap that 5% of them exceed."})
     static final class Trusting extends Base {
         Trusting(double budget) {
             super(budget);
@@ -205,7 +278,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "doubles its time-out at each false alarm, and never comes back", fails = "inTime")
+    @Mutant(value = "doubles its timeout at each false alarm, and never comes back", fails = "inTime", hints = {
+            "What makes your timeout longer? And what makes it shorter again?",
+            "Compute the timeout from the gaps each time. Sort the gaps seen so far. With a budget of 0.05, the timeout is the gap "
+                    + "that 5% of them exceed."})
     static final class BacksOff extends Base {
         private long timeout = 100;
 
@@ -223,7 +299,10 @@ final class DetectorMutants {
         }
     }
 
-    @Mutant(value = "measures with the wall clock", fails = "steady")
+    @Mutant(value = "measures with the wall clock", fails = "steady", hints = {
+            "The heartbeats arrived at the same moments in both runs. What else does your detector look at?",
+            "now.wall() is the time of day, which people and time servers set. Take both times from now.steady(): that of the last "
+                    + "heartbeat and the present one."})
     static final class WallClock extends Base {
         WallClock(double budget) {
             super(budget);
@@ -235,7 +314,10 @@ final class DetectorMutants {
     }
 
     @Mutant(value = "measures gaps with the steady clock and silence with the wall clock's difference to the last heartbeat",
-            fails = "steady")
+            fails = "steady", hints = {
+            "The heartbeats arrived at the same moments in both runs. What else does your detector look at?",
+            "now.wall() is the time of day, which people and time servers set. Take both times from now.steady(): that of the last "
+                    + "heartbeat and the present one."})
     static final class Mixed extends Base {
         private long lastWall;
 

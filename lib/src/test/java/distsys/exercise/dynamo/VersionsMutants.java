@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Wrong answers to 56-versions. */
-@Mutants(value = "56-versions", shows = {"two versions", "two versions on copies that meet", "news that came again"})
+@Mutants(value = "56-versions", shows = {"two versions", "two versions on servers that meet", "news that came again"})
 final class VersionsMutants {
 
     private VersionsMutants() {}
@@ -51,7 +51,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "the last writer wins", fails = "concurrent")
+    @Mutant(value = "the last writer wins", fails = "concurrent", hints = {
+            "Which versions had this customer seen? And which of them did the write remove?",
+            "A customer who had not seen a version cannot have meant to replace it. Both stay."})
     static final class LastWins extends Base {
         LastWins(String server) { super(server); }
 
@@ -61,7 +63,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "keeps what was replaced", fails = "replaces")
+    @Mutant(value = "keeps what was replaced", fails = "replaces", hints = {
+            "The customer had read the old version before writing the new one. Why is the old one still there?",
+            "Remove a version if seen.of(version.server()) >= version.number()."})
     static final class KeepsAll extends Base {
         KeepsAll(String server) { super(server); }
 
@@ -70,7 +74,21 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "counts on from what the customer had seen", fails = "concurrent")
+    @Mutant(value = "compares numbers as objects, which Java keeps for small ones only", fails = "replaces", hints = {
+            "The server had taken many writes by then. What does == compare if both sides are an Integer?",
+            "Compare them as int: seen.of(version.server()) >= version.number()."})
+    static final class ByIdentity extends Base {
+        ByIdentity(String server) { super(server); }
+
+        @Override boolean has(Seen seen, Version version) {
+            Integer known = seen.of(version.server()), number = version.number();
+            return known > number || known == number;
+        }
+    }
+
+    @Mutant(value = "counts on from what the customer had seen", fails = "concurrent", hints = {
+            "Two customers wrote through the same server. Which numbers did their versions get?",
+            "Count this server's writes, not what the customer had seen: every write gets a number that none had before."})
     static final class CountsFromSeen extends Base {
         CountsFromSeen(String server) { super(server); }
 
@@ -79,7 +97,21 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "counts reads, too", fails = "concurrent")
+    @Mutant(value = "keeps one version of each value", fails = "concurrent", hints = {
+            "Two customers wrote the same value without knowing of each other. How many versions are there?",
+            "A version is its server and its number. Two versions with equal values are still two."})
+    static final class OneOfEach extends Base {
+        OneOfEach(String server) { super(server); }
+
+        @Override public void write(Object value, Seen seen) {
+            super.write(value, seen);
+            for (int i = versions.size() - 2; i >= 0; i--) if (versions.get(i).value().equals(value)) versions.remove(i);
+        }
+    }
+
+    @Mutant(value = "counts reads, too", fails = "concurrent", hints = {
+            "versions() says what the writer of each version had seen. Can that change later?",
+            "Return each version with the seen that its write(…) came with."})
     static final class CountsReads extends Base {
         CountsReads(String server) { super(server); }
 
@@ -92,7 +124,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "compares the clocks beside the versions, as the paper does", fails = "concurrent")
+    @Mutant(value = "compares the clocks beside the versions, as the paper does", fails = "concurrent", hints = {
+            "Each new version contains the server's latest number. Does that mean that its writer had seen the write before it?",
+            "Compare a version's server and number with what the other one's writer had seen, not clock with clock."})
     static final class PlainClocks extends Base {
         PlainClocks(String server) { super(server); }
 
@@ -103,7 +137,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "puts the others' versions in the place of its own", fails = "meet")
+    @Mutant(value = "puts the others' versions in the place of its own", fails = "meet", hints = {
+            "What did this server have before it heard from the other one?",
+            "Put both lists together, and then remove what was replaced."})
     static final class TakesTheirs extends Base {
         TakesTheirs(String server) { super(server); }
 
@@ -112,7 +148,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "takes back what was replaced here", fails = "meet")
+    @Mutant(value = "takes back what was replaced here", fails = "late", hints = {
+            "The other server sent a version that had been replaced here. How can you tell?",
+            "Leave out a version if some b is here with b.seen().of(version.server()) >= version.number()."})
     static final class TakesBack extends Base {
         TakesBack(String server) { super(server); }
 
@@ -125,7 +163,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "does not drop what the others have replaced", fails = "meet")
+    @Mutant(value = "does not drop what the others have replaced", fails = "meet", hints = {
+            "The other server sent a version whose writer had seen yours. What happens to yours?",
+            "Compare both ways: what arrives can replace what is here, too."})
     static final class KeepsOwn extends Base {
         KeepsOwn(String server) { super(server); }
 
@@ -136,7 +176,9 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "keeps clocks short: the two servers that wrote most", fails = "meet")
+    @Mutant(value = "keeps clocks short: the two servers that wrote most", fails = "meet", hints = {
+            "What had the writer of this version seen, and what does the version say about it?",
+            "Keep seen as it came. An entry that is left out makes a replaced version look new."})
     static final class ShortClocks extends Base {
         ShortClocks(String server) { super(server); }
 
@@ -148,16 +190,18 @@ final class VersionsMutants {
         }
     }
 
-    @Mutant(value = "has a version twice that it hears twice", fails = "late")
+    @Mutant(value = "does not notice that it has a version already", fails = "late", hints = {
+            "The same version arrived a second time. How often is it in your list?",
+            "Add a version only if the list does not contain it yet."})
     static final class Twice extends Base {
-        private List<Version> before = List.of();
-
         Twice(String server) { super(server); }
 
         @Override public void merge(List<Version> theirs) {
-            if (theirs.equals(before) && !theirs.isEmpty()) versions.add(theirs.getFirst());
-            else super.merge(theirs);
-            before = List.copyOf(theirs);
+            for (Version v : theirs) {
+                if (versions.stream().anyMatch(w -> has(w.seen(), v))) continue;
+                versions.removeIf(w -> has(v.seen(), w));
+                versions.add(v);
+            }
         }
     }
 }

@@ -10,12 +10,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Wrong echo servers. */
-@Mutants(value = "02-echo", mechanical = false, shows = {"a request that comes again", "a lost answer", "several clients"})
+@Mutants(value = "02-echo", mechanical = false, shows = {"a request that comes again", "a lost response", "several clients"})
 final class EchoMutants {
 
     private EchoMutants() {}
 
-    @Mutant(value = "counts its answers itself instead of naming the request", fails = "namesTheRequest")
+    @Mutant(value = "counts its answers itself instead of naming the request", fails = "namesTheRequest", hints = {
+            "The client takes a response for the response to the request that it names. Which request does yours name?",
+            "Do not count yourself: the number is ask.msgId()."})
     static final class CountsItself extends Node<Echo> {
         int answers = 0;
 
@@ -24,28 +26,36 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "names the request before", fails = "namesTheRequest")
+    @Mutant(value = "names the request before", fails = "namesTheRequest", hints = {
+            "The client takes a response for the response to the request that it names. Which request does yours name?",
+            "Do not count yourself: the number is ask.msgId()."})
     static final class OffByOne extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             send(from, new EchoOk(ask.msgId() - 1, ask.echo()));
         }
     }
 
-    @Mutant(value = "sends back the request itself", fails = "namesTheRequest")
+    @Mutant(value = "sends back the request itself", fails = "namesTheRequest", hints = {
+            "What did your server send: an Echo or an EchoOk?",
+            "Send new EchoOk(ask.msgId(), ask.echo())."})
     static final class SendsItBack extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
-            if (ask.echo().equals("")) send(from, ask); else send(from, new EchoOk(ask.msgId(), ask.echo()));
+            send(from, ask);
         }
     }
 
-    @Mutant(value = "answers everyone else's request, too: all hear each answer", fails = "onlyWhoAsked")
+    @Mutant(value = "answers everyone else's request, too: all hear each answer", fails = "onlyWhoAsked", hints = {
+            "Which of the clients that got a response had sent this request?",
+            "Send the response to from, and to no other node."})
     static final class TellsAll extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             for (NodeId peer : peers()) send(peer, new EchoOk(ask.msgId(), ask.echo()));
         }
     }
 
-    @Mutant(value = "answers who asked before", fails = "onlyWhoAsked")
+    @Mutant(value = "answers who asked before", fails = "onlyWhoAsked", hints = {
+            "The response went to a client that had sent another request. Who sent this one?",
+            "The sender is the parameter from. It can be another client each time."})
     static final class AnswersThePrevious extends Node<Echo> {
         NodeId previous;
 
@@ -55,7 +65,9 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "answers twice, against loss", fails = "onlyWhoAsked")
+    @Mutant(value = "answers twice, against loss", fails = "onlyWhoAsked", hints = {
+            "The server sends two responses to one request. Who sends the request again if the response is lost?",
+            "Send one EchoOk per call of receive: the client takes care of losses."})
     static final class AnswersTwice extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             send(from, new EchoOk(ask.msgId(), ask.echo()));
@@ -63,28 +75,36 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "trims what it is told", fails = "unchanged")
+    @Mutant(value = "trims what it is told", fails = "unchanged", hints = {
+            "Compare the two texts character by character. Where did the blanks go?",
+            "Pass on ask.echo() itself, without working on it."})
     static final class Trims extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             send(from, new EchoOk(ask.msgId(), ask.echo() instanceof String text ? text.strip() : ask.echo()));
         }
     }
 
-    @Mutant(value = "turns whatever it is told into a text", fails = "unchanged")
+    @Mutant(value = "turns whatever it is told into a text", fails = "unchanged", hints = {
+            "Look at the quotation marks: the client sent no text, and got one. Where did that happen?",
+            "echo is an Object. Pass on ask.echo() itself instead of a text made from it."})
     static final class AsText extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
-            send(from, new EchoOk(ask.msgId(), ask.echo().toString()));
+            send(from, new EchoOk(ask.msgId(), String.valueOf(ask.echo())));
         }
     }
 
-    @Mutant(value = "knows whole numbers only", fails = "unchanged")
+    @Mutant(value = "knows whole numbers only", fails = "unchanged", hints = {
+            "Compare the two numbers. What is missing from yours?",
+            "Pass on ask.echo() itself: as a whole number it loses its fraction."})
     static final class WholeNumbers extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             send(from, new EchoOk(ask.msgId(), ask.echo() instanceof Number number ? (Object) number.longValue() : ask.echo()));
         }
     }
 
-    @Mutant(value = "has an answer to texts, numbers and lists only", fails = "answered")
+    @Mutant(value = "has an answer to texts, numbers and lists only", fails = "answered", hints = {
+            "What kind of value is the echo in this request? Which kinds does your server answer?",
+            "JSON also holds true, false, null and objects. Pass on ask.echo() without looking at its type."})
     static final class SomeKinds extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             Object echo = ask.echo();
@@ -92,7 +112,9 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "answers a hundred requests, and then no more", fails = "answered")
+    @Mutant(value = "answers a hundred requests, and then no more", fails = "answered", hints = {
+            "How many requests had your server answered by then? What ran out?",
+            "The server needs no memory: leave out whatever counts or collects requests."})
     static final class Tires extends Node<Echo> {
         int left = 100;
 
@@ -101,7 +123,9 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "answers a request once, also if the answer was lost", fails = "answered")
+    @Mutant(value = "answers a request once, even if the response was lost", fails = "answered", hints = {
+            "The server had answered this request before. Did the response reach the client?",
+            "A client that sends a request again has not heard your response. Answer every request that arrives."})
     static final class OnlyOnce extends Node<Echo> {
         record Asked(NodeId by, int msgId) {}
 
@@ -112,10 +136,48 @@ final class EchoMutants {
         }
     }
 
-    @Mutant(value = "has nothing to say to an empty text", fails = "answered")
+    @Mutant(value = "answers each number once, whichever client used it", fails = "answered", hints = {
+            "Your server has answered a request with this number before. Is this the same one, and did the response arrive?",
+            "Each client counts from 1, and repeats what was not answered. Remember no numbers: answer every request that arrives."})
+    static final class OnePerNumber extends Node<Echo> {
+        final Set<Integer> answered = new HashSet<>();
+
+        @Override protected void receive(NodeId from, Echo ask) {
+            if (answered.add(ask.msgId())) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "sends nothing", fails = "answered", hints = {
+            "receive(from, ask) is called for each request that arrives. What does your server send there?",
+            "send(to, message) sends a message to a node."})
+    static final class Silent extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) { }
+    }
+
+    @Mutant(value = "has nothing to say to null", fails = "answered", hints = {
+            "What is the echo in this request?",
+            "JSON can hold null, so null is an echo like any other."})
+    static final class SilentOnNull extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            if (ask.echo() != null) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "adds words of its own", fails = "unchanged", hints = {
+            "What is in your response that was not in the request?",
+            "Pass on ask.echo() itself, and nothing else."})
+    static final class AddsWords extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            send(from, new EchoOk(ask.msgId(), "echo: " + ask.echo()));
+        }
+    }
+
+    @Mutant(value = "has nothing to say to an empty text", fails = "answered", hints = {
+            "What is the echo in this request?",
+            "An empty text is an echo like any other."})
     static final class SilentWhenEmpty extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
-            if (!ask.echo().equals("")) send(from, new EchoOk(ask.msgId(), ask.echo()));
+            if (!"".equals(ask.echo())) send(from, new EchoOk(ask.msgId(), ask.echo()));
         }
     }
 }

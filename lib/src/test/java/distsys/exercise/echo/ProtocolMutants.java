@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /** A right node of lines and wrong ones. */
 @Mutants(value = "02-protocol", shows = {
-        "a second init", "a request that wants no answer", "a line that is no message", "a malformed request",
-        "a compare-and-set that is done", "a refusal", "a silent store", "an answer of the store that comes too late"})
+        "a second init", "a request that wants no response", "a line that is no message", "a malformed request",
+        "a compare-and-set that is done", "a refusal", "a silent store", "a response from the store that comes too late"})
 final class ProtocolMutants {
 
     private ProtocolMutants() {}
@@ -99,7 +99,9 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "answers init twice", fails = "initOnce")
+    @Mutant(value = "answers init twice", fails = "initOnce", hints = {
+            "How does your node know that init has come before?",
+            "me is null until the first init. After that, answer with error(e, 12, …)."})
     static final class InitTwice extends Base {
         @Override List<String> init(Envelope e) {
             me = (String) e.body().get("node_id");
@@ -107,7 +109,9 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "answers init with ok", fails = "initOnce")
+    @Mutant(value = "answers init with ok", fails = "initOnce", hints = {
+            "Which type does the table ask for in the response to init?",
+            "reply(e, \"init_ok\")"})
     static final class WrongWelcome extends Base {
         @Override List<String> init(Envelope e) {
             if (me != null) return error(e, 12);
@@ -116,21 +120,27 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "replies without in_reply_to", fails = "answeredOnce")
+    @Mutant(value = "replies without in_reply_to", fails = "answeredOnce", hints = {
+            "How does the client find out which of its requests your message answers?",
+            "Use reply(…) or error(…) with the client's request: they set in_reply_to."})
     static final class WithoutReplyTo extends Base {
         @Override List<String> echo(Envelope e) {
             return List.of(Envelope.line(me, e.src(), "type", "echo_ok", "echo", e.body().get("echo")));
         }
     }
 
-    @Mutant(value = "leaves in_reply_to out of errors", fails = "answeredOnce")
+    @Mutant(value = "leaves in_reply_to out of errors", fails = "answeredOnce", hints = {
+            "How does the client find out which of its requests your message answers?",
+            "Use reply(…) or error(…) with the client's request: they set in_reply_to."})
     static final class ErrorsWithout extends Base {
         @Override List<String> error(Envelope request, Object code) {
             return List.of(Envelope.line(me, request.src(), "type", "error", "code", code));
         }
     }
 
-    @Mutant(value = "names its own number instead of the client's", fails = "answeredOnce")
+    @Mutant(value = "names its own number instead of the client's", fails = "answeredOnce", hints = {
+            "Which number is in in_reply_to: the client's, or that of your node's request to the store?",
+            "Look up the client's request in serving, and reply to that."})
     static final class OwnNumber extends Base {
         @Override List<String> answered(Envelope e) {
             Envelope request = served(e.inReplyTo());
@@ -139,28 +149,65 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "says that it is late, and passes the answer on when it comes after all", fails = "answeredOnce")
+    @Mutant(value = "says that it is late, and passes the answer on when it comes after all", fails = "answeredOnce", hints = {
+            "The client had been told that the store was late. Then the store's response came. Does any client still wait for it?",
+            "Take the request out of serving when you answer it: serving.remove(…) returns it, or null."})
     static final class AnswersAfterAll extends Base {
         @Override Envelope served(long call) {
             return serving.get(call);
         }
     }
 
-    @Mutant(value = "leaves a client waiting when the store is silent", fails = "answeredOnce")
+    @Mutant(value = "ignores whatever has no msg_id, and so the responses, too", fails = "answeredOnce", hints = {
+            "The store has responded, and the client got nothing. Does a response have a msg_id?",
+            "Look at inReplyTo() first: only a message without it is a request, and needs a msg_id."})
+    static final class DropsResponses extends Base {
+        @Override List<String> answered(Envelope e) {
+            return e.msgId() == null ? List.of() : super.answered(e);
+        }
+    }
+
+    @Mutant(value = "knows the store's cas_ok only, and ignores its errors", fails = "answeredOnce", hints = {
+            "The store refused, and the client got nothing. Which type does a refusal have?",
+            "Whatever has an inReplyTo() is a response, whether its type is cas_ok or error: pass it to answered(e)."})
+    static final class DropsRefusals extends Base {
+        @Override List<String> answered(Envelope e) {
+            return e.type().equals("cas_ok") ? super.answered(e) : List.of();
+        }
+    }
+
+    @Mutant(value = "takes any response from the store for the one to its oldest request", fails = "answeredOnce", hints = {
+            "Two requests were with the store. Which of them did it answer first?",
+            "e.inReplyTo() is the number of your node's request: look it up in serving."})
+    static final class AnswersTheOldest extends Base {
+        @Override List<String> answered(Envelope e) {
+            var oldest = ((TreeMap<Long, Envelope>) serving).pollFirstEntry();
+            if (oldest == null) return List.of();
+            return e.type().equals("error") ? refused(oldest.getValue(), e) : reply(oldest.getValue(), "cas_ok");
+        }
+    }
+
+    @Mutant(value = "leaves a client waiting when the store is silent", fails = "answeredOnce", hints = {
+            "The store is late. What does the client hear?",
+            "late(msgId) must answer the request in serving with an error."})
     static final class SaysNothing extends Base {
-        @Override List<String> unheard(Envelope request) {
+        @Override public List<String> late(long msgId) {
             return List.of();
         }
     }
 
-    @Mutant(value = "answers what wants no answer", fails = "answeredOnce")
+    @Mutant(value = "answers what wants no answer", fails = "answeredOnce", hints = {
+            "Does this request have a msg_id? What does the table say about that?",
+            "Return List.of() if msgId() and inReplyTo() are both null."})
     static final class AnswersUnasked extends Base {
         @Override List<String> unasked(Envelope e) {
             return List.of(Envelope.line(me, e.src(), "type", "echo_ok", "in_reply_to", 0, "echo", "?"));
         }
     }
 
-    @Mutant(value = "echoes in capitals", fails = "answeredOnce")
+    @Mutant(value = "echoes in capitals", fails = "answeredOnce", hints = {
+            "Compare the two echoes letter by letter.",
+            "Pass on e.body().get(\"echo\") itself."})
     static final class Shouts extends Base {
         @Override List<String> echo(Envelope e) {
             if (!e.body().containsKey("echo")) return error(e, 12);
@@ -168,14 +215,18 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "turns whatever it echoes into a text", fails = "answeredOnce")
+    @Mutant(value = "turns whatever it echoes into a text", fails = "answeredOnce", hints = {
+            "Look at the echo that was sent: is it a text?",
+            "Pass on e.body().get(\"echo\") itself: it can be a number, a list, true and more."})
     static final class EchoesTexts extends Base {
         @Override List<String> echo(Envelope e) {
             return e.body().containsKey("echo") ? reply(e, "echo_ok", "echo", e.body().get("echo").toString()) : error(e, 12);
         }
     }
 
-    @Mutant(value = "keeps the numbers that it has answered, whoever used them", fails = "answeredOnce")
+    @Mutant(value = "keeps the numbers that it has answered, whoever used them", fails = "answeredOnce", hints = {
+            "Has this client used the number before, or was it another one?",
+            "Each client counts for itself. Remember no numbers of clients."})
     static final class NumbersOfAll extends Base {
         private final java.util.Set<Long> known = new java.util.TreeSet<>();
 
@@ -184,14 +235,18 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "complains of an unknown type though nobody waits for an answer", fails = "answeredOnce")
+    @Mutant(value = "complains of an unknown type though nobody waits for an answer", fails = "answeredOnce", hints = {
+            "Does this request have a msg_id? What does the table say about that?",
+            "Return List.of() if msgId() and inReplyTo() are both null."})
     static final class ComplainsUnasked extends Base {
         @Override List<String> unasked(Envelope e) {
             return e.type().equals("dance") ? List.of(Envelope.line(me, e.src(), "type", "error", "code", 10)) : List.of();
         }
     }
 
-    @Mutant(value = "prints a log line on stdout", fails = "messagesOnly")
+    @Mutant(value = "prints a log line on stdout", fails = "messagesOnly", hints = {
+            "Who reads the lines that hear returns?",
+            "Every line that hear returns goes to stdout. Print your own notes with System.err.println."})
     static final class LogsOnStdout extends Base {
         @Override List<String> echo(Envelope e) {
             var lines = new ArrayList<>(super.echo(e));
@@ -200,93 +255,137 @@ final class ProtocolMutants {
         }
     }
 
-    @Mutant(value = "forgets its name", fails = "messagesOnly")
-    static final class Anonymous extends Base {
-        @Override List<String> cas(Envelope e) {
-            serving.put(++calls, e);
-            return List.of(Envelope.line("", "lin-kv", "type", "cas", "msg_id", calls, "key", e.body().get("key"), "from", e.body()
-                    .get("from"), "to", e.body().get("to")));
+    @Mutant(value = "takes the name of the client that sent init for its own", fails = "messagesOnly", hints = {
+            "Whose name is in src? Look at what init says.",
+            "The node's name is e.body().get(\"node_id\")."})
+    static final class WrongName extends Base {
+        @Override List<String> init(Envelope e) {
+            if (me != null) return error(e, 12);
+            me = e.src();
+            return reply(e, "init_ok");
         }
     }
 
-    @Mutant(value = "tells everybody about a line that is no message", fails = "malformed")
+    @Mutant(value = "does not keep its name", fails = "initOnce", hints = {
+            "Look at the src of the line that your node wrote. When does me get its value?",
+            "Set me to the node_id in the body of init before you reply."})
+    static final class Nameless extends Base {
+        @Override List<String> init(Envelope e) {
+            return me != null ? error(e, 12) : reply(e, "init_ok");
+        }
+    }
+
+    @Mutant(value = "answers a line that is no message", fails = "malformed", hints = {
+            "The line is no envelope. Who could be waiting for a response?",
+            "Return List.of() if Envelope.read(line) is null."})
     static final class AnswersNoise extends Base {
         @Override List<String> noMessage(String line) {
             return List.of(Envelope.line(me, "c0", "type", "error", "code", 12, "text", line));
         }
     }
 
-    @Mutant(value = "calls an unknown type malformed", fails = "malformed")
+    @Mutant(value = "writes codes as texts", fails = "malformed", hints = {
+            "Compare your code with the expected one. Is it a number?",
+            "Write 12, not \"12\"."})
+    static final class CodesAreTexts extends Base {
+        @Override List<String> error(Envelope request, Object code) {
+            return super.error(request, String.valueOf(code));
+        }
+    }
+
+    @Mutant(value = "calls an unknown type malformed", fails = "malformed", hints = {
+            "The request has a type, but your node does not know it. Which code says that?",
+            "Code 10 is for an unknown type, code 12 for a missing one."})
     static final class UnknownIsMalformed extends Base {
         @Override List<String> unknown(Envelope e) {
             return error(e, 12);
         }
     }
 
-    @Mutant(value = "takes a missing type for an unknown one", fails = "malformed")
+    @Mutant(value = "takes a missing type for an unknown one", fails = "malformed", hints = {
+            "The request has no type at all. Which code says that?",
+            "type() is empty if there is none: code 12."})
     static final class MissingIsUnknown extends Base {
         @Override List<String> unknown(Envelope e) {
             return error(e, 10);
         }
     }
 
-    @Mutant(value = "echoes nothing if there is nothing to echo", fails = "malformed")
+    @Mutant(value = "echoes nothing if there is nothing to echo", fails = "malformed", hints = {
+            "What is there to echo in this request?",
+            "If e.body().containsKey(\"echo\") is false, answer with code 12."})
     static final class EchoesNothing extends Base {
         @Override List<String> echo(Envelope e) {
             return reply(e, "echo_ok", "echo", String.valueOf(e.body().get("echo")));
         }
     }
 
-    @Mutant(value = "says temporarily unavailable, which is definite, when it does not know", fails = "codes")
+    @Mutant(value = "says temporarily unavailable, which is definite, when it does not know", fails = "codes", hints = {
+            "The store has not responded. Has the value been set? What can your node know?",
+            "Code 0, timeout, says just that: it may or may not have happened."})
     static final class LateIsDefinite extends Base {
         @Override List<String> unheard(Envelope request) {
             return error(request, 11);
         }
     }
 
-    @Mutant(value = "says cas_ok when it does not know", fails = "codes")
+    @Mutant(value = "says cas_ok when it does not know", fails = "codes", hints = {
+            "The store has not responded. Has the value been set? What can your node know?",
+            "Code 0, timeout, says just that: it may or may not have happened."})
     static final class LateIsDone extends Base {
         @Override List<String> unheard(Envelope request) {
             return reply(request, "cas_ok");
         }
     }
 
-    @Mutant(value = "says crash, which is indefinite, of what was certainly refused", fails = "codes")
+    @Mutant(value = "says crash, which is indefinite, of what was certainly refused", fails = "codes", hints = {
+            "The store refused, so nothing has happened. Does your code say that?",
+            "Pass on the store's own code: e.body().get(\"code\")."})
     static final class RefusalIsUnknown extends Base {
         @Override List<String> refused(Envelope request, Envelope e) {
             return error(request, 13);
         }
     }
 
-    @Mutant(value = "knows one reason why a store refuses: the value is another", fails = "codes")
+    @Mutant(value = "knows one reason why a store refuses: the value is another", fails = "codes", hints = {
+            "The store can refuse for several reasons. Which code did it give?",
+            "Pass on the store's own code: e.body().get(\"code\")."})
     static final class OneReason extends Base {
         @Override List<String> refused(Envelope request, Envelope e) {
             return error(request, 22);
         }
     }
 
-    @Mutant(value = "borrows the code of a late answer from HTTP", fails = "codes")
+    @Mutant(value = "borrows the code of a late answer from HTTP", fails = "codes", hints = {
+            "Is your code in the protocol's list? What does it tell the client?",
+            "Code 0, timeout, says that it may or may not have happened."})
     static final class GatewayTimeout extends Base {
         @Override List<String> unheard(Envelope request) {
             return error(request, 504);
         }
     }
 
-    @Mutant(value = "takes any answer of the store for success", fails = "codes")
+    @Mutant(value = "takes any answer of the store for success", fails = "codes", hints = {
+            "What is the type of the store's response?",
+            "If its type is error, the client gets an error, too, with the same code."})
     static final class RefusalIsDone extends Base {
         @Override List<String> refused(Envelope request, Envelope e) {
             return reply(request, "cas_ok");
         }
     }
 
-    @Mutant(value = "compares itself, with what it knows: nothing", fails = "codes")
+    @Mutant(value = "refuses without asking the store", fails = "codes", hints = {
+            "Which node keeps the value? Has it been asked?",
+            "Call cas(e) as it was given: it passes the request on to lin-kv."})
     static final class NeverAsksTheStore extends Base {
         @Override List<String> cas(Envelope e) {
             return error(e, 22);
         }
     }
 
-    @Mutant(value = "asks the store for something else", fails = "codes")
+    @Mutant(value = "asks the store for something else", fails = "codes", hints = {
+            "Compare what the client sent with what the store got.",
+            "Leave cas(e) as it was given."})
     static final class SwapsFromAndTo extends Base {
         @Override List<String> cas(Envelope e) {
             serving.put(++calls, e);

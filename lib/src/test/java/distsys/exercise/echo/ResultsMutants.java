@@ -43,91 +43,172 @@ final class ResultsMutants {
         }
     }
 
-    @Mutant(value = "takes a stale value for a lost one", fails = "lost")
+    @Mutant(value = "takes a stale value for a lost one", fails = "lost", hints = {
+            "Look at lost and stale in this table. Which values are gone?",
+            "A stale value arrived late, but it arrived: only lost > 0 means \"lost\"."})
     static final class StaleIsLost extends Base {
         @Override boolean lost(Results r) {
             return r.lost() + r.stale() > 0;
         }
     }
 
-    @Mutant(value = "takes a value that was never read for a lost one", fails = "lost")
+    @Mutant(value = "takes a value that was never read for a lost one", fails = "lost", hints = {
+            "Look at lost and neverRead in this table. Was it ever known that these values existed?",
+            "Only lost > 0 means \"lost\". Leave neverRead out."})
     static final class NeverReadIsLost extends Base {
         @Override boolean lost(Results r) {
             return r.lost() + r.neverRead() > 0;
         }
     }
 
-    @Mutant(value = "lets the weaker finding decide: slow comes before lost", fails = "lost")
+    @Mutant(value = "lets the weaker finding decide: slow comes before lost", fails = "lost", hints = {
+            "Several things are wrong in this table. Which is the most serious, in the order of the text?",
+            "Check for \"lost\" first, and for \"latency\" last."})
     static final class SlowFirst extends Base {
         @Override public String failed(Results r, Targets asked) {
             return tooSlow(r, asked) ? "latency" : super.failed(r, asked);
         }
     }
 
-    @Mutant(value = "passes a test that has shown nothing", fails = "unknown")
+    @Mutant(value = "looks first whether anything became stable", fails = "lost", hints = {
+            "Several things are wrong in this table. Which is the most serious, in the order of the text?",
+            "Check lost > 0 before you look at stable."})
+    static final class UnknownFirst extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            return unknown(r) ? "unknown" : super.failed(r, asked);
+        }
+    }
+
+    @Mutant(value = "passes a test that has shown nothing", fails = "unknown", hints = {
+            "How many values became stable in this test? What has it shown?",
+            "If stable is 0, the answer is \"unknown\", unless a value was lost."})
     static final class NothingIsWell extends Base {
         @Override boolean unknown(Results r) {
             return false;
         }
     }
 
-    @Mutant(value = "takes stale for unknown", fails = "unknown")
+    @Mutant(value = "takes stale for unknown", fails = "unknown", hints = {
+            "Some values became stable in this test. Does it matter that they were stale for a while?",
+            "Only stable == 0 means \"unknown\"."})
     static final class StaleIsUnknown extends Base {
         @Override boolean unknown(Results r) {
             return r.stable() - r.stale() <= 0;
         }
     }
 
-    @Mutant(value = "leaves requests of unknown fate out of the count", fails = "availability")
+    @Mutant(value = "looks at availability before it knows whether anything was shown", fails = "unknown", hints = {
+            "Several things are wrong in this table. Which is the most serious, in the order of the text?",
+            "Check stable == 0 before you compute the fraction of successful requests."})
+    static final class AvailabilityFirst extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            return !lost(r) && share(r) < asked.okFraction() ? "availability" : super.failed(r, asked);
+        }
+    }
+
+    @Mutant(value = "leaves requests of unknown fate out of the count", fails = "availability", hints = {
+            "How many requests were there in this test? Count all three kinds.",
+            "All requests are ok + fail + info."})
     static final class WithoutInfo extends Base {
         @Override double share(Results r) {
             return (double) r.ok() / (r.ok() + r.fail());
         }
     }
 
-    @Mutant(value = "counts a request of unknown fate as a success", fails = "availability")
+    @Mutant(value = "counts a request of unknown fate as a success", fails = "availability", hints = {
+            "A request of unknown fate (info): has it succeeded, as far as its client knows?",
+            "Only ok counts as success; all three kinds count as requests."})
     static final class InfoIsOk extends Base {
         @Override double share(Results r) {
             return (double) (r.ok() + r.info()) / (r.ok() + r.fail() + r.info());
         }
     }
 
-    @Mutant(value = "divides whole numbers", fails = "availability")
+    @Mutant(value = "divides whole numbers", fails = "availability", hints = {
+            "What does Java compute for 99 / 100?",
+            "Divide as a double: (double) ok / all."})
     static final class Whole extends Base {
         @Override double share(Results r) {
             return r.ok() / (r.ok() + r.fail() + r.info());
         }
     }
 
-    @Mutant(value = "rounds the share to whole percents", fails = "availability")
+    @Mutant(value = "rounds the share to whole percents", fails = "availability", hints = {
+            "Compute the fraction of successful requests by hand, with all its digits. Is it below the target?",
+            "Do not round: compare the double itself."})
     static final class Rounds extends Base {
         @Override double share(Results r) {
             return Math.round(100 * super.share(r)) / 100.0;
         }
     }
 
-    @Mutant(value = "lets a target be reached where less was asked for", fails = "messages")
+    @Mutant(value = "wants more than the target", fails = "availability", hints = {
+            "Compare the fraction of successful requests with the target. Is it below?",
+            "Just as much as the target is enough: use <, not <=."})
+    static final class JustEnough extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            return !lost(r) && !unknown(r) && share(r) == asked.okFraction() ? "availability" : super.failed(r, asked);
+        }
+    }
+
+    @Mutant(value = "looks at messages before availability", fails = "availability", hints = {
+            "Several things are wrong in this table. Which is the most serious, in the order of the text?",
+            "Check the fraction of successful requests before the messages."})
+    static final class MessagesFirst extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            return !lost(r) && !unknown(r) && tooMany(r, asked) ? "messages" : super.failed(r, asked);
+        }
+    }
+
+    @Mutant(value = "is content with just as many messages as the target", fails = "messages", hints = {
+            "Compare the messages per request with the target. Is the number below it?",
+            "Just as many as the target is too many: use >=, not >."})
     static final class JustAsMany extends Base {
         @Override boolean tooMany(Results r, Targets asked) {
             return r.messagesPerOp() > asked.messagesPerOp();
         }
     }
 
-    @Mutant(value = "looks at the median only", fails = "latency")
+    @Mutant(value = "looks at latency before messages", fails = "messages", hints = {
+            "Several things are wrong in this table. Which is the most serious, in the order of the text?",
+            "Check the messages before the latency."})
+    static final class LatencyFirst extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            String right = super.failed(r, asked);
+            return right.equals("messages") && tooSlow(r, asked) ? "latency" : right;
+        }
+    }
+
+    @Mutant(value = "calls a value fast enough that takes just as long as the target", fails = "latency", hints = {
+            "Compare the median and the slowest value with their targets. Are both below?",
+            "Just as slow as the target is too slow: use >=, not >."})
+    static final class JustAsSlow extends Base {
+        @Override boolean tooSlow(Results r, Targets asked) {
+            return r.medianMillis() > asked.medianMillis() || r.slowestMillis() > asked.slowestMillis();
+        }
+    }
+
+    @Mutant(value = "looks at the median only", fails = "latency", hints = {
+            "There are two targets for latency. Which did you check?",
+            "The slowest value must be below its target, too."})
     static final class MedianOnly extends Base {
         @Override boolean tooSlow(Results r, Targets asked) {
             return r.medianMillis() >= asked.medianMillis();
         }
     }
 
-    @Mutant(value = "looks at the slowest only", fails = "latency")
+    @Mutant(value = "looks at the slowest only", fails = "latency", hints = {
+            "There are two targets for latency. Which did you check?",
+            "The median must be below its target, too."})
     static final class SlowestOnly extends Base {
         @Override boolean tooSlow(Results r, Targets asked) {
             return r.slowestMillis() >= asked.slowestMillis();
         }
     }
 
-    @Mutant(value = "wants both targets missed", fails = "latency")
+    @Mutant(value = "wants both targets missed", fails = "latency", hints = {
+            "One of the two targets for latency is missed. Is that enough to fail?",
+            "Use ||, not &&: either of them is enough."})
     static final class Both extends Base {
         @Override boolean tooSlow(Results r, Targets asked) {
             return r.medianMillis() >= asked.medianMillis() && r.slowestMillis() >= asked.slowestMillis();

@@ -7,7 +7,8 @@ import distsys.exercise.Mutants;
 import java.util.List;
 
 /** Wrong diagnoses. */
-@Mutants(value = "14-diagnosis", shows = {"none", "crash", "omission", "timing", "byzantine", "an answer that overtook another"})
+@Mutants(value = "14-diagnosis", shows = {
+        "none", "crash", "omission", "timing", "byzantine", "an answer that overtook another", "an answer just in time"})
 final class DiagnosisMutants {
 
     private DiagnosisMutants() {}
@@ -38,63 +39,104 @@ final class DiagnosisMutants {
         }
     }
 
-    @Mutant(value = "does not look at what the answers say", fails = "byzantine")
+    @Mutant(value = "does not look at what the answers say", fails = "byzantine", hints = {
+            "Read the answers again. Which one would a process without failures not have given?",
+            "If right() is false for any answer, the failure is Byzantine. Look at that first."})
     static final class Trusting extends Base {
         @Override boolean wrong(List<Answer> answers) {
             return false;
         }
     }
 
-    @Mutant(value = "calls every failure byzantine", fails = "byzantine")
+    @Mutant(value = "calls every failure byzantine", fails = "byzantine", hints = {
+            "Every answer that arrived is right. Does it take a liar to explain the rest?",
+            "The smallest class counts. Say \"byzantine\" only if right() is false for some answer."})
     static final class Paranoid extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             return super.of(questions, bound, answers).equals("none") ? "none" : "byzantine";
         }
     }
 
-    @Mutant(value = "lets the weaker symptom decide: late comes before wrong", fails = "byzantine")
+    @Mutant(value = "lets the weaker symptom decide: late comes before wrong", fails = "byzantine", hints = {
+            "Some answers are late, and one is wrong. Can a process that is only slow give a wrong answer?",
+            "Check all answers for wrong ones first, then all for late ones."})
     static final class LateFirst extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             return late(answers, bound) ? "timing" : super.of(questions, bound, answers);
         }
     }
 
-    @Mutant(value = "takes a late answer for none", fails = "timing")
+    @Mutant(value = "lets the first symptom in the list decide", fails = "byzantine", hints = {
+            "Some answers are late, and one is wrong. Can a process that is only slow give a wrong answer?",
+            "Check all answers for wrong ones first, then all for late ones."})
+    static final class FirstSymptom extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            for (Answer a : answers) {
+                if (!a.right()) return "byzantine";
+                if (a.millis() > bound) return "timing";
+            }
+            return super.of(questions, bound, answers);
+        }
+    }
+
+    @Mutant(value = "takes a late answer for none", fails = "timing", hints = {
+            "One answer took longer than the bound. Is it missing?",
+            "A late answer did arrive, so a crash or an omission does not explain it: that is a timing failure."})
     static final class LateIsMissing extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             return super.of(questions, bound, answers.stream().filter(a -> a.millis() <= bound).toList());
         }
     }
 
-    @Mutant(value = "calls late what takes more than 50 ms, whatever the bound is", fails = "timing")
+    @Mutant(value = "calls late what takes more than 50 ms, whatever the bound is", fails = "timing", hints = {
+            "Which bound holds on this run? Which one did you compare with?",
+            "Compare millis() with boundMillis, which can differ from run to run."})
     static final class OneBound extends Base {
         @Override boolean late(List<Answer> answers, int bound) {
             return super.late(answers, 50);
         }
     }
 
-    @Mutant(value = "takes the last answer for that to the last question", fails = "crash")
+    @Mutant(value = "calls an answer late that comes after exactly the bound", fails = "timing", hints = {
+            "Look at the slowest answer and at the bound. By how much is it too late?",
+            "The process may take boundMillis. Only millis() > boundMillis is late."})
+    static final class JustTooLate extends Base {
+        @Override boolean late(List<Answer> answers, int bound) {
+            return super.late(answers, bound - 1);
+        }
+    }
+
+    @Mutant(value = "takes the last answer for that to the last question", fails = "crash", hints = {
+            "The last answer to arrive belongs to which question? Did a later question get its answer earlier?",
+            "Answers can overtake each other. Take the largest question() of all answers, not that of the last one in the list."})
     static final class InOrder extends Base {
         @Override int last(List<Answer> answers) {
             return answers.isEmpty() ? 0 : answers.getLast().question();
         }
     }
 
-    @Mutant(value = "has no clock", fails = "timing")
+    @Mutant(value = "has no clock", fails = "timing", hints = {
+            "All answers are right. How long did each of them take, and how long may it take?",
+            "If any answer has more than boundMillis, and none is wrong, it is a timing failure."})
     static final class Patient extends Base {
         @Override boolean late(List<Answer> answers, int bound) {
             return false;
         }
     }
 
-    @Mutant(value = "lets missing answers decide before late ones", fails = "timing")
+    @Mutant(value = "lets missing answers decide before late ones", fails = "timing", hints = {
+            "Answers are missing here, and another one is late. Which class explains both?",
+            "A missing answer can be taken for an infinitely late one, but a late one is not missing. So look for late answers "
+                    + "before you look for missing ones."})
     static final class MissingFirst extends Base {
         @Override boolean late(List<Answer> answers, int bound) {
             return !gap(answers) && super.late(answers, bound);
         }
     }
 
-    @Mutant(value = "treats silence as proof of a crash, and hears nothing after it", fails = "omission")
+    @Mutant(value = "treats silence as proof of a crash, and hears nothing after it", fails = "omission", hints = {
+            "An answer is missing, and then the process answered again. Has it crashed?",
+            "After a crash nothing more arrives. If any later question was answered, it is an omission."})
     static final class SilenceIsDeath extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             String said = super.of(questions, bound, answers);
@@ -102,7 +144,10 @@ final class DiagnosisMutants {
         }
     }
 
-    @Mutant(value = "calls a crash an omission, which it is, but not the smallest class", fails = "crash")
+    @Mutant(value = "calls a crash an omission, which it is, but not the smallest class", fails = "crash", hints = {
+            "The process answered everything up to some question, and nothing after it. Which is the smallest class that explains "
+                    + "that?",
+            "If no question after the first missing one was answered, it is a crash: the smallest class but for \"none\"."})
     static final class Vague extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             String said = super.of(questions, bound, answers);
@@ -110,7 +155,18 @@ final class DiagnosisMutants {
         }
     }
 
-    @Mutant(value = "does not see that the last questions were not answered", fails = "crash")
+    @Mutant(value = "finds no failure in a process that never answered", fails = "crash", hints = {
+            "How many questions were asked, and how many were answered?",
+            "A process can be silent from the first question on. Then the list is empty, and it is a crash."})
+    static final class NoAnswersNoFailure extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            return answers.isEmpty() ? "none" : super.of(questions, bound, answers);
+        }
+    }
+
+    @Mutant(value = "does not see that the last questions were not answered", fails = "crash", hints = {
+            "How many questions were asked? What became of the last ones?",
+            "Compare the last question that was answered with questions, the number of all that were asked."})
     static final class LooksBetween extends Base {
         @Override public String of(int questions, int bound, List<Answer> answers) {
             return super.of(last(answers), bound, answers);

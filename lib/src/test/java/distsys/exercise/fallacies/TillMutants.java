@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Wrong tills. */
-@Mutants(value = "12-till", shows = {"a lost answer", "a version refused", "a large amount", "a forged letter in time", "a move in time"})
+@Mutants(value = "12-till", shows = {"a lost answer", "a version refused", "a large amount", "a forged letter in time", "a move in time",
+        "a second move in time"})
 final class TillMutants {
 
     private TillMutants() {}
@@ -102,7 +103,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "asks again without the number of the sale: each attempt has new ones", fails = "onceAndRight")
+    @Mutant(value = "asks again without the number of the sale: each attempt has new ones", fails = "onceAndRight", hints = {
+            "Which number did the sale have the first time, and which one the second time?",
+            "The office recognizes a sale by its number. Send it again under the same one."})
     static final class NewNumbers extends Base {
         private int used;
 
@@ -120,7 +123,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "writes the version into the message and leaves the amounts as they were", fails = "onceAndRight")
+    @Mutant(value = "writes the version into the message and leaves the amounts as they were", fails = "onceAndRight", hints = {
+            "Compare the two amounts. By what factor do they differ?",
+            "In version 2 amounts are in cents: multiply the euros by 100L."})
     static final class VersionInNameOnly extends Base {
         VersionInNameOnly(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -131,7 +136,29 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "counts cents in 32 bits", fails = "onceAndRight")
+    @Mutant(value = "converts its sales whenever a gate asks for cents", fails = "onceAndRight", hints = {
+            "Two Speak(2) arrived. What happened to the amounts each time?",
+            "Keep the euros in open, and compute the cents only for the message."})
+    static final class ConvertsAgain extends Base {
+        private long factor = 1;
+
+        ConvertsAgain(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override long amount(int euros) {
+            return factor * euros;
+        }
+
+        @Override void speak(int wanted) {
+            factor = wanted == 1 ? 1 : 100 * factor;
+            super.speak(wanted);
+        }
+    }
+
+    @Mutant(value = "counts cents in 32 bits", fails = "onceAndRight", hints = {
+            "Only large amounts are wrong. How many cents are they, and what is the greatest int?",
+            "Compute with long: 100L * euros."})
     static final class IntCents extends Base {
         IntCents(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -142,7 +169,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "believes every letter", fails = "notFooled")
+    @Mutant(value = "believes every letter", fails = "notFooled", hints = {
+            "Who wrote the letter that your till believed? Anyone can send a Booked.",
+            "Look at the numbers in a letter only if letter.isSealedWith(secret)."})
     static final class BelievesAll extends Base {
         BelievesAll(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -153,8 +182,27 @@ final class TillMutants {
         }
     }
 
+    @Mutant(value = "believes the node that is the office in the lesson", fails = "allBooked", hints = {
+            "How does your till know that a letter is from the office? Nobody has told it the office's address.",
+            "letter.isSealedWith(secret) tells you whether a letter is genuine, whoever sent it."})
+    static final class BelievesTheSender extends Base {
+        BelievesTheSender(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override protected void receive(NodeId from, Reply reply) {
+            if (!(reply instanceof Booked) || from.equals(members().get(1))) super.receive(from, reply);
+        }
+
+        @Override boolean believes(Booked letter) {
+            return true;
+        }
+    }
+
     /** Its run never ends, and that must hide nothing. */
-    @Mutant(value = "believes every letter, and its alarm rings for ever", fails = "notFooled")
+    @Mutant(value = "believes every letter, and its alarm rings for ever", fails = "notFooled", hints = {
+            "Who wrote the letter that your till believed? Anyone can send a Booked.",
+            "Look at the numbers in a letter only if letter.isSealedWith(secret)."})
     static final class BelievesAllAndRings extends Base {
         BelievesAllAndRings(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -171,7 +219,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "takes any sealed letter for an answer to its last message", fails = "notFooled")
+    @Mutant(value = "takes any sealed letter for an answer to its last message", fails = "notFooled", hints = {
+            "The letter is genuine, but it can be late or a duplicate. Which sales does it name?",
+            "Remove letter.numbers() from open, not what you sent last."})
     static final class NumbersNotRead extends Base {
         private List<Integer> sent = List.of();
 
@@ -189,7 +239,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "waits without an alarm", fails = "allBooked")
+    @Mutant(value = "waits without an alarm", fails = "allBooked", hints = {
+            "A message was lost, or the gate was gone. Which node should do something next?",
+            "When the alarm rings, start again: ask the registry where the gate is."})
     static final class UnboundedTimeout extends Base {
         UnboundedTimeout(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -198,7 +250,9 @@ final class TillMutants {
         @Override void alarm() { }
     }
 
-    @Mutant(value = "gives up after a dozen alarms", fails = "allBooked")
+    @Mutant(value = "gives up after a dozen alarms", fails = "allBooked", hints = {
+            "How many times does your till try? How many messages can the network lose in a row?",
+            "Do not limit the number of attempts. Only an empty open ends them."})
     static final class GivesUp extends Base {
         private int left = 12;
 
@@ -211,14 +265,18 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "knows the lesson's secret instead of its own", fails = "allBooked")
+    @Mutant(value = "knows the lesson's secret instead of its own", fails = "allBooked", hints = {
+            "The office's letters arrive, and your till does not believe them. Which secret does it compare them with?",
+            "Use the secret that the constructor was given."})
     static final class OneSecret extends Base {
         OneSecret(String secret, List<Integer> euros) {
             super("pepper", euros);
         }
     }
 
-    @Mutant(value = "keeps the first address for ever", fails = "allBooked")
+    @Mutant(value = "keeps the first address for ever", fails = "allBooked", hints = {
+            "Which gate does your till write to after the alarm? Is it still there?",
+            "When the alarm rings, ask the registry again: ask()."})
     static final class CachesAddress extends Base {
         CachesAddress(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -229,7 +287,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "passes over the version a gate asks for", fails = "allBooked")
+    @Mutant(value = "passes over the version a gate asks for", fails = "allBooked", hints = {
+            "What does the gate reply to each message of your till?",
+            "On Speak(wanted), set version = wanted and report again."})
     static final class VersionIgnored extends Base {
         VersionIgnored(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -238,7 +298,22 @@ final class TillMutants {
         @Override void speak(int wanted) { }
     }
 
-    @Mutant(value = "believes that a message is as long as it likes", fails = "allBooked")
+    @Mutant(value = "only ever changes to a newer version", fails = "allBooked", hints = {
+            "The gate asks for a version. Which one does your till send next?",
+            "The next gate may speak an older version than the last one: set version = wanted, whatever it is."})
+    static final class OnlyUp extends Base {
+        OnlyUp(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void speak(int wanted) {
+            super.speak(Math.max(version, wanted));
+        }
+    }
+
+    @Mutant(value = "believes that a message is as long as it likes", fails = "allBooked", hints = {
+            "How many sales are in the message, and how many can the gate take?",
+            "Put at most most sales into a Book, and the others into the next one."})
     static final class NoLimit extends Base {
         NoLimit(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -249,7 +324,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "learns the limit of the first gate only", fails = "allBooked")
+    @Mutant(value = "learns the limit of the first gate only", fails = "allBooked", hints = {
+            "The gate has changed. How many sales can the new one take at a time?",
+            "Take both from each There: the address and the limit."})
     static final class FirstLimit extends Base {
         FirstLimit(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -260,7 +337,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "leaves its alarm on when all is booked", fails = "allBooked")
+    @Mutant(value = "leaves its alarm on when all is booked", fails = "allBooked", hints = {
+            "Every sale is booked. What wakes your till up again?",
+            "When open is empty, cancel(new Alarm())."})
     static final class NeverSilent extends Base {
         NeverSilent(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -269,7 +348,55 @@ final class TillMutants {
         @Override void done() { }
     }
 
-    @Mutant(value = "sends each sale in a message of its own", fails = "fewMessages")
+    @Mutant(value = "sends an empty message when a late answer comes", fails = "allBooked", hints = {
+            "A reply arrived when every sale was booked already. What did your till do then?",
+            "If open is empty, do nothing: send no message and set no alarm."})
+    static final class ReportsNothing extends Base {
+        ReportsNothing(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void report() {
+            if (!open.isEmpty()) {
+                super.report();
+                return;
+            }
+            send(gate, new Book(version, List.of()));
+            after(ms(patience()), new Alarm());
+        }
+    }
+
+    @Mutant(value = "asks the registry when a gate wants another version, even if all is booked", fails = "allBooked", hints = {
+            "A reply arrived when every sale was booked already. What did your till do then?",
+            "If open is empty, do nothing: send no message and set no alarm."})
+    static final class WakesUp extends Base {
+        WakesUp(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void speak(int wanted) {
+            version = wanted;
+            ask();
+        }
+    }
+
+    @Mutant(value = "cancels its alarm for any letter", fails = "allBooked", hints = {
+            "Which letter cancelled the alarm? Was it the answer that your till was waiting for?",
+            "Cancel the alarm only when open is empty. A forged letter or a duplicate changes nothing."})
+    static final class CancelsFirst extends Base {
+        CancelsFirst(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void booked(Booked letter) {
+            cancel(new Alarm());
+            super.booked(letter);
+        }
+    }
+
+    @Mutant(value = "sends each sale in a message of its own", fails = "fewMessages", hints = {
+            "How many sales can one message hold, according to the registry?",
+            "Fill each Book with up to most sales."})
     static final class Chatty extends Base {
         Chatty(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -280,7 +407,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "asks the registry before each message", fails = "fewMessages")
+    @Mutant(value = "asks the registry before each message", fails = "fewMessages", hints = {
+            "How many times does your till ask where the gate is, although nothing is lost?",
+            "After a Booked, call report(). Ask the registry again only after an alarm."})
     static final class AsksEachTime extends Base {
         AsksEachTime(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -291,7 +420,9 @@ final class TillMutants {
         }
     }
 
-    @Mutant(value = "rings before an answer can have come", fails = "fewMessages")
+    @Mutant(value = "rings before an answer can have come", fails = "fewMessages", hints = {
+            "The alarm rang, and the answer arrived after that. How long can an answer take?",
+            "An answer takes up to 30 ms. Let the alarm wait longer: 100 ms."})
     static final class Impatient extends Base {
         Impatient(String secret, List<Integer> euros) {
             super(secret, euros);

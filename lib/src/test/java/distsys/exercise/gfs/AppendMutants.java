@@ -7,6 +7,7 @@ import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.NodeId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -68,14 +69,18 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "says nothing when a disk refuses", fails = "answers")
+    @Mutant(value = "says nothing when a disk refuses", fails = "answers", hints = {
+            "A client got no answer after a disk had refused to write. What does stored(…) do if ok is false?",
+            "When both secondaries have answered, send Done if all could write, and Failed otherwise."})
     static final class Silent extends Base {
         @Override void answer(Open all) {
             if (all.ok) super.answer(all);
         }
     }
 
-    @Mutant(value = "answers for each secondary", fails = "answers")
+    @Mutant(value = "answers for each secondary", fails = "answers", hints = {
+            "The client got two answers to one append. How many secondaries call stored(…)?",
+            "Count the answers that are still missing, and answer the client with the last one."})
     static final class Twice extends Base {
         @Override protected void stored(Mutation mutation, boolean ok) {
             Open known = open.get(mutation);
@@ -83,14 +88,18 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "says Failed to all but the first of several clients", fails = "answers")
+    @Mutant(value = "says Failed to all but the first of several clients", fails = "answers", hints = {
+            "All disks were writing, and a client got Failed. What else was your primary doing at that moment?",
+            "Several appends can be in progress at the same time: keep one Open for each Mutation."})
     static final class OneByOne extends Base {
         @Override boolean may(int chunk) {
             return super.may(chunk) && open.isEmpty();
         }
     }
 
-    @Mutant(value = "says Done when it has written itself", fails = "everywhere")
+    @Mutant(value = "says Done when it has written itself", fails = "everywhere", hints = {
+            "Your primary said Done immediately. Could it know by then what the two other disks did?",
+            "Send Done from stored(…), when both secondaries have answered with ok."})
     static final class AtOnce extends Base {
         @Override void write(NodeId client, int chunk, Data data, int offset) {
             boolean ok = put(chunk, offset, data);
@@ -99,7 +108,9 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "says Done when a majority has the record", fails = "everywhere")
+    @Mutant(value = "says Done when a majority has the record", fails = "everywhere", hints = {
+            "One replica does not have the record, and the client was told Done. How many replicas is Done about?",
+            "There is no majority here: say Done only if all three have written, and Failed if one refused."})
     static final class Majority extends Base {
         @Override protected void stored(Mutation mutation, boolean ok) {
             Open known = open.get(mutation);
@@ -113,7 +124,9 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "counts an answer to the first attempt for the second", fails = "everywhere")
+    @Mutant(value = "counts an answer to the first attempt for the second", fails = "everywhere", hints = {
+            "A record was tried twice. To which of the two attempts does this call of stored(…) belong?",
+            "Look an answer up by its Mutation, not by the record: forward(…) returns a different one each time."})
     static final class Mixed extends Base {
         private final Map<Data, Open> byData = new HashMap<>();
         private final Map<Mutation, Data> sent = new HashMap<>();
@@ -136,7 +149,28 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "gives the place of a record that failed to the next one", fails = "end")
+    @Mutant(value = "tells mutations apart by their serial numbers, which begin at 1 in each chunk", fails = "everywhere", hints = {
+            "Two clients appended to different chunks at the same time. Did their mutations have different serial numbers?",
+            "Use the whole Mutation as the key of your map: chunk, version and serial together."})
+    static final class BySerial extends Base {
+        private final Map<Integer, Mutation> first = new HashMap<>();
+
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            super.write(client, chunk, data, offset);
+            for (Mutation mutation : List.copyOf(open.keySet())) {
+                Mutation key = first.computeIfAbsent(mutation.serial(), _ -> mutation);
+                if (!key.equals(mutation)) open.put(key, open.remove(mutation));
+            }
+        }
+
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            super.stored(first.getOrDefault(mutation.serial(), mutation), ok);
+        }
+    }
+
+    @Mutant(value = "gives the place of a record that failed to the next one", fails = "end", hints = {
+            "A record failed, and the next one was written in its place. Is that place empty on all replicas?",
+            "Always write at length(chunk). A record that failed stays where it is."})
     static final class Reuses extends Base {
         private final Map<Integer, Integer> ends = new TreeMap<>();
 
@@ -151,7 +185,9 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "sends a second attempt to the place of the first", fails = "end")
+    @Mutant(value = "sends a second attempt to the place of the first", fails = "end", hints = {
+            "The second attempt went to the place of the first. What may other clients have written there since?",
+            "Forget where a record was tried before: each attempt goes to length(chunk)."})
     static final class SamePlace extends Base {
         private final Map<Data, Integer> failed = new HashMap<>();
 
@@ -165,7 +201,9 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "pads its own replica only", fails = "fills")
+    @Mutant(value = "pads its own replica only", fails = "fills", hints = {
+            "Your replica is full, and the two others are not. Who tells them to pad?",
+            "forward(…) the padding, too, from the same offset."})
     static final class PadsAlone extends Base {
         @Override void fill(NodeId client, int chunk, Data data) {
             if (length(chunk) < Chunk.BLOCKS) put(chunk, length(chunk), Data.padding(Chunk.BLOCKS - length(chunk)));
@@ -173,31 +211,110 @@ final class AppendMutants {
         }
     }
 
-    @Mutant(value = "pads nothing: a shorter record may still come", fails = "fills")
+    @Mutant(value = "pads nothing: a shorter record may still come", fails = "fills", hints = {
+            "NextChunk was sent, and the chunk still has room at its end. What should be there now?",
+            "Write Data.padding(left) to your replica and forward it. left is Chunk.BLOCKS - length(chunk)."})
     static final class PadsNothing extends Base {
         @Override void fill(NodeId client, int chunk, Data data) {
             send(client, new NextChunk(data));
         }
     }
 
-    @Mutant(value = "keeps the last block free", fails = "fills")
+    @Mutant(value = "keeps the last block free", fails = "fills", hints = {
+            "The record would have filled the chunk exactly. Did it fit?",
+            "It fits if length(chunk) + data.blocks() <= Chunk.BLOCKS."})
     static final class OffByOne extends Base {
         @Override boolean fits(int chunk, Data data) {
             return length(chunk) + data.blocks() < Chunk.BLOCKS;
         }
     }
 
-    @Mutant(value = "takes its lease to last for ever", fails = "lease")
+    @Mutant(value = "takes its lease to last for ever", fails = "lease", hints = {
+            "This chunkserver was the primary once. Is it still?",
+            "Ask leads(chunk) each time, before you write anything: a lease expires without a message."})
     static final class ForEver extends Base {
         @Override boolean may(int chunk) {
             return !secondaries(chunk).isEmpty();
         }
     }
 
-    @Mutant(value = "writes for whoever asks", fails = "lease")
+    @Mutant(value = "writes for whoever asks", fails = "lease", hints = {
+            "This chunkserver wrote although it was not the primary. What should it check first?",
+            "If leads(chunk) is false, write nothing, and answer Failed(data)."})
     static final class Obliging extends Base {
         @Override boolean may(int chunk) {
             return true;
+        }
+    }
+
+    @Mutant(value = "has one set of fields for the append in progress", fails = "answers", hints = {
+            "Two clients appended at the same time, and one of them was forgotten. Where do you keep what an answer needs?",
+            "Keep an Open for each Mutation in the map, not one for the whole server."})
+    static final class OneOpen extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            open.clear();
+            super.write(client, chunk, data, offset);
+        }
+    }
+
+    @Mutant(value = "answers with the padding instead of the record", fails = "answers", hints = {
+            "The client cannot tell which record this answer is about. What does it contain?",
+            "NextChunk needs the client's data, not the padding."})
+    static final class NamesPadding extends Base {
+        @Override void fill(NodeId client, int chunk, Data data) {
+            if (length(chunk) == Chunk.BLOCKS) super.fill(client, chunk, data);
+            else super.fill(client, chunk, Data.padding(Chunk.BLOCKS - length(chunk)));
+        }
+    }
+
+    @Mutant(value = "recognizes a record that it has appended before, and appends nothing", fails = "end", hints = {
+            "A client appended a record that was there already. What does the text say about a second attempt?",
+            "Do not look for duplicates: append the record again, and answer with its new offset."})
+    static final class Remembers extends Base {
+        private final Map<Data, Done> done = new HashMap<>();
+
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            if (done.containsKey(data)) send(client, done.get(data));
+            else super.write(client, chunk, data, offset);
+        }
+
+        @Override void answer(Open all) {
+            super.answer(all);
+            if (all.ok) done.put(all.data, new Done(all.data, all.offset));
+        }
+    }
+
+    @Mutant(value = "waits until the others have padded", fails = "fills", hints = {
+            "The client waited for the padding. Does it need to know whether that succeeded?",
+            "Send NextChunk as soon as you have forwarded the padding."})
+    static final class WaitsForPadding extends Base {
+        private final Map<Mutation, Open> padding = new HashMap<>();
+
+        @Override void fill(NodeId client, int chunk, Data data) {
+            int offset = length(chunk), left = Chunk.BLOCKS - offset;
+            if (left == 0) {
+                send(client, new NextChunk(data));
+                return;
+            }
+            put(chunk, offset, Data.padding(left));
+            padding.put(forward(chunk, offset, Data.padding(left)), new Open(client, chunk, data, offset, 2, true));
+        }
+
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            Open known = padding.remove(mutation);
+            if (known == null) super.stored(mutation, ok);
+            else if (known.missing == 1) send(known.client, new NextChunk(known.data));
+            else padding.put(mutation, new Open(known.client, known.chunk, known.data, known.offset, 1, ok));
+        }
+    }
+
+    @Mutant(value = "looks for room before it looks at its lease", fails = "lease", hints = {
+            "The chunk had no room, and this chunkserver had no lease. Which of the two should decide the answer?",
+            "Check leads(chunk) first, before you look for room or write any padding."})
+    static final class RoomFirst extends Base {
+        @Override protected void append(NodeId client, int chunk, Data data) {
+            if (!fits(chunk, data)) fill(client, chunk, data);
+            else super.append(client, chunk, data);
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** Wrong copies. */
 @Mutants(value = "30-anti-entropy", shows = {"a call to your node", "a call from your node", "a value that is replaced", "a deletion",
-        "two writes at once"})
+        "two writes at once", "a value after a deletion"})
 final class AntiEntropyMutants {
 
     private AntiEntropyMutants() {}
@@ -74,7 +74,11 @@ final class AntiEntropyMutants {
                 if (order > 0) newer.put(key, item);
                 if (order >= 0) wanted.remove(key);
             });
-            if (!newer.isEmpty() || !wanted.isEmpty()) send(from, new Sync.Items(newer, wanted(wanted)));
+            answer(from, theirs, newer, wanted(wanted));
+        }
+
+        void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            if (!newer.isEmpty() || !wanted.isEmpty()) send(from, new Sync.Items(newer, wanted));
         }
 
         int order(Version mine, Version theirs) {
@@ -95,21 +99,27 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "sends what the other lacks, and never asks for what it lacks itself", fails = "bothWays")
+    @Mutant(value = "sends what the other lacks, and never asks for what it lacks itself", fails = "bothWays", hints = {
+            "The digest names a version that your node does not have. How does it get that item?",
+            "Put the keys that are newer on the other side, or missing on yours, in wanted."})
     static final class NeverAsks extends Base {
         @Override List<String> wanted(List<String> lacking) {
             return List.of();
         }
     }
 
-    @Mutant(value = "forgets to send back what the other wants", fails = "bothWays")
+    @Mutant(value = "forgets to send back what the other wants", fails = "bothWays", hints = {
+            "The other node asks for keys in wanted. Who sends them?",
+            "In take(…), answer wanted with Items that hold your items of these keys."})
     static final class NeverSendsBack extends Base {
         @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
             super.take(from, theirs, List.of());
         }
     }
 
-    @Mutant(value = "takes over whatever it is sent, though a client has written something newer meanwhile", fails = "bothWays")
+    @Mutant(value = "takes over whatever it is sent, though a client has written something newer meanwhile", fails = "bothWays", hints = {
+            "A client has written at your node while the Items were on their way. Which of the two values is newer?",
+            "In take(…), keep an item only if item.isNewerThan(items.get(key))."})
     static final class TakesAll extends Base {
         @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
             super.take(from, theirs, wanted);
@@ -117,14 +127,18 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "takes for newer what has the later time of its writer's clock", fails = "newest")
+    @Mutant(value = "takes for newer what has the later time of its writer's clock", fails = "newest", hints = {
+            "Clocks may be a minute apart. What does your node compare to find the newer value?",
+            "Take no time for the number: the new item’s number is one more than that of the item it replaces, or 1."})
     static final class ByTheClock extends Base {
         @Override int number(Item old) {
             return (int) now().toMillis();
         }
     }
 
-    @Mutant(value = "numbers its own writes, whatever it has heard from others", fails = "newest")
+    @Mutant(value = "numbers its own writes, whatever it has heard from others", fails = "newest", hints = {
+            "The old value came from another node. Which number did it have, and which one does the new value get?",
+            "Count from the item that is replaced: its number + 1, not a counter of your node’s own writes."})
     static final class OwnNumbers extends Base {
         private int writes;
 
@@ -133,7 +147,9 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "removes what is deleted, and hears of it again from the next node", fails = "deleted")
+    @Mutant(value = "removes what is deleted, and hears of it again from the next node", fails = "deleted", hints = {
+            "A node that has not heard of the deletion still has the old value. What does it see in the digest of one that has?",
+            "Do not remove the key. Keep an item whose value is null: it has a number, and wins like any other."})
     static final class Removes extends Base {
         @Override void write(String key, Object value) {
             if (value == null) items.remove(key);
@@ -141,14 +157,18 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "looks at numbers only: between equal ones each node keeps its own", fails = "agree")
+    @Mutant(value = "looks at numbers only: between equal ones each node keeps its own", fails = "agree", hints = {
+            "Two items have the same number. Which one does each node keep?",
+            "Item.isNewerThan and Version.compareTo look at the writer, too, when the numbers are equal."})
     static final class NoTieBreak extends Base {
         @Override int order(Version mine, Version theirs) {
             return Integer.compare(mine.number(), theirs.number());
         }
     }
 
-    @Mutant(value = "sends all it has every time, besides its digest", fails = "frugal")
+    @Mutant(value = "sends all it has every time, besides its digest", fails = "frugal", hints = {
+            "What does a call cost when both nodes have the same?",
+            "In call(), send a Digest and no Items."})
     static final class SendsAll extends Base {
         @Override void call(NodeId other) {
             super.call(other);
@@ -156,7 +176,9 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "calls the others in one order, the same at every node", fails = "mixes")
+    @Mutant(value = "calls the others in one order, the same at every node", fails = "mixes", hints = {
+            "Which node do the others call in the same second?",
+            "anyPeer() draws a new node each time, and each node has draws of its own."})
     static final class SameOrder extends Base {
         private int next;
 
@@ -166,17 +188,68 @@ final class AntiEntropyMutants {
         }
     }
 
-    @Mutant(value = "calls everybody each time", fails = "mixes")
+    @Mutant(value = "calls everybody each time", fails = "mixes", hints = {
+            "How many nodes does your node call in one round?",
+            "One call per round is enough: send the Digest to anyPeer() only."})
     static final class CallsAll extends Base {
         @Override void call(NodeId other) {
             for (NodeId peer : peers()) super.call(peer);
         }
     }
 
-    @Mutant(value = "always calls its neighbour", fails = "mixes")
+    @Mutant(value = "always calls its neighbour", fails = "mixes", hints = {
+            "Which node does n0 call in the first round, and which in the second?",
+            "A fixed partner passes the news on one node at a time. Draw one with anyPeer() in each round."})
     static final class Neighbour extends Base {
         @Override NodeId partner() {
             return members().get((id().index() + 1) % size());
+        }
+    }
+
+    @Mutant(value = "sends nothing of a key that the digest does not name", fails = "bothWays", hints = {
+            "Your node has a key that is not in the digest. What does that say about the other node?",
+            "A key that the digest does not name is missing on the other side: send its item."})
+    static final class KnownOnly extends Base {
+        @Override void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            newer.keySet().retainAll(theirs.keySet());
+            super.answer(from, theirs, newer, wanted);
+        }
+    }
+
+    @Mutant(value = "sends death certificates only if it is asked for them", fails = "bothWays", hints = {
+            "Your node knows that a key was deleted, and the other one still has the old value. Who tells it?",
+            "In compare(…), an item with the value null belongs in your answer like any other that is newer."})
+    static final class HidesDeaths extends Base {
+        @Override void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            newer.values().removeIf(item -> item.value() == null);
+            super.answer(from, theirs, newer, wanted);
+        }
+    }
+
+    @Mutant(value = "begins with 1 again after a deletion", fails = "newest", hints = {
+            "The key was deleted, and is written again. Which number does the death certificate have, and which one the new value?",
+            "Ask whether there is an item, not whether it has a value: a death certificate has a number, too, and you add 1 to it."})
+    static final class ForgetsDeath extends Base {
+        @Override int number(Item old) {
+            return old == null || old.value() == null ? 1 : old.number() + 1;
+        }
+    }
+
+    @Mutant(value = "answers each digest, even if there is nothing to say", fails = "frugal", hints = {
+            "Both nodes have the same. What is in the Items that your node sends?",
+            "In compare(…), send nothing if there is neither a newer item nor a wanted key."})
+    static final class AlwaysAnswers extends Base {
+        @Override void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            send(from, new Sync.Items(newer, wanted));
+        }
+    }
+
+    @Mutant(value = "sends all its items if one of them is newer", fails = "frugal", hints = {
+            "Which of the items that your node sends did the other one already have?",
+            "In compare(…), send only items whose version is later than the one in the digest, or whose key is not in it."})
+    static final class SendsTheRest extends Base {
+        @Override void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            super.answer(from, theirs, newer.isEmpty() ? newer : new TreeMap<>(items), wanted);
         }
     }
 }

@@ -63,7 +63,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "shows each write when it comes", fails = "whole")
+    @Mutant(value = "shows each write when it comes", fails = "whole", hints = {
+            "The reader had seen one write of this transaction. Which server showed it, and what did the others have then?",
+            "Show nothing when a write arrives. Wait until every server has said that it has the whole transaction."})
     static final class AsItComes extends Base {
         @Override protected void arrived(Write write) {
             super.arrived(write);
@@ -71,7 +73,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "shows a transaction when it has all of it, whatever the others have", fails = "whole")
+    @Mutant(value = "shows a transaction when it has all of it, whatever the others have", fails = "whole", hints = {
+            "The first server had the whole transaction. Did the second one have it, too?",
+            "The reader may ask any server next. Show a transaction only when complete(…) has named every server."})
     static final class WholeHere extends Base {
         @Override protected void arrived(Write write) {
             super.arrived(write);
@@ -79,7 +83,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "forgets which keys belong together: says that it has all after one write", fails = "whole")
+    @Mutant(value = "forgets which keys belong together: says that it has all after one write", fails = "whole", hints = {
+            "A server said that it had the whole transaction. How many of its writes had arrived there?",
+            "Call tellAll only when as many writes are here as write.keys() has."})
     static final class NoSiblings extends Base {
         @Override protected void arrived(Write write) {
             here.computeIfAbsent(write.transaction(), _ -> new TreeMap<>()).put(write.key(), write);
@@ -87,21 +93,27 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "is content with all servers but one", fails = "whole")
+    @Mutant(value = "is content with all servers but one", fails = "whole", hints = {
+            "Which server had not yet said that it has the whole transaction?",
+            "servers() includes yours, and complete(…) tells you about your own call, too. Wait for as many as there are in servers()."})
     static final class AllButOne extends Base {
         @Override int enough() {
             return Math.max(1, servers().size() - 1);
         }
     }
 
-    @Mutant(value = "shows what all have, and nothing else to those who know more", fails = "whole")
+    @Mutant(value = "shows what all have, and nothing else to those who know more", fails = "whole", hints = {
+            "The server that was asked had the write, and did not show it. What does atLeast say about the other servers?",
+            "If atLeast is newer than what you show, all servers have that transaction. Give this reader its write of the key from here."})
     static final class IgnoresAtLeast extends Base {
         @Override protected void read(NodeId reader, String key, int atLeast) {
             answer(reader, key, shown.get(key));
         }
     }
 
-    @Mutant(value = "gives the newest write it has to those who know more", fails = "whole")
+    @Mutant(value = "gives the newest write it has to those who know more", fails = "whole", hints = {
+            "The reader needed one transaction, and your server gave it a later one. Do all servers have that, too?",
+            "Give it the write of the transaction atLeast, not the newest one that has arrived."})
     static final class Newest extends Base {
         @Override protected void read(NodeId reader, String key, int atLeast) {
             Write newest = shown.get(key);
@@ -110,7 +122,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "waits until what is asked for is shown here, too", fails = "answers")
+    @Mutant(value = "waits until what is asked for is shown here, too", fails = "answers", hints = {
+            "What was your server waiting for when it was asked?",
+            "Do not keep the question for later. The write of transaction atLeast is already here: answer with that."})
     static final class Waits extends Base {
         private record Question(NodeId reader, String key, int atLeast) {}
 
@@ -131,7 +145,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "says nothing of a key while a write of it is on the way to others", fails = "answers")
+    @Mutant(value = "says nothing of a key while a write of it is on the way to others", fails = "answers", hints = {
+            "Your server kept a read waiting because of a write that was not everywhere yet. How long can that take if the network is cut?",
+            "Until the new write is everywhere, answer with the old one."})
     static final class Locks extends Base {
         @Override protected void read(NodeId reader, String key, int atLeast) {
             boolean locked = here.keySet().stream().anyMatch(t -> of(t, key) != null
@@ -140,28 +156,47 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "does not answer where it has nothing", fails = "answers")
+    @Mutant(value = "does not answer where it has nothing", fails = "answers", hints = {
+            "What does your server know of this key, and what did it answer?",
+            "A key without a write is answered, too: answer(reader, key, null)."})
     static final class SilentIfEmpty extends Base {
         @Override protected void read(NodeId reader, String key, int atLeast) {
             if (shown.containsKey(key)) super.read(reader, key, atLeast);
         }
     }
 
-    @Mutant(value = "forgets who has a transaction of which nothing has come yet", fails = "shows")
+    @Mutant(value = "forgets who has a transaction of which nothing has come yet", fails = "shows", hints = {
+            "All messages have arrived. In which order did this server get the writes, and the others' word that they have them?",
+            "complete(…) may come before the first write of that transaction. Remember it even then."})
     static final class ForgetsEarly extends Base {
         @Override protected void complete(int transaction, NodeId server) {
             if (here.containsKey(transaction)) super.complete(transaction, server);
         }
     }
 
-    @Mutant(value = "writes an older transaction over a later one", fails = "shows")
+    @Mutant(value = "writes an older transaction over a later one", fails = "shows", hints = {
+            "Two transactions wrote this key. Which one became complete last, and which one is the later one?",
+            "Replace a write that is shown only if its transaction has a smaller number."})
     static final class LastToCome extends Base {
         @Override void show(Write write) {
             shown.put(write.key(), write);
         }
     }
 
-    @Mutant(value = "leaves an older transaction out whole if one of its keys has a later write", fails = "shows")
+    @Mutant(value = "waits for a transaction with every number", fails = "shows", hints = {
+            "Your server has the whole transaction, and so have all others. Which one is it still waiting for?",
+            "Transaction numbers may be left out, and need not begin with 1. Show each transaction as soon as every server has it."})
+    static final class InSequence extends Base {
+        private int next = 1;
+
+        @Override void show(int transaction) {
+            while (complete.getOrDefault(next, Set.of()).size() == enough()) super.show(next++);
+        }
+    }
+
+    @Mutant(value = "leaves an older transaction out whole if one of its keys has a later write", fails = "shows", hints = {
+            "The transaction wrote several keys. Was there a later write of each of them?",
+            "Compare key by key: an older transaction may still have the latest write of one of its keys."})
     static final class AllOrNothing extends Base {
         @Override void show(int transaction) {
             boolean late = here.get(transaction).values().stream()
@@ -170,7 +205,9 @@ final class AtomicViewMutants {
         }
     }
 
-    @Mutant(value = "waits for one word more than there are servers", fails = "shows")
+    @Mutant(value = "waits for one word more than there are servers", fails = "shows", hints = {
+            "How many servers are there, and for how many does your server wait?",
+            "complete(…) is called once for each server, including yours. As many as there are in servers() is enough."})
     static final class OneTooMany extends Base {
         @Override int enough() {
             return servers().size() + 1;

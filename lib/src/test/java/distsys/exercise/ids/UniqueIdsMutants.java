@@ -10,14 +10,18 @@ final class UniqueIdsMutants {
 
     private UniqueIdsMutants() {}
 
-    @Mutant(value = "the time of day in milliseconds", fails = "unique")
+    @Mutant(value = "the time of day in milliseconds", fails = "unique", hints = {
+            "Two requests came in the same millisecond. What else could tell their ids apart?",
+            "Leave the time out: use id().name() and a count."})
     static final class Milliseconds extends Issuer {
         @Override protected Object nextId() {
             return now().toMillis();
         }
     }
 
-    @Mutant(value = "counts, and every machine counts alike", fails = "unique")
+    @Mutant(value = "counts, and every machine counts alike", fails = "unique", hints = {
+            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class Counts extends Issuer {
         private int made;
 
@@ -45,35 +49,45 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "the machine is its name's hash modulo 16", fails = "unique")
+    @Mutant(value = "the machine is its name's hash modulo 16", fails = "unique", hints = {
+            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class HashedName extends Base {
         @Override Object machine() {
             return Math.floorMod(id().name().hashCode() * 31, 16);
         }
     }
 
-    @Mutant(value = "the machine is the name's last letter", fails = "unique")
+    @Mutant(value = "the machine is the name's last letter", fails = "unique", hints = {
+            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class LastLetter extends Base {
         @Override Object machine() {
             return id().name().substring(id().name().length() - 1);
         }
     }
 
-    @Mutant(value = "nothing between name and number: n1 and 11, n11 and 1", fails = "unique")
+    @Mutant(value = "nothing between name and number: n1 and 11, n11 and 1", fails = "unique", hints = {
+            "Read the id aloud: where does the machine's name end, and where does the count begin?",
+            "Put something between them: id().name() + \"-\" + made."})
     static final class NoSeparator extends Base {
         @Override protected Object nextId() {
             return id().name() + ++made + "-" + life;
         }
     }
 
-    @Mutant(value = "16 random bits", fails = "unique")
+    @Mutant(value = "16 random bits", fails = "unique", hints = {
+            "How many different ids can your machines draw, and how many do they need?",
+            "Chance is not enough with so few bits. Count, and put id().name() in front."})
     static final class FewBits extends Issuer {
         @Override protected Object nextId() {
             return random().nextLong() >>> 48;
         }
     }
 
-    @Mutant(value = "name and count, in memory only", fails = "restart")
+    @Mutant(value = "name and count, in memory only", fails = "restart", hints = {
+            "After a crash, a new object is made, and every field starts afresh. Where can the machine look up what it did before?",
+            "Keep a number for each life on the disk: read it in start(), add one, write it and sync."})
     static final class NotPersisted extends Issuer {
         private int made;
 
@@ -82,7 +96,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "writes the life's number and does not sync", fails = "restart")
+    @Mutant(value = "writes the life's number and does not sync", fails = "restart", hints = {
+            "The number of the life was written before the crash, and was gone afterwards. When is a write safe?",
+            "Call disk().sync() after disk().write(…), before you give out an id."})
     static final class NotSynced extends Base {
         @Override protected void start() {
             life = disk().read("life", 0) + 1;
@@ -90,21 +106,36 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "reads the life's number and never writes it", fails = "restart")
+    @Mutant(value = "reads the life's number and never writes it", fails = "restart", hints = {
+            "Which number did the machine read from its disk at the second start? Who had written it?",
+            "In start(), write the new number back, and sync."})
     static final class NeverWritten extends Base {
         @Override protected void start() {
             life = disk().read("life", 0) + 1;
         }
     }
 
-    @Mutant(value = "leaves room for a thousand ids between two lives", fails = "restart")
+    @Mutant(value = "leaves room for a thousand ids between two lives", fails = "restart", hints = {
+            "The machine gave out this id in two lives, with different counts. Which life and which count made it each time?",
+            "Keep the two numbers apart, whatever their size: life + \"-\" + made."})
     static final class ThousandEach extends Base {
         @Override protected Object nextId() {
             return id().name() + "/" + (1_000 * life + ++made);
         }
     }
 
-    @Mutant(value = "keeps the life's number in a byte", fails = "restart")
+    @Mutant(value = "nothing between life and count: life 1 and 11, life 11 and 1", fails = "restart", hints = {
+            "The machine gave out this id in two lives, with different counts. Which life and which count made it each time?",
+            "Keep the two numbers apart, whatever their size: life + \"-\" + made."})
+    static final class LifeGluedToCount extends Base {
+        @Override protected Object nextId() {
+            return id().name() + "-" + life + ++made;
+        }
+    }
+
+    @Mutant(value = "keeps the life's number in a byte", fails = "restart", hints = {
+            "Two lives of the machine have the same number. How many lives can it have before that happens?",
+            "Count the lives on the disk, in an int: read the number, add one, write it, sync."})
     static final class LifeInAByte extends Base {
         @Override protected void start() {
             super.start();
@@ -112,14 +143,18 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "draws a number of five digits for each life", fails = "restart")
+    @Mutant(value = "draws a number of five digits for each life", fails = "restart", hints = {
+            "Two lives of the machine have the same number. How many lives can it have before that happens?",
+            "Count the lives on the disk, in an int: read the number, add one, write it, sync."})
     static final class DrawnLife extends Base {
         @Override protected void start() {
             life = random().nextInt(100_000);
         }
     }
 
-    @Mutant(value = "saves the count after every tenth id", fails = "restart")
+    @Mutant(value = "saves the count after every tenth id", fails = "restart", hints = {
+            "The machine crashed after it had given out ids that were not on the disk yet. What did it read when it restarted?",
+            "Reserve ids before you give them out: write and sync the end of the block first, and start behind it after a crash."})
     static final class SavesTooLate extends Issuer {
         private int made;
 
@@ -136,7 +171,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "reserves ten ids at a time, and begins again at the one on the disk", fails = "restart")
+    @Mutant(value = "reserves ten ids at a time, and begins again at the one on the disk", fails = "restart", hints = {
+            "The machine crashed after it had given out ids that were not on the disk yet. What did it read when it restarted?",
+            "Reserve ids before you give them out: write and sync the end of the block first, and start behind it after a crash."})
     static final class OffByOneBlock extends Issuer {
         private int made, reserved;
 
@@ -155,7 +192,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "draws its name at each start, from three of its own", fails = "restart")
+    @Mutant(value = "draws its name at each start, from three of its own", fails = "restart", hints = {
+            "After a crash, a new object is made, and every field starts afresh. Where can the machine look up what it did before?",
+            "Keep a number for each life on the disk: read it in start(), add one, write it and sync."})
     static final class ForgetfulName extends Issuer {
         private final int name = 3 * id().index() + random().nextInt(3);
         private int made;
@@ -177,7 +216,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "begins its sequence anew in every other millisecond, also in an earlier one", fails = "clock")
+    @Mutant(value = "restarts its sequence in every new millisecond, even in an earlier one", fails = "clock", hints = {
+            "The clock was set back, and showed a time that it had shown before. What else was the same in both ids?",
+            "The time does not count. Use a number that only grows: ++made, and never reset it."})
     static final class ResetsWhenOther extends ByTime {
         @Override void tick(long now) {
             sequence = now == millis ? sequence + 1 : 0;
@@ -185,7 +226,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "life, millisecond, and a number that begins anew in every other millisecond", fails = "clock")
+    @Mutant(value = "life, millisecond, and a number that restarts in every new millisecond", fails = "clock", hints = {
+            "The clock was set back, and showed a time that it had shown before. What else was the same in both ids?",
+            "The time does not count. Use a number that only grows: ++made, and never reset it."})
     static final class LifeAndTime extends Base {
         private long last, same;
 
@@ -197,7 +240,32 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "never lets its time go back, and remembers that in memory only", fails = "together")
+    @Mutant(value = "machine and time, to the nanosecond", fails = "clock", hints = {
+            "The clock showed the same time twice. Was it set back, or did two requests arrive at the same moment?",
+            "However fine it is, the time does not count. Use a number that only grows: ++made."})
+    static final class Nanoseconds extends Issuer {
+        @Override protected Object nextId() {
+            return id().name() + "-" + now().toNanos();
+        }
+    }
+
+    @Mutant(value = "notices that the clock was set back, but not that it stands still", fails = "clock", hints = {
+            "Two requests arrived at the same moment. What is different in their ids?",
+            "The time does not count. Use a number that grows with each id: ++made."})
+    static final class NewEpoch extends Base {
+        private long last, epoch;
+
+        @Override protected Object nextId() {
+            long now = now().toNanos();
+            if (now < last) epoch++;
+            last = now;
+            return id().name() + "-" + life + "-" + epoch + "-" + now;
+        }
+    }
+
+    @Mutant(value = "never lets its time go back, and remembers that in memory only", fails = "together", hints = {
+            "The clock was set back and the machine restarted. Which part of the id could still tell the two lives apart?",
+            "Only the disk survives a crash. Keep the number of the life there, and leave the clock out of the id."})
     static final class RemembersInMemory extends ByTime {
         @Override void tick(long now) {
             sequence = now > millis ? 0 : sequence + 1;
@@ -205,7 +273,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "takes the time of its start for the number of its life", fails = "together")
+    @Mutant(value = "takes the time of its start for the number of its life", fails = "together", hints = {
+            "The clock was set back and the machine restarted. Which part of the id could still tell the two lives apart?",
+            "Only the disk survives a crash. Keep the number of the life there, and leave the clock out of the id."})
     static final class BornAt extends Issuer {
         private long born, made;
 
@@ -218,7 +288,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "gives out nothing while the clock is behind", fails = "available")
+    @Mutant(value = "gives out nothing while the clock is behind", fails = "available", hints = {
+            "The machine was running, and gave out no id. What was it waiting for?",
+            "If the id does not depend on the clock, there is nothing to wait for."})
     static final class Refuses extends Base {
         private long last;
 
@@ -242,7 +314,38 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "saves the count for each id", fails = "sparing")
+    @Mutant(value = "gives out nothing for a while after a restart, until its clock is ahead for certain", fails = "available", hints = {
+            "The machine had just restarted, and gave out no id. What was it waiting for?",
+            "Everything that start() needs is on the disk. Give out ids from the first request on."})
+    static final class WaitsAfterStart extends Base {
+        private boolean waits;
+
+        @Override protected void start() {
+            super.start();
+            waits = life > 1;
+        }
+
+        @Override protected Object nextId() {
+            boolean waited = waits;
+            waits = false;
+            return waited ? null : super.nextId();
+        }
+    }
+
+    @Mutant(value = "syncs three times at each start", fails = "sparing", hints = {
+            "How often does start() sync the disk? Two syncs are allowed.",
+            "Write everything first, then sync once."})
+    static final class SyncsThrice extends Base {
+        @Override protected void start() {
+            super.start();
+            disk().sync();
+            disk().sync();
+        }
+    }
+
+    @Mutant(value = "saves the count for each id", fails = "sparing", hints = {
+            "How many ids did the machine give out per sync? Must every single id be on the disk?",
+            "Write only what changes at each start: the number of the life."})
     static final class SyncsEachTime extends Issuer {
         @Override protected Object nextId() {
             int made = disk().read("made", 0) + 1;
@@ -252,7 +355,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "a counter that all machines of one JVM share", fails = "repeatable")
+    @Mutant(value = "a counter that all machines of one JVM share", fails = "repeatable", hints = {
+            "Which of your fields do all machines share? Real machines share no memory.",
+            "Make it a field without static, and put id().name() in the id."})
     static final class StaticCounter extends Issuer {
         private static long made;
 
@@ -261,7 +366,9 @@ final class UniqueIdsMutants {
         }
     }
 
-    @Mutant(value = "a UUID drawn outside of the run", fails = "repeatable")
+    @Mutant(value = "a UUID drawn outside of the run", fails = "repeatable", hints = {
+            "The same run gave other ids the second time. Where do they come from?",
+            "UUID.randomUUID() and Math.random() draw from outside the machine. Use a count, or the machine's own random()."})
     static final class FromElsewhere extends Issuer {
         @Override protected Object nextId() {
             return java.util.UUID.randomUUID().toString();

@@ -68,84 +68,108 @@ final class WordCountMutants {
         }
     }
 
-    @Mutant(value = "adds the new version and does not take away the old one", fails = "counts")
+    @Mutant(value = "adds the new version and does not take away the old one", fails = "counts", hints = {
+            "A page has changed. What was counted for its previous version?",
+            "Tell the difference: page.times(word) minus the old page's times(word)."})
     static final class AddsOnly extends Base {
         @Override int difference(String word, Page old, Page page) {
             return page.times(word);
         }
     }
 
-    @Mutant(value = "forgets the words that are no longer there", fails = "counts")
+    @Mutant(value = "forgets the words that are no longer there", fails = "counts", hints = {
+            "A word is no longer on the page, and still counts. Which words do you compare?",
+            "Go through the words of both versions, the old one and the new one."})
     static final class NewWordsOnly extends Base {
         @Override Set<String> words(Page old, Page page) {
             return page.words().keySet();
         }
     }
 
-    @Mutant(value = "takes an empty page for no news", fails = "counts")
+    @Mutant(value = "takes an empty page for no news", fails = "counts", hints = {
+            "A page has an empty text now. What does that mean for its old words?",
+            "Treat an empty page like any other version: all its old words are gone."})
     static final class LeavesOutEmpty extends Base {
         @Override boolean isNew(Page page, Page old) {
             return super.isNew(page, old) && !page.text().isEmpty();
         }
     }
 
-    @Mutant(value = "counts the pages that have a word, not how often they have it", fails = "counts")
+    @Mutant(value = "counts the pages that have a word, not how often they have it", fails = "counts", hints = {
+            "A page has the word several times. How many did you tell?",
+            "Use times(word), which says how often it occurs, not only whether it does."})
     static final class CountsPages extends Base {
         @Override int difference(String word, Page old, Page page) {
             return Integer.signum(page.times(word)) - Integer.signum(old.times(word));
         }
     }
 
-    @Mutant(value = "compares each version with the first one", fails = "counts")
+    @Mutant(value = "compares each version with the first one", fails = "counts", hints = {
+            "Look at a page's third version. With which one did you compare it?",
+            "Replace the remembered page each time: put, not putIfAbsent."})
     static final class KeepsTheFirst extends Base {
         @Override void remember(Page page) {
             pages.putIfAbsent(page.url(), page);
         }
     }
 
-    @Mutant(value = "has one ticket for all words of a page: of two that one machine counts, one is left out", fails = "counts")
+    @Mutant(value = "has one ticket for all words of a page: of two that one machine counts, one is left out", fails = "counts", hints = {
+            "Two deltas had the same ticket. In what did they differ?",
+            "A new version changes several words. Put the word into the ticket."})
     static final class TicketOfThePage extends Base {
         @Override String ticket(Page page, String word, int by) {
             return page.url() + " " + page.version();
         }
     }
 
-    @Mutant(value = "has no version in its tickets: the second change of a word is left out", fails = "counts")
+    @Mutant(value = "has no version in its tickets: the second change of a word is left out", fails = "counts", hints = {
+            "Two deltas had the same ticket. In what did they differ?",
+            "A word may change in each version of a page. Put the version into the ticket."})
     static final class TicketOfTheWord extends Base {
         @Override String ticket(Page page, String word, int by) {
             return page.url() + " " + word;
         }
     }
 
-    @Mutant(value = "takes whatever comes for the newest version", fails = "again")
+    @Mutant(value = "takes whatever comes for the newest version", fails = "again", hints = {
+            "An old version arrived after a newer one. Did you take it for news?",
+            "A page is news only if its version is greater than the one that you remember."})
     static final class TheLastIsNewest extends Base {
         @Override boolean isNew(Page page, Page old) {
             return true;
         }
     }
 
-    @Mutant(value = "leaves out the version that it has, and takes an older one", fails = "again")
+    @Mutant(value = "leaves out the version that it has, and takes an older one", fails = "again", hints = {
+            "An old version arrived after a newer one. Did you take it for news?",
+            "A page is news only if its version is greater than the one that you remember."})
     static final class AnotherIsNewer extends Base {
         @Override boolean isNew(Page page, Page old) {
             return page.version() != old.version();
         }
     }
 
-    @Mutant(value = "does not note a new version whose text is the old one", fails = "again")
+    @Mutant(value = "does not note a new version whose text is the old one", fails = "again", hints = {
+            "Two versions of a page have the same text. Which one do you remember after the second?",
+            "Remember the newest version even if its text is not new. Otherwise an older one may pass for news later."})
     static final class SameText extends Base {
         @Override boolean isNew(Page page, Page old) {
             return super.isNew(page, old) && !page.text().equals(old.text());
         }
     }
 
-    @Mutant(value = "adds each delta that comes", fails = "once")
+    @Mutant(value = "adds each delta that comes", fails = "once", hints = {
+            "An acknowledgement was lost, so a delta was sent twice. How often was it added?",
+            "Remember the tickets of the deltas that you have added, and skip those that you know."})
     static final class AddsAll extends Base {
         @Override boolean isFirst(Delta delta) {
             return true;
         }
     }
 
-    @Mutant(value = "knows only the last ticket again", fails = "once")
+    @Mutant(value = "knows only the last ticket again", fails = "once", hints = {
+            "A delta arrived again, and another one had arrived in between. Did you recognize it?",
+            "Remember all tickets, not only the last one."})
     static final class LastTicket extends Base {
         private String last = "";
 
@@ -156,7 +180,9 @@ final class WordCountMutants {
         }
     }
 
-    @Mutant(value = "numbers its deltas, and so does every other machine", fails = "once")
+    @Mutant(value = "numbers its deltas, and so does every other machine", fails = "once", hints = {
+            "Two deltas had the same ticket. Which machines did they come from?",
+            "A number is unique on one machine only. Add the page or id() to the ticket."})
     static final class OwnNumbers extends Base {
         private int number;
 
@@ -165,7 +191,9 @@ final class WordCountMutants {
         }
     }
 
-    @Mutant(value = "leaves out deltas that are overtaken by a later one", fails = "once")
+    @Mutant(value = "leaves out deltas that are overtaken by a later one", fails = "once", hints = {
+            "A delta was overtaken by a later one. Was it added?",
+            "Deltas may arrive in any order. Remember each ticket, not the greatest number."})
     static final class InOrder extends Base {
         private final Map<String, Integer> last = new TreeMap<>();
         private int number;
@@ -183,7 +211,9 @@ final class WordCountMutants {
         }
     }
 
-    @Mutant(value = "takes away the whole old version and adds the whole new one", fails = "onlyChanges")
+    @Mutant(value = "takes away the whole old version and adds the whole new one", fails = "onlyChanges", hints = {
+            "Most of the page has stayed the same. How many deltas were told for a word?",
+            "Tell one delta for each word: the new number minus the old one."})
     static final class AllOver extends Base {
         @Override protected void crawled(Page page) {
             Page old = pages.getOrDefault(page.url(), new Page(page.url(), 0, ""));
@@ -194,13 +224,58 @@ final class WordCountMutants {
         }
     }
 
-    @Mutant(value = "tells differences of 0, too", fails = "onlyChanges")
+    @Mutant(value = "tells differences of 0, too", fails = "onlyChanges", hints = {
+            "A word occurs as often as before. Does the other machine need to know?",
+            "Tell nothing if the difference is 0."})
     static final class Zeros extends Base {
         @Override protected void crawled(Page page) {
             Page old = pages.getOrDefault(page.url(), new Page(page.url(), 0, ""));
             if (!isNew(page, old)) return;
             remember(page);
             for (String word : words(old, page)) tell(word, difference(word, old, page), ticket(page, word, 0));
+        }
+    }
+
+    @Mutant(value = "puts no space into its tickets: page 1, version 11 looks like page 11, version 1", fails = "once", hints = {
+            "Two deltas of different pages had the same ticket. How is it put together?",
+            "Separate the parts of a ticket, for example with a space."})
+    static final class NoSpace extends Base {
+        @Override String ticket(Page page, String word, int by) {
+            return page.url() + page.version() + word;
+        }
+    }
+
+    @Mutant(value = "does not let a count fall below 0", fails = "once", hints = {
+            "A delta of less than 0 arrived before the one that it follows. What was the count in between?",
+            "Let a count be negative for a while. The delta that is still missing makes up for it."})
+    static final class NeverNegative extends Base {
+        @Override protected void told(Delta delta) {
+            super.told(delta);
+            counts.computeIfPresent(delta.word(), (_, count) -> Math.max(count, 0));
+        }
+    }
+
+    @Mutant(value = "compares boxed numbers with !=, which differ above 127 even if they are equal", fails = "onlyChanges", hints = {
+            "A delta of 0 was told for a word that occurs 200 times. How did you compare the two numbers?",
+            "Compare with equals, or as int: != on Integer objects compares the objects."})
+    static final class Boxed extends Base {
+        @Override protected void crawled(Page page) {
+            Page old = pages.getOrDefault(page.url(), new Page(page.url(), 0, ""));
+            if (!isNew(page, old)) return;
+            remember(page);
+            for (String word : words(old, page)) {
+                Integer before = old.times(word), now = page.times(word);
+                if (before != now) tell(word, now - before, ticket(page, word, 0));
+            }
+        }
+    }
+
+    @Mutant(value = "has the page's text in its tickets, not its version", fails = "counts", hints = {
+            "Two deltas had the same ticket: a page has returned to an earlier text. What else tells its versions apart?",
+            "Use page.version() in the ticket. A text may come back, a version never does."})
+    static final class TicketOfTheText extends Base {
+        @Override String ticket(Page page, String word, int by) {
+            return page.url() + " " + word + " " + page.text();
         }
     }
 }

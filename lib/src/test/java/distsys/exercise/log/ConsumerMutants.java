@@ -50,12 +50,16 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "is content with one batch", fails = "finishes")
+    @Mutant(value = "is content with one batch", fails = "finishes", hints = {
+            "A batch was done, and the partition has more messages. Who asks for them?",
+            "Poll again when the last message of a batch is done, from message.next() on."})
     static final class OneBatch extends Base {
         @Override void goesOn(int partition, Entry message) {}
     }
 
-    @Mutant(value = "asks only when a partition is new to it: what comes back is not read", fails = "finishes")
+    @Mutant(value = "asks only when a partition is new to it: what comes back is not read", fails = "finishes", hints = {
+            "The consumer had this partition before, and got it back. What did it do then?",
+            "Each time assigned is called, poll from the offset that it gives you."})
     static final class KnowsIt extends Base {
         private final TreeSet<Integer> known = new TreeSet<>();
 
@@ -64,7 +68,9 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "commits before it processes", fails = "commitsDone")
+    @Mutant(value = "commits before it processes", fails = "commitsDone", hints = {
+            "The consumer committed a batch. Had it processed the messages by then?",
+            "Commit in done, not in polled: if the consumer crashes in between, its successor skips the batch."})
     static final class CommitsFirst extends Base {
         @Override protected void polled(int partition, List<Entry> batch) {
             commit(partition, batch.getLast().next());
@@ -74,7 +80,9 @@ final class ConsumerMutants {
         @Override void commits(int partition, Entry message) {}
     }
 
-    @Mutant(value = "commits the whole batch when its first message is done", fails = "commitsDone")
+    @Mutant(value = "commits the whole batch when its first message is done", fails = "commitsDone", hints = {
+            "One message of the batch was done. Which offset was committed?",
+            "Commit the message that is done, message.next(), or wait until left is 0."})
     static final class CommitsEarly extends Base {
         private final Map<Integer, Long> ends = new TreeMap<>();
 
@@ -89,7 +97,9 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "takes an offset for a number of messages", fails = "inOrder")
+    @Mutant(value = "takes an offset for a number of messages", fails = "inOrder", hints = {
+            "Look at the offset that was committed. Does a message begin there?",
+            "An offset counts bytes, not messages. message.next() is where the next one begins."})
     static final class Counts extends Base {
         private final Map<Integer, Long> counts = new TreeMap<>();
 
@@ -112,14 +122,18 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "reads each partition from the beginning that it gets", fails = "inOrder")
+    @Mutant(value = "reads each partition from the beginning that it gets", fails = "inOrder", hints = {
+            "The consumer got a partition, and processed its first messages again. Where should it begin?",
+            "assigned gives you the offset: poll from there."})
     static final class FromTheBeginning extends Base {
         @Override protected void assigned(int partition, long offset) {
             poll(partition, 0);
         }
     }
 
-    @Mutant(value = "goes on where it was itself, not where the group is", fails = "inOrder")
+    @Mutant(value = "goes on where it was itself, not where the group is", fails = "inOrder", hints = {
+            "Another consumer had this partition in the meantime. How far has the group come?",
+            "Forget your own position when you release a partition. The offset that comes with assigned is the right one."})
     static final class OwnPlace extends Base {
         private final Map<Integer, Long> places = new TreeMap<>();
 
@@ -133,35 +147,45 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "skips a gap: goes on a message's length after the end", fails = "inOrder")
+    @Mutant(value = "skips a gap: goes on a message's length after the end", fails = "inOrder", hints = {
+            "Between two messages that were processed there is one that was not. How did you compute the next offset?",
+            "message.next() is already behind the message: add nothing to it."})
     static final class Skips extends Base {
         @Override void goesOn(int partition, Entry message) {
             poll(partition, message.next() + message.bytes());
         }
     }
 
-    @Mutant(value = "commits the last message's own offset: it is done again", fails = "commitsAll")
+    @Mutant(value = "commits the last message's own offset: it is done again", fails = "commitsAll", hints = {
+            "A consumer committed, and its last message will be processed again. Which offset did it commit?",
+            "Commit message.next(), not message.offset()."})
     static final class LastOffset extends Base {
         @Override void commits(int partition, Entry message) {
             commit(partition, message.offset());
         }
     }
 
-    @Mutant(value = "commits when it gives a partition back, and not before", fails = "commitsAll")
+    @Mutant(value = "commits when it gives a partition back, and not before", fails = "commitsAll", hints = {
+            "The consumer polled again without a commit. What does its successor do if it crashes now?",
+            "Commit each time a batch is done, before you poll."})
     static final class CommitsInTheEnd extends Base {
         @Override void commits(int partition, Entry message) {
             if (leaving.contains(partition)) super.commits(partition, message);
         }
     }
 
-    @Mutant(value = "releases a partition while it works on it", fails = "handsOver")
+    @Mutant(value = "releases a partition while it works on it", fails = "handsOver", hints = {
+            "The consumer released a partition, and was still processing it. What did the next owner do?",
+            "If you have a batch of this partition, remember that it is leaving, and release it when left is 0."})
     static final class AtOnce extends Base {
         @Override protected void revoked(int partition) {
             release(partition);
         }
     }
 
-    @Mutant(value = "releases a partition and goes on reading it", fails = "handsOver")
+    @Mutant(value = "releases a partition and goes on reading it", fails = "handsOver", hints = {
+            "The consumer released a partition. What did it do with it after that?",
+            "When a batch is done, either release the partition or poll it again, not both."})
     static final class ReadsOn extends Base {
         @Override protected void done(int partition, Entry message, int left) {
             boolean leaves = left == 0 && leaving.contains(partition);
@@ -170,15 +194,67 @@ final class ConsumerMutants {
         }
     }
 
-    @Mutant(value = "keeps what it has", fails = "handsOver")
+    @Mutant(value = "keeps what it has", fails = "handsOver", hints = {
+            "Another consumer is waiting for this partition. What has to happen before it gets it?",
+            "Call release: immediately if you have no batch of this partition, otherwise when the batch is done."})
     static final class Keeps extends Base {
         @Override protected void revoked(int partition) {}
     }
 
-    @Mutant(value = "waits for one more batch, which may never come", fails = "handsOver")
+    @Mutant(value = "waits for one more batch, which may never come", fails = "handsOver", hints = {
+            "The consumer was waiting for messages when it was asked for the partition. What if none ever come?",
+            "If you have no batch of this partition, release it immediately."})
     static final class OneMore extends Base {
         @Override protected void revoked(int partition) {
             leaving.add(partition);
+        }
+    }
+
+    @Mutant(value = "releases a partition, and commits after that", fails = "commitsAll", hints = {
+            "The partition was released, and then there was a commit. Where did the next owner begin?",
+            "Commit first, and release after that."})
+    static final class ReleasesFirst extends Base {
+        @Override protected void done(int partition, Entry message, int left) {
+            if (left == 0 && leaving.contains(partition)) release(partition);
+            super.done(partition, message, left);
+        }
+    }
+
+    @Mutant(value = "has one flag for all partitions: whichever is done next is released", fails = "handsOver", hints = {
+            "Which partition was the consumer asked for, and which one did it release?",
+            "Remember for each partition whether it is leaving: a set of partitions, not one flag."})
+    static final class OneFlag extends Base {
+        private boolean leaves;
+
+        @Override protected void done(int partition, Entry message, int left) {
+            if (left == 0 && leaves) {
+                leaving.clear();
+                leaving.add(partition);
+                leaves = false;
+            }
+            super.done(partition, message, left);
+        }
+
+        @Override protected void revoked(int partition) {
+            super.revoked(partition);
+            leaves |= !leaving.isEmpty();
+        }
+    }
+
+    @Mutant(value = "never forgets that it was asked for a partition: it releases it again and again", fails = "handsOver", hints = {
+            "The consumer was asked for this partition once, and got it back later. What does it still remember?",
+            "Take the partition out of leaving when you release it: remove, not contains."})
+    static final class StaysLeaving extends Base {
+        private final TreeSet<Integer> asked = new TreeSet<>();
+
+        @Override protected void done(int partition, Entry message, int left) {
+            if (asked.contains(partition)) leaving.add(partition);
+            super.done(partition, message, left);
+        }
+
+        @Override protected void revoked(int partition) {
+            asked.add(partition);
+            super.revoked(partition);
         }
     }
 }

@@ -36,14 +36,18 @@ final class IndexMutants {
         }
     }
 
-    @Mutant(value = "names a document as often as the word is in it", fails = "index")
+    @Mutant(value = "names a document as often as the word is in it", fails = "index", hints = {
+            "A document has the word twice. How often does the index name it?",
+            "Put the names into a TreeSet first: it has each of them once, in order."})
     static final class Often extends Base {
         @Override public List<String> reduce(String word, List<String> documents) {
             return new TreeSet<>(documents).size() < 2 ? List.of() : documents.stream().sorted().toList();
         }
     }
 
-    @Mutant(value = "names the documents as they come", fails = "index")
+    @Mutant(value = "names the documents as they come", fails = "index", hints = {
+            "The right documents are there. What did the text say about their order?",
+            "Sort the names: pairs arrive in any order."})
     static final class AsTheyCome extends Base {
         @Override public List<String> reduce(String word, List<String> documents) {
             List<String> each = documents.stream().distinct().toList();
@@ -51,35 +55,45 @@ final class IndexMutants {
         }
     }
 
-    @Mutant(value = "keeps words that one document has", fails = "index")
+    @Mutant(value = "keeps words that one document has", fails = "index", hints = {
+            "How many documents contain this word? What should happen to a word like that?",
+            "If only one document is left when duplicates are gone, return List.of()."})
     static final class KeepsAll extends Base {
         @Override public List<String> reduce(String word, List<String> documents) {
             return List.copyOf(new TreeSet<>(documents));
         }
     }
 
-    @Mutant(value = "counts the values and not the documents", fails = "index")
+    @Mutant(value = "counts the values and not the documents", fails = "index", hints = {
+            "One document contains this word twice. Did reduce count documents, or occurrences?",
+            "Remove duplicates first, and count then."})
     static final class CountsValues extends Base {
         @Override public List<String> reduce(String word, List<String> documents) {
             return documents.size() < 2 ? List.of() : List.copyOf(new TreeSet<>(documents));
         }
     }
 
-    @Mutant(value = "takes a reduce that leaves something out for the combiner", fails = "combined")
+    @Mutant(value = "takes a reduce that leaves something out for the combiner", fails = "combined", hints = {
+            "A word has disappeared that several documents contain. How many of them does one worker see?",
+            "combine may drop duplicates, but not a name that other workers may need to complete the list."})
     static final class ReduceCombines extends Base {
         @Override public List<String> combine(String word, List<String> documents) {
             return reduce(word, documents);
         }
     }
 
-    @Mutant(value = "combines nothing", fails = "combined")
+    @Mutant(value = "combines nothing", fails = "combined", hints = {
+            "A document has a word twice. What does your combine return for it?",
+            "Return each name once: List.copyOf(new TreeSet<>(documents))."})
     static final class NoCombiner extends Base {
         @Override public List<String> combine(String word, List<String> documents) {
             return documents;
         }
     }
 
-    @Mutant(value = "partitions by a hash that differs from process to process", fails = "parts")
+    @Mutant(value = "partitions by a hash that differs from process to process", fails = "parts", hints = {
+            "Two workers sent the same letter to different parts. What does your partition use besides the word?",
+            "Compute the part from word.charAt(0) and parts only: identity hash codes and random numbers differ from worker to worker."})
     static final class OwnHash extends Base {
         private final Object salt = new Object();
 
@@ -88,7 +102,9 @@ final class IndexMutants {
         }
     }
 
-    @Mutant(value = "gives the parts words in turn", fails = "parts")
+    @Mutant(value = "gives the parts words in turn", fails = "parts", hints = {
+            "The part depends on how often your method has been called. Do all workers make the same calls?",
+            "Compute the part from the word alone, without a field."})
     static final class InTurn extends Base {
         private int next;
 
@@ -97,21 +113,27 @@ final class IndexMutants {
         }
     }
 
-    @Mutant(value = "partitions by the whole word", fails = "parts")
+    @Mutant(value = "partitions by the whole word", fails = "parts", hints = {
+            "Two words begin with the same letter. What else do you use to choose the part?",
+            "Use the first letter only: word.charAt(0) % parts."})
     static final class WholeWord extends Base {
         @Override public int partition(String word, int parts) {
             return Math.floorMod(word.hashCode(), parts);
         }
     }
 
-    @Mutant(value = "puts all into one part", fails = "parts")
+    @Mutant(value = "puts all into one part", fails = "parts", hints = {
+            "All words go to one part. How many workers have something to reduce?",
+            "Let different letters go to different parts, for example by the remainder of word.charAt(0) divided by parts."})
     static final class OnePart extends Base {
         @Override public int partition(String word, int parts) {
             return 0;
         }
     }
 
-    @Mutant(value = "remembers which words it has seen", fails = "again")
+    @Mutant(value = "remembers which words it has seen", fails = "again", hints = {
+            "A worker has seen these words before, and now leaves them out. Who still needs the pairs?",
+            "Keep nothing in fields: what map returns may depend on its parameters only."})
     static final class Remembers extends Base {
         private final Set<String> seen = new TreeSet<>();
 
@@ -119,6 +141,40 @@ final class IndexMutants {
             var pairs = new ArrayList<Pair<String>>();
             for (String word : text.split(" ")) if (seen.add(word + " " + name)) pairs.add(new Pair<>(word, name));
             return pairs;
+        }
+    }
+
+    @Mutant(value = "numbers its parts from 1", fails = "parts", hints = {
+            "Which numbers may a part have?",
+            "Parts are numbered from 0. The remainder of a division by parts is never larger than parts - 1."})
+    static final class FromOne extends Base {
+        @Override public int partition(String word, int parts) {
+            return 1 + word.charAt(0) % parts;
+        }
+    }
+
+    @Mutant(value = "compares names with ==", fails = "index", hints = {
+            "Two names look the same, and your method takes them for different ones. How does it compare them?",
+            "Compare strings with equals: a name that comes from another worker is a different object."})
+    static final class Identity extends Base {
+        @Override public List<String> reduce(String word, List<String> documents) {
+            var each = new ArrayList<String>();
+            for (String name : documents.stream().sorted().toList()) {
+                if (each.isEmpty() || each.getLast() != name) each.add(name);
+            }
+            return each.size() < 2 ? List.of() : each;
+        }
+    }
+
+    @Mutant(value = "collects the names in a field", fails = "again", hints = {
+            "This worker has reduced other words before. What is left of them?",
+            "Create the set inside reduce, not in a field."})
+    static final class KeepsSet extends Base {
+        private final Set<String> each = new TreeSet<>();
+
+        @Override public List<String> reduce(String word, List<String> documents) {
+            each.addAll(documents);
+            return each.size() < 2 ? List.of() : List.copyOf(each);
         }
     }
 }

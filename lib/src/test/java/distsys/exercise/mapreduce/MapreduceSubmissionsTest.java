@@ -36,8 +36,8 @@ class MapreduceSubmissionsTest {
         table.put("right", new Expected(8, "", index(once, letter)));
         table.put("reduce-combines", new Expected(6, "The index is wrong", index("return reduce(word, documents);", letter)));
         table.put("own-hash", new Expected(6, "in two parts", index(once, "return Math.floorMod(word.hashCode(), parts);")));
-        table.put("stub", new Expected(4, "not written yet", index(STUB, STUB)));
-        table.put("endless", new Expected(6, "took more than", index("while (true) { }", letter)));
+        table.put("stub", new Expected(3, "not written yet", index(STUB, STUB)));
+        table.put("endless", new Expected(5, "took more than", index("while (true) { }", letter)));
         table.put("does-not-compile", new Expected(0, "does not compile", index("return documents.", letter)));
         Submissions.judge(place, "21-index", IMPORTS, "Index", table);
     }
@@ -50,7 +50,8 @@ class MapreduceSubmissionsTest {
                 + " @Override protected void receive(NodeId from, Object message) {\n  " + begin + "\n  switch (message) {\n"
                 + "   case Submit(int m, int p) -> { user = from; maps = m; parts = p; }\n"
                 + "   case Started() -> { forget(from); does.put(from, \"\"); after(seconds(20), new Silent(from)); }\n"
-                + "   case Alive() -> after(seconds(20), new Silent(from));\n   case Silent(NodeId w) -> { forget(w); does.remove(w); }\n"
+                + "   case Alive() -> { does.putIfAbsent(from, \"\"); after(seconds(20), new Silent(from)); }\n   case Silent(NodeId "
+                        + "w) -> { forget(w); does.remove(w); }\n"
                 + "   case Old(NodeId w) -> does.computeIfPresent(w, (_, task) -> task.isEmpty() ? task : \"old \" + task);\n"
                 + "   case Failed(Task task) -> does.put(from, \"\");\n"
                 + "   case Done(MapTask task) -> { does.put(from, \"\"); mapped.putIfAbsent(task.number(), from); }\n"
@@ -75,7 +76,7 @@ class MapreduceSubmissionsTest {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(12, "", master(forget, file, "")));
         table.put("keeps-maps", new Expected(8, "The job does not end", master("", file, "")));
-        table.put("no-rename", new Expected(10, "The result is wrong", master(forget, "\"out-\" + p", "")));
+        table.put("no-rename", new Expected(6, "The result is wrong", master(forget, "\"out-\" + p", "")));
         table.put("stub", new Expected(0, "not written yet", master(forget, file, "if (true) " + STUB)));
         table.put("endless", new Expected(0, "took more than", master(forget, file, "while (maps >= 0) { }")));
         table.put("does-not-compile", new Expected(0, "does not compile", master(forget, "", "")));

@@ -14,13 +14,14 @@ import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Wrong answers to 22-master. */
-@Mutants(value = "22-master", shows = "a crash before the end", mechanical = false, seeds = 500)
+@Mutants(value = "22-master", shows = {"a crash before the end", "a worker that is cut off"}, mechanical = false, seeds = 500)
 final class MasterMutants {
 
     private MasterMutants() {}
@@ -46,7 +47,7 @@ final class MasterMutants {
                     parts = p;
                 }
                 case Started() -> started(from);
-                case Alive() -> after(seconds(20), new Silent(from));
+                case Alive() -> alive(from);
                 case Silent(NodeId worker) -> lost(worker);
                 case Late(NodeId worker) -> late.add(worker);
                 case Failed _ -> failed(from);
@@ -61,17 +62,34 @@ final class MasterMutants {
                 default -> { }
             }
             while (mayGive() && !free.isEmpty() && next() instanceof Task task) {
-                NodeId worker = free.pollFirst();
+                NodeId worker = pick();
                 busy.put(worker, task);
                 send(worker, task);
-                after(seconds(60), new Late(worker));
+                after(patience(), new Late(worker));
             }
         }
 
         void started(NodeId worker) {
             lost(worker);
             free.add(worker);
-            after(seconds(20), new Silent(worker));
+            after(silence(), new Silent(worker));
+        }
+
+        void alive(NodeId worker) {
+            if (!busy.containsKey(worker)) free.add(worker);
+            after(silence(), new Silent(worker));
+        }
+
+        Duration silence() {
+            return seconds(20);
+        }
+
+        Duration patience() {
+            return seconds(60);
+        }
+
+        NodeId pick() {
+            return free.pollFirst();
         }
 
         void failed(NodeId worker) {
@@ -131,7 +149,9 @@ final class MasterMutants {
         }
     }
 
-    @Mutant(value = "says that all is done before the last file has its name", fails = "alone")
+    @Mutant(value = "says that all is done before the last file has its name", fails = "alone", hints = {
+            "Finished came, and a part had no file with its name yet. In which order do you send the last two messages?",
+            "Send the last Rename first, and Finished after it."})
     static final class Hasty extends Base {
         @Override void reduced(ReduceTask task) {
             if (reduced.size() == parts) send(user, new Finished());
@@ -139,35 +159,45 @@ final class MasterMutants {
         }
     }
 
-    @Mutant(value = "never says that all is done", fails = "alone")
+    @Mutant(value = "never says that all is done", fails = "alone", hints = {
+            "Every part is there, and the user is still waiting. Who tells it?",
+            "Send Finished when reduced.size() == parts."})
     static final class NeverDone extends Base {
         @Override void reduced(ReduceTask task) {
             send(user, new Rename(task.file(), "out-" + task.part()));
         }
     }
 
-    @Mutant(value = "begins to reduce when no map task is left to be given out", fails = "together")
+    @Mutant(value = "begins to reduce when no map task is left to be given out", fails = "together", hints = {
+            "A reduce task needs the output of every map task. Were all of them done?",
+            "next() may return a reduce task only if mapped has a worker for each map task."})
     static final class ReducesEarly extends Base {
         @Override boolean mayReduce() {
             return true;
         }
     }
 
-    @Mutant(value = "gives a task to whoever is free, though somebody works on it", fails = "together")
+    @Mutant(value = "gives a task to whoever is free, though somebody works on it", fails = "together", hints = {
+            "Two workers had the same task. Where do you note that a task is being worked on?",
+            "Skip the tasks of busy workers in next(), unless they are late."})
     static final class Twice extends Base {
         @Override boolean isTaken(NodeId worker) {
             return false;
         }
     }
 
-    @Mutant(value = "gives out one task after the other", fails = "together")
+    @Mutant(value = "gives out one task after the other", fails = "together", hints = {
+            "One worker was busy, and the others waited. For what?",
+            "Hand out tasks in a loop, until there is no free worker or no task left."})
     static final class OneAtATime extends Base {
         @Override boolean mayGive() {
             return super.mayGive() && busy.isEmpty();
         }
     }
 
-    @Mutant(value = "relies on the finished map tasks of a dead worker", fails = "crashes")
+    @Mutant(value = "relies on the finished map tasks of a dead worker", fails = "crashes", hints = {
+            "A reduce task was waiting for map output. On which disk was that?",
+            "When a worker dies, remove its finished map tasks from mapped, so that they are done again."})
     static final class KeepsMaps extends Base {
         @Override void lost(NodeId worker) {
             done(worker);
@@ -175,7 +205,9 @@ final class MasterMutants {
         }
     }
 
-    @Mutant(value = "waits for the task of a dead worker", fails = "crashes")
+    @Mutant(value = "waits for the task of a dead worker", fails = "crashes", hints = {
+            "A worker died while it had a task. Who does that task now?",
+            "Remove a dead worker from busy: then next() finds its task again."})
     static final class KeepsTask extends Base {
         @Override void lost(NodeId worker) {
             free.remove(worker);
@@ -187,7 +219,9 @@ final class MasterMutants {
         }
     }
 
-    @Mutant(value = "gives nothing to a worker that comes back: it hangs when the last one dies", fails = "crashes")
+    @Mutant(value = "gives nothing to a worker that comes back: it hangs when the last one dies", fails = "crashes", hints = {
+            "A worker said Started a second time. Did it get anything to do?",
+            "Started always means: this worker has lost what it had, and is free."})
     static final class OnlyOnce extends Base {
         private final Set<NodeId> known = new TreeSet<>();
 
@@ -195,9 +229,15 @@ final class MasterMutants {
             if (known.add(worker)) super.started(worker);
             else lost(worker);
         }
+
+        @Override void alive(NodeId worker) {
+            if (busy.containsKey(worker) || free.contains(worker)) super.alive(worker);
+        }
     }
 
-    @Mutant(value = "ignores that a reduce task was given up", fails = "crashes")
+    @Mutant(value = "ignores that a reduce task was given up", fails = "crashes", hints = {
+            "A worker said Failed. What is it doing now, and who does its task?",
+            "After Failed the worker is free, and its task is open again."})
     static final class IgnoresFailed extends Base {
         @Override void failed(NodeId worker) {}
 
@@ -206,24 +246,122 @@ final class MasterMutants {
         }
     }
 
-    @Mutant(value = "has the result written under its last name: half of it is seen", fails = "whole")
+    @Mutant(value = "has the result written under its last name: half of it is seen", fails = "whole", hints = {
+            "A reader saw half a file. Under which name did the worker write it?",
+            "Let each reduce task write to a file of its own, and send Rename when it is done."})
     static final class NoRename extends Base {
         @Override String file(int part) {
             return "out-" + part;
         }
     }
 
-    @Mutant(value = "has all who do the same task write to one file: a backup counts double", fails = "whole")
+    @Mutant(value = "has all who do the same task write to one file: a backup counts double", fails = "whole", hints = {
+            "Lines are in the result twice. How many workers wrote to this file?",
+            "Give each ReduceTask a new file name, even when the same part is tried again: count the files."})
     static final class OneFile extends Base {
         @Override String file(int part) {
             return "file-" + part;
         }
     }
 
-    @Mutant(value = "waits for a slow worker", fails = "slow")
+    @Mutant(value = "waits for a slow worker", fails = "slow", hints = {
+            "One worker is very slow, and its task is not done. How would your master notice?",
+            "Set a timer of 60 seconds with each task. When it fires, next() may return this task once more."})
     static final class Patient extends Base {
         @Override boolean isTaken(NodeId worker) {
             return true;
+        }
+    }
+
+    @Mutant(value = "gives all tasks that it has to the first worker that is free", fails = "alone", hints = {
+            "The worker had a task, and got another one. When is it free again?",
+            "Take a worker out of free when you give it a task, and put it back when it says Done."})
+    static final class AllAtOnce extends Base {
+        private final Set<Integer> given = new TreeSet<>();
+
+        @Override NodeId pick() {
+            return free.getFirst();
+        }
+
+        @Override void lost(NodeId worker) {
+            super.lost(worker);
+            given.clear();
+        }
+
+        @Override Task next() {
+            for (int map = 0; map < maps; map++) if (!mapped.containsKey(map) && given.add(map)) return new MapTask(map, parts);
+            if (!mayReduce()) return null;
+            for (int part = 0; part < parts; part++) {
+                if (!reduced.contains(part) && given.add(-1 - part)) return new ReduceTask(part, mapped, file(part));
+            }
+            return null;
+        }
+    }
+
+    @Mutant(value = "gives each worker a task, and waits until all are done", fails = "together", hints = {
+            "A worker had finished, and waited for the others. Why?",
+            "Give a worker its next task as soon as it says Done. It need not wait for the other workers."})
+    static final class InRounds extends Base {
+        private final Set<NodeId> rests = new TreeSet<>();
+
+        @Override void done(NodeId worker) {
+            if (busy.containsKey(worker)) rests.add(worker);
+            super.done(worker);
+        }
+
+        @Override boolean mayGive() {
+            if (busy.isEmpty()) rests.clear();
+            return super.mayGive() && !rests.containsAll(free);
+        }
+
+        @Override NodeId pick() {
+            NodeId worker = free.stream().filter(each -> !rests.contains(each)).findFirst().orElseThrow();
+            free.remove(worker);
+            return worker;
+        }
+    }
+
+    @Mutant(value = "considers a worker dead after ten seconds", fails = "together", hints = {
+            "A worker was silent for a while, and its task was given to another one. Had it been silent for 20 seconds?",
+            "Set the timer to 20 seconds, and restart it with each message Alive."})
+    static final class Nervous extends Base {
+        @Override Duration silence() {
+            return seconds(10);
+        }
+    }
+
+    @Mutant(value = "never takes a worker back that it considers dead, unless it starts again", fails = "crashes", hints = {
+            "A worker was silent for long, and then sent Alive. What does your master do with it now?",
+            "A worker that sends Alive and is not busy is free: add it to free."})
+    static final class NeverTakesBack extends Base {
+        @Override void alive(NodeId worker) {
+            after(silence(), new Silent(worker));
+        }
+    }
+
+    @Mutant(value = "gives a task to a second worker after ten seconds", fails = "slow", hints = {
+            "A task was given to a second worker. How long had the first one had it?",
+            "Wait for 60 seconds before a task counts as late."})
+    static final class Impatient extends Base {
+        @Override Duration patience() {
+            return seconds(10);
+        }
+    }
+
+    @Mutant(value = "gives a late task to all workers that are free", fails = "slow", hints = {
+            "How many workers got the late task at the same time? One more is enough.",
+            "When another worker has taken over a late task, next() should skip it again."})
+    static final class BackupsForAll extends Base {
+        @Override boolean isTaken(NodeId worker) {
+            return late.stream().noneMatch(other -> name(busy.get(other)).equals(name(busy.get(worker))));
+        }
+
+        private static String name(Task task) {
+            return switch (task) {
+                case MapTask map -> "map " + map.number();
+                case ReduceTask reduce -> "reduce " + reduce.part();
+                case null -> "";
+            };
         }
     }
 }

@@ -56,35 +56,45 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "deletes the value and leaves the lease", fails = "fresh")
+    @Mutant(value = "deletes the value and leaves the lease", fails = "fresh", hints = {
+            "The key was deleted. What about the lease that was out at that moment?",
+            "A deletion has to end the lease, too: what its holder brings may be the old value, and another server may fetch the new one."})
     static final class KeepsLease extends Base {
         @Override protected void delete(int key) {
             values.remove(key);
         }
     }
 
-    @Mutant(value = "takes a value without looking at the token", fails = "fresh")
+    @Mutant(value = "takes a value without looking at the token", fails = "fresh", hints = {
+            "A value arrived that had been fetched before the change. What does its token say?",
+            "Store a value only if its token is that of the lease that you have for this key."})
     static final class TakesAll extends Base {
         @Override boolean valid(int key, long token) {
             return true;
         }
     }
 
-    @Mutant(value = "takes a value if any lease of the key is out", fails = "fresh")
+    @Mutant(value = "takes a value if any lease of the key is out", fails = "fresh", hints = {
+            "A lease of this key was out. Was it the one with which this value came?",
+            "Compare the token with that of the lease. That some lease is out is not enough."})
     static final class AnyToken extends Base {
         @Override boolean valid(int key, long token) {
             return tokens.containsKey(key);
         }
     }
 
-    @Mutant(value = "gives the same token each time", fails = "fresh")
+    @Mutant(value = "gives the same token each time", fails = "fresh", hints = {
+            "A value was fetched under an old lease, and accepted under a new one. How could your cache have told them apart?",
+            "Give each lease a token that none had before: ++last."})
     static final class SameToken extends Base {
         @Override long next() {
             return 1;
         }
     }
 
-    @Mutant(value = "gives the old value until the new one comes", fails = "fresh")
+    @Mutant(value = "gives the old value until the new one comes", fails = "fresh", hints = {
+            "The key had been deleted. Where did this value come from?",
+            "After a deletion no server may get an older value, not even while the new one is being fetched."})
     static final class Stale extends Base {
         final Map<Integer, Long> old = new TreeMap<>();
 
@@ -99,7 +109,9 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "gives a lease to each server that misses", fails = "alone")
+    @Mutant(value = "gives a lease to each server that misses", fails = "alone", hints = {
+            "Who had the lease of this key when the second server got one?",
+            "There is one lease per key, not one per server. All others wait."})
     static final class EachServer extends Base {
         final Map<String, Duration> holders = new TreeMap<>();
 
@@ -111,38 +123,80 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "gives a lease to everybody", fails = "alone")
+    @Mutant(value = "takes half as long a lease", fails = "alone", hints = {
+            "How long had the first lease been out when another server got one?",
+            "A lease lasts for LEASE, counted from the moment when it was given."})
+    static final class ShortLease extends Base {
+        @Override long lease(int key) {
+            long token = super.lease(key);
+            until.put(key, now().plus(LEASE.dividedBy(2)));
+            return token;
+        }
+    }
+
+    @Mutant(value = "gives a lease to everybody", fails = "alone", hints = {
+            "Who had the lease of this key when the second server got one?",
+            "There is one lease per key, not one per server. All others wait."})
     static final class Everybody extends Base {
         @Override boolean leased(NodeId from, int key) {
             return false;
         }
     }
 
-    @Mutant(value = "a lease lasts for ever", fails = "replaced")
+    @Mutant(value = "a lease lasts for ever", fails = "replaced", hints = {
+            "The server that had the lease has crashed. How long should the others wait?",
+            "Note when the lease was given. After LEASE, the next server that asks gets a new one."})
     static final class ForEver extends Base {
         @Override boolean leased(NodeId from, int key) {
             return tokens.containsKey(key);
         }
     }
 
-    @Mutant(value = "has one lease for all keys", fails = "replaced")
+    @Mutant(value = "lets others wait for a lease that a deletion has voided", fails = "replaced", hints = {
+            "The key was deleted while it was leased. Can its holder still bring a value that you accept?",
+            "A deletion ends the lease. The next server that asks gets a new one at once."})
+    static final class WaitsOn extends Base {
+        @Override protected void delete(int key) {
+            values.remove(key);
+            if (tokens.containsKey(key)) tokens.put(key, next());              // nobody has this one
+        }
+    }
+
+    @Mutant(value = "has one lease for all keys", fails = "replaced", hints = {
+            "Which key's lease was out, and for which key was the server told to wait?",
+            "Keep a lease for each key."})
     static final class OneForAll extends Base {
         @Override boolean leased(NodeId from, int key) {
             return tokens.keySet().stream().anyMatch(k -> now().compareTo(until.get(k)) < 0);
         }
     }
 
-    @Mutant(value = "takes no value of a lease that was given before another key's", fails = "serves")
+    @Mutant(value = "takes no value of a lease that was given before another key's", fails = "serves", hints = {
+            "The value came with the right token. What happened in the meantime that made your cache refuse it?",
+            "Compare the token with the lease of this key. A later lease of another key does not matter."})
     static final class LastOnly extends Base {
         @Override boolean valid(int key, long token) {
             return super.valid(key, token) && token == last;
         }
     }
 
-    @Mutant(value = "forgets to answer those who must wait", fails = "serves")
+    @Mutant(value = "forgets to answer those who must wait", fails = "serves", hints = {
+            "A server asked, and heard nothing. What should it do now?",
+            "If another server has the lease, answer with Wait(key)."})
     static final class Silent extends Base {
         @Override protected void get(NodeId from, int key) {
             if (values.containsKey(key) || !leased(from, key)) super.get(from, key);
+        }
+    }
+
+    @Mutant(value = "goes on after a hit", fails = "serves", hints = {
+            "How many messages did your cache send for one get?",
+            "Hit, Miss and Wait exclude each other: use else, or return after the first."})
+    static final class NoElse extends Base {
+        @Override protected void get(NodeId from, int key) {
+            if (values.containsKey(key)) send(from, new Hit(key, values.get(key)));
+            if (leased(from, key)) send(from, new Wait(key));
+            else send(from, new Miss(key, lease(key)));
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Wrong answers to 43-lease. */
-@Mutants(value = "43-lease", shows = {"a lease that is over", "a lease that surely holds"})
+@Mutants(value = "43-lease", shows = {"a lease that may be over", "a lease that certainly holds"})
 final class LeaseMutants {
 
     private LeaseMutants() {}
@@ -60,7 +60,9 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "counts from the answer on", fails = "safe")
+    @Mutant(value = "counts from the answer on", fails = "safe", hints = {
+            "The replica's promise begins when the question reaches it. What does the master know about that moment?",
+            "The question cannot have arrived before the master asked. Count from there, not from the answer."})
     static final class FromAnswer extends Base {
         FromAnswer(int replicas) { super(replicas); }
 
@@ -69,7 +71,9 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "takes all clocks for right", fails = "safe")
+    @Mutant(value = "takes all clocks for right", fails = "safe", hints = {
+            "A replica's clock runs 1% too fast. When does its promise of 5 s end, by a clock that is right?",
+            "The replica's clock may be 1% fast and the master's 1% slow at the same time. Count 2% less than the term."})
     static final class NoMargin extends Base {
         NoMargin(int replicas) { super(replicas); }
 
@@ -78,7 +82,20 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "counts a promise twice that comes twice", fails = "safe")
+    @Mutant(value = "allows for one wrong clock only", fails = "safe", hints = {
+            "Your lease ends a little before the term does. Whose clock did you allow for, and which other clock may be wrong?",
+            "The replica's clock may be 1% fast and the master's 1% slow at the same time. Count 2% less than the term."})
+    static final class OneClock extends Base {
+        OneClock(int replicas) { super(replicas); }
+
+        @Override Duration length() {
+            return Duration.ofNanos((long) (TERM.toNanos() * (1 - DRIFT)));
+        }
+    }
+
+    @Mutant(value = "counts a promise twice that comes twice", fails = "safe", hints = {
+            "One replica answered twice. How many replicas have promised?",
+            "Count replicas, not answers: keep their numbers in a set."})
     static final class CountsTwice extends Base {
         CountsTwice(int replicas) { super(replicas); }
 
@@ -87,7 +104,9 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "is content with one replica less", fails = "safe")
+    @Mutant(value = "is content with one replica less", fails = "safe", hints = {
+            "How many replicas are there, and how many are a majority? How many of them had promised?",
+            "The master is one of the majority, so replicas / 2 of the others must have promised."})
     static final class TooFew extends Base {
         TooFew(int replicas) { super(replicas); }
 
@@ -96,7 +115,31 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "adds up promises of several questions, and counts from the last one", fails = "safe")
+    @Mutant(value = "takes half of the replicas for a majority", fails = "safe", hints = {
+            "How many replicas are there, and how many are a majority? How many of them had promised?",
+            "The master is one of the majority, so replicas / 2 of the others must have promised."})
+    static final class HalfIsEnough extends Base {
+        HalfIsEnough(int replicas) { super(replicas); }
+
+        @Override int enough() {
+            return (replicas - 1) / 2;
+        }
+    }
+
+    @Mutant(value = "holds at the moment at which the lease ends, and before there is one", fails = "safe", hints = {
+            "No replica had promised anything. What did your fields contain?",
+            "The lease holds before its end, not at its end: compare with <, not with <=."})
+    static final class HoldsAtTheStart extends Base {
+        HoldsAtTheStart(int replicas) { super(replicas); }
+
+        @Override public boolean holds(Duration now) {
+            return now.compareTo(until) <= 0;
+        }
+    }
+
+    @Mutant(value = "takes each answer for one to its last question", fails = "safe", hints = {
+            "An answer arrived late. Which question does it answer, and when was that one asked?",
+            "Keep the time of each question, and look it up under the number that granted(…) is called with."})
     static final class Mixes extends Base {
         Mixes(int replicas) { super(replicas); }
 
@@ -105,7 +148,9 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "gives the lease up as soon as it asks for the next one", fails = "useful")
+    @Mutant(value = "gives the lease up as soon as it asks for the next one", fails = "useful", hints = {
+            "The master asked again. What became of the promises that it already had?",
+            "Leave the lease as it is in asked(…): until the new question is answered, the old promises count."})
     static final class GivesUp extends Base {
         GivesUp(int replicas) { super(replicas); }
 
@@ -115,7 +160,32 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "wants a promise from everybody", fails = "useful")
+    @Mutant(value = "takes no answers to older questions", fails = "useful", hints = {
+            "The answers to one question arrived after the next one had been asked. Do these promises count?",
+            "Keep the time and the promises of every question, not only of the last one."})
+    static final class ForgetsOlder extends Base {
+        ForgetsOlder(int replicas) { super(replicas); }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            if (number == asked.size()) super.granted(number, replica, now);
+        }
+    }
+
+    @Mutant(value = "lets a late answer to an older question end the lease", fails = "useful", hints = {
+            "A late answer to an older question arrived. What did your lease do then?",
+            "Change the end of the lease only if the new one is later."})
+    static final class OlderAnswerCounts extends Base {
+        OlderAnswerCounts(int replicas) { super(replicas); }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            until = Duration.ZERO;
+            super.granted(number, replica, now);
+        }
+    }
+
+    @Mutant(value = "wants a promise from every replica", fails = "useful", hints = {
+            "How many replicas had promised, and how many are a majority?",
+            "With the master itself, replicas / 2 of the others are enough."})
     static final class WantsAll extends Base {
         WantsAll(int replicas) { super(replicas); }
 
@@ -124,12 +194,14 @@ final class LeaseMutants {
         }
     }
 
-    @Mutant(value = "uses half of the term, to be sure", fails = "useful")
-    static final class Half extends Base {
-        Half(int replicas) { super(replicas); }
+    @Mutant(value = "takes 5% off, to be sure", fails = "useful", hints = {
+            "By how much can two clocks differ after 5 s, if each is wrong by up to 1%?",
+            "Take only as much off the term as the two clocks can be wrong by: 2%."})
+    static final class TooCareful extends Base {
+        TooCareful(int replicas) { super(replicas); }
 
         @Override Duration length() {
-            return TERM.dividedBy(2);
+            return TERM.multipliedBy(95).dividedBy(100);
         }
     }
 }

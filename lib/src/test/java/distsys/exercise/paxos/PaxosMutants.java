@@ -6,12 +6,14 @@ import distsys.algo.paxos.Vote;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.NodeId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Wrong answers to 42-paxos. */
-@Mutants(value = "42-paxos", shows = {}, mechanical = false, seeds = 1_000)
+@Mutants(value = "42-paxos", shows = "two servers that know a choice", mechanical = false)
 final class PaxosMutants {
 
     private PaxosMutants() {}
@@ -21,11 +23,12 @@ final class PaxosMutants {
         Ballot mine;
         String wish, asked;
         final TreeMap<NodeId, Vote> promises = new TreeMap<>();
-        final List<NodeId> accepts = new ArrayList<>();
+        final Set<NodeId> accepts = new TreeSet<>();
 
         @Override protected void propose(String value) {
             wish = value;
             mine = next();
+            promise(mine);
             asked = null;
             promises.clear();
             accepts.clear();
@@ -34,7 +37,7 @@ final class PaxosMutants {
 
         Ballot next() {
             Ballot last = promised();
-            return new Ballot(Math.max(mine == null ? 0 : mine.round(), last == null ? 0 : last.round()) + 1, id());
+            return new Ballot(last == null ? 1 : last.round() + 1, id());
         }
 
         Ballot promised() {
@@ -60,10 +63,18 @@ final class PaxosMutants {
         }
 
         @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
-            if (!ballot.equals(mine) || asked != null) return;
+            if (!isCurrent(ballot) || asked != null) return;
             promises.put(from, last);
             if (promises.size() < majority()) return;
-            asked = pick(promises.values().stream().filter(v -> v != null).toList());
+            asked = pick(promises.values().stream().filter(Objects::nonNull).toList());
+            ask();
+        }
+
+        boolean isCurrent(Ballot ballot) {
+            return ballot.equals(mine);
+        }
+
+        void ask() {
             tellAll(new Accept(mine, asked));
         }
 
@@ -83,27 +94,82 @@ final class PaxosMutants {
         }
 
         @Override protected void accepted(NodeId from, Ballot ballot) {
-            if (!ballot.equals(mine) || accepts.contains(from)) return;
+            if (!ballot.equals(mine)) return;
             accepts.add(from);
-            if (accepts.size() == majority()) chosen(asked);
+            if (accepts.size() == enough()) chosen(asked);
+        }
+
+        int enough() {
+            return majority();
         }
     }
 
-    @Mutant(value = "asks for its own value, whatever was accepted before", fails = "one")
+    @Mutant(value = "sends Accept to itself only", fails = "works", hints = {
+            "How many servers get your Accept? How many have to accept?",
+            "Send Accept to all servers with tellAll(…), not only to one."})
+    static final class AsksItself extends Base {
+        @Override void ask() {
+            send(id(), new Accept(mine, asked));
+        }
+    }
+
+    @Mutant(value = "asks for its own value, whatever was accepted before", fails = "one", hints = {
+            "The later proposer had a vote in one of its promises. What does that vote tell it?",
+            "A value that you hear of may already be chosen. Propose your own value only if no promise contains a vote."})
     static final class OwnValue extends Base {
         @Override String pick(List<Vote> votes) {
             return wish;
         }
     }
 
-    @Mutant(value = "asks for the value of the oldest vote that it hears of", fails = "one")
+    @Mutant(value = "asks for the value of the oldest vote that it hears of", fails = "one", hints = {
+            "The promises contained two different votes. Which of the two values may already be chosen?",
+            "Take the value of the vote with the highest ballot."})
     static final class OldestVote extends Base {
         @Override String pick(List<Vote> votes) {
             return votes.stream().min((a, b) -> a.ballot().compareTo(b.ballot())).map(Vote::value).orElse(wish);
         }
     }
 
-    @Mutant(value = "accepts also what is older than its promise", fails = "one")
+    @Mutant(value = "looks only at the last promise of the majority", fails = "one", hints = {
+            "Which promises contained a vote, and which of them did your proposer look at?",
+            "Keep the votes of all promises, and take the value of the one with the highest ballot."})
+    static final class LastPromise extends Base {
+        private Vote last;
+
+        @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
+            this.last = last;
+            super.promised(from, ballot, last);
+        }
+
+        @Override String pick(List<Vote> votes) {
+            return last == null ? wish : last.value();
+        }
+    }
+
+    @Mutant(value = "counts promises for its older ballots, too", fails = "one", hints = {
+            "Look at the ballots in the promises that your proposer counted. Are all of them for its current attempt?",
+            "In promised(…), return if ballot is not the one of your current attempt."})
+    static final class OldPromises extends Base {
+        @Override boolean isCurrent(Ballot ballot) {
+            return true;
+        }
+    }
+
+    @Mutant(value = "does not forget its old promises when it tries again", fails = "one", hints = {
+            "Your proposer counted promises from two attempts. What may have been accepted between them?",
+            "Forget all promises at the beginning of each attempt: promises.clear()."})
+    static final class KeepsPromises extends Base {
+        @Override protected void propose(String value) {
+            var old = new TreeMap<>(promises);
+            super.propose(value);
+            promises.putAll(old);
+        }
+    }
+
+    @Mutant(value = "accepts what is lower than its promise, too", fails = "one", hints = {
+            "An acceptor promised a ballot, and then accepted in a lower one. What had it promised?",
+            "In accept(…), return if ballot is lower than the promised one."})
     static final class Heedless extends Base {
         @Override boolean heeds(Ballot ballot) {
             return true;
@@ -114,7 +180,9 @@ final class PaxosMutants {
         }
     }
 
-    @Mutant(value = "accepts a ballot without promising it: an older one that comes late takes the place of its vote", fails = "one")
+    @Mutant(value = "accepts a ballot without promising it: a lower one that comes late replaces its vote", fails = "one", hints = {
+            "An acceptor accepted in a ballot that it had never promised. After that, an older Accept arrived. What became of its vote?",
+            "To accept a ballot is also to promise it: save it as promised in accept(…), too."})
     static final class TakesItsLastVote extends Base {
         @Override protected void accept(NodeId from, Ballot ballot, String value) {
             if (!heeds(ballot)) return;
@@ -123,7 +191,9 @@ final class PaxosMutants {
         }
     }
 
-    @Mutant(value = "keeps its vote in a field, and forgets it in a crash", fails = "one")
+    @Mutant(value = "keeps its vote in a field, and forgets it in a crash", fails = "one", hints = {
+            "An acceptor crashed and came back. What does its next promise say about its vote?",
+            "Save the vote with save(…) before you send Accepted, and read it with saved(…) for the next promise."})
     static final class ForgetsVote extends Base {
         private Vote vote;
 
@@ -136,7 +206,9 @@ final class PaxosMutants {
         }
     }
 
-    @Mutant(value = "keeps its promise in a field, and forgets it in a crash", fails = "one")
+    @Mutant(value = "keeps its promise in a field, and forgets it in a crash", fails = "one", hints = {
+            "An acceptor crashed and came back. Does it still ignore the ballots that it had promised to ignore?",
+            "Save the promised ballot with save(…) before you send Promise, and compare with saved(…)."})
     static final class ForgetsPromise extends Base {
         private Ballot promised;
 
@@ -149,7 +221,9 @@ final class PaxosMutants {
         }
     }
 
-    @Mutant(value = "promises and accepts first, and writes it down then", fails = "one")
+    @Mutant(value = "promises and accepts first, and writes it down then", fails = "one", hints = {
+            "An acceptor crashed in the middle of a method. What had it already sent, and what had it not yet saved?",
+            "Call save(…) first and send(…) afterwards, in prepare(…) and in accept(…)."})
     static final class SaysFirst extends Base {
         @Override protected void prepare(NodeId from, Ballot ballot) {
             if (ballot.isBefore(promised())) return;
@@ -165,59 +239,118 @@ final class PaxosMutants {
         }
     }
 
-    @Mutant(value = "takes the round alone for a ballot: two servers may have the same", fails = "one")
+    @Mutant(value = "takes the round alone for a ballot: two servers may have the same", fails = "one", hints = {
+            "Two servers made an attempt. Compare their ballots.",
+            "Make each ballot with id(), the server's own name, so that no two servers can share one."})
     static final class SameBallot extends Base {
         @Override Ballot next() {
             return new Ballot(super.next().round(), members().getFirst());
         }
     }
 
-    @Mutant(value = "counts an acceptance twice that comes twice", fails = "backed")
+    @Mutant(value = "counts its ballots in a field, and begins at 1 again after a crash", fails = "one", hints = {
+            "A proposer crashed and came back. Which ballot does it use now, and has it used that one before?",
+            "Take the next ballot from what is on the disk, and save it before you send Prepare."})
+    static final class CountsInAField extends Base {
+        @Override Ballot next() {
+            return new Ballot(mine == null ? 1 : mine.round() + 1, id());
+        }
+
+        @Override void promise(Ballot ballot) {
+            if (!ballot.isBefore(promised())) super.promise(ballot);
+        }
+    }
+
+    @Mutant(value = "calls a value chosen when a majority has promised", fails = "backed", hints = {
+            "Your server called the value chosen. How many servers had accepted it by then?",
+            "A promise is no acceptance. Call chosen(…) when a majority has replied Accepted."})
+    static final class TooEarly extends Base {
+        @Override void ask() {
+            super.ask();
+            chosen(asked);
+        }
+    }
+
+    @Mutant(value = "counts an acceptance twice that comes twice", fails = "backed", hints = {
+            "One Accepted arrived twice. How many servers have accepted?",
+            "Count servers, not messages: keep their names in a set."})
     static final class CountsTwice extends Base {
+        private int messages;
+
         @Override protected void accepted(NodeId from, Ballot ballot) {
             if (!ballot.equals(mine)) return;
+            if (accepts.isEmpty()) messages = 0;
             accepts.add(from);
-            if (accepts.size() == majority()) chosen(asked);
+            if (++messages == majority()) chosen(asked);
         }
     }
 
-    @Mutant(value = "calls a value chosen when a majority has promised", fails = "backed")
-    static final class TooEarly extends Base {
-        @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
-            boolean before = asked != null;
-            super.promised(from, ballot, last);
-            if (!before && asked != null) chosen(asked);
+    @Mutant(value = "counts acceptances of its older ballots, too", fails = "backed", hints = {
+            "Look at the ballots in the Accepted messages that your proposer counted. Are they all the same?",
+            "In accepted(…), return if ballot is not the one of your current attempt."})
+    static final class OldAcceptances extends Base {
+        @Override protected void accepted(NodeId from, Ballot ballot) {
+            if (asked != null) super.accepted(from, mine);
         }
     }
 
-    @Mutant(value = "tries only once", fails = "recovers")
+    @Mutant(value = "does not forget its old acceptances when it tries again", fails = "backed", hints = {
+            "Your proposer counted acceptances from two attempts. In how many ballots were they?",
+            "Forget all acceptances at the beginning of each attempt: accepts.clear()."})
+    static final class KeepsAcceptances extends Base {
+        @Override protected void propose(String value) {
+            var old = new TreeSet<>(accepts);
+            super.propose(value);
+            accepts.addAll(old);
+        }
+    }
+
+    @Mutant(value = "takes half of the servers for a majority", fails = "backed", hints = {
+            "How many servers are there, and how many had accepted?",
+            "Of four servers, two are no majority: two others may choose another value. Use majority()."})
+    static final class HalfIsEnough extends Base {
+        @Override int enough() {
+            return (members().size() + 1) / 2;
+        }
+    }
+
+    @Mutant(value = "always proposes the first server's name", fails = "backed", hints = {
+            "Where does the value come from that was chosen?",
+            "If no promise contains a vote, send the value that propose(value) was called with."})
+    static final class OwnInvention extends Base {
+        @Override protected void propose(String value) {
+            super.propose(members().getFirst().name());
+        }
+    }
+
+    @Mutant(value = "tries only once", fails = "recovers", hints = {
+            "propose(…) is called again as long as no value is known to be chosen. What does your server do then?",
+            "Make a new attempt at each call, with a higher ballot, and forget the promises and acceptances of the old one."})
     static final class TriesOnce extends Base {
         @Override protected void propose(String value) {
             if (mine == null) super.propose(value);
         }
     }
 
-    @Mutant(value = "waits for all servers", fails = "recovers")
-    static final class WaitsForAll extends Base {
-        @Override protected void accepted(NodeId from, Ballot ballot) {
-            if (!ballot.equals(mine) || accepts.contains(from)) return;
-            accepts.add(from);
-            if (accepts.size() == members().size() && id().index() == 0) chosen(asked);
+    @Mutant(value = "makes each attempt in the same ballot", fails = "recovers", hints = {
+            "Your proposer tries again and again. Why does no acceptor reply?",
+            "Each attempt needs a ballot that is higher than all that this server has promised or used."})
+    static final class SameBallotAgain extends Base {
+        @Override Ballot next() {
+            return new Ballot(1, id());
         }
 
-        @Override Ballot next() {
-            return new Ballot(Math.min(3, super.next().round()), id());
+        @Override void promise(Ballot ballot) {
+            if (!ballot.isBefore(promised())) super.promise(ballot);
         }
     }
 
-    @Mutant(value = "sends Accept to itself only", fails = "works")
-    static final class AsksItself extends Base {
-        @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
-            if (!ballot.equals(mine) || asked != null) return;
-            promises.put(from, last);
-            if (promises.size() < majority()) return;
-            asked = pick(promises.values().stream().filter(v -> v != null).toList());
-            send(id(), new Accept(mine, asked));
+    @Mutant(value = "waits until all servers have accepted", fails = "recovers", hints = {
+            "Some servers never came back. How many acceptances is your proposer waiting for?",
+            "A majority is enough: call chosen(…) as soon as majority() servers have accepted."})
+    static final class WaitsForAll extends Base {
+        @Override int enough() {
+            return members().size();
         }
     }
 }

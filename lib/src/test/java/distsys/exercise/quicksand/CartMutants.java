@@ -5,13 +5,12 @@ import distsys.algo.quicksand.Change;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Wrong answers to 55-cart. */
-@Mutants(value = "55-cart", shows = {"a change that comes twice", "another order", "copies that meet"})
+@Mutants(value = "55-cart", shows = {"a change that comes twice", "another order", "replicas that meet"})
 final class CartMutants {
 
     private CartMutants() {}
@@ -44,7 +43,9 @@ final class CartMutants {
         }
     }
 
-    @Mutant(value = "shows items of which nothing is left", fails = "sums")
+    @Mutant(value = "shows items of which nothing is left", fails = "sums", hints = {
+            "Is an item in the cart if nothing is left of it?",
+            "Leave out every item whose counts add up to less than 1."})
     static final class ShowsNothing extends Base {
         @Override public Map<String, Integer> contents() {
             var contents = new TreeMap<String, Integer>();
@@ -53,7 +54,23 @@ final class CartMutants {
         }
     }
 
-    @Mutant(value = "adds up each time it hears something", fails = "once")
+    @Mutant(value = "adds everything up again each time it is asked", fails = "sums", hints = {
+            "contents() was called more than once. What did the first call leave behind?",
+            "Begin with an empty map in each call of contents()."})
+    static final class AddsWhenAsked extends Base {
+        private final Map<String, Integer> counts = new TreeMap<>();
+
+        @Override public Map<String, Integer> contents() {
+            for (Change change : changes.values()) counts.merge(change.item(), change.count(), Integer::sum);
+            var contents = new TreeMap<>(counts);
+            contents.values().removeIf(count -> count < 1);
+            return contents;
+        }
+    }
+
+    @Mutant(value = "adds up each time it hears something", fails = "once", hints = {
+            "The same change arrived twice. How can you tell that it is the same?",
+            "Keep the changes by id. A change whose id you know already adds nothing."})
     static final class AddsAgain extends Base {
         private final List<Change> heard = new ArrayList<>();
 
@@ -70,14 +87,18 @@ final class CartMutants {
         }
     }
 
-    @Mutant(value = "takes changes that look alike for the same one", fails = "sums")
+    @Mutant(value = "takes changes that look alike for the same one", fails = "sums", hints = {
+            "Two changes have the same item and the same count. Are they the same change?",
+            "Only the id tells changes apart: the customer may take one lamp, and later another one."})
     static final class LookAlike extends Base {
         @Override String key(Change change) {
             return change.item() + change.count();
         }
     }
 
-    @Mutant(value = "never goes below 0 while it counts", fails = "anyOrder")
+    @Mutant(value = "never goes below 0 while it counts", fails = "anyOrder", hints = {
+            "At some moment more had been taken out than put in. What did your cart make of that?",
+            "Do not stop at 0 while you count. Add up everything, and leave out what is below 1 at the very end."})
     static final class CutsOff extends Base {
         private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -94,30 +115,45 @@ final class CartMutants {
         }
     }
 
-    @Mutant(value = "passes over what is taken out and not there", fails = "anyOrder")
+    @Mutant(value = "passes over what is taken out and not there", fails = "anyOrder", hints = {
+            "A piece was taken out before it was put in. Did your cart remember that?",
+            "Keep every change, even if it makes no sense yet: what it belongs to may still be on its way."})
     static final class PassesOver extends Base {
         @Override public void hear(Change change) {
             if (change.count() > 0 || contents().getOrDefault(change.item(), 0) >= -change.count()) super.hear(change);
         }
     }
 
-    @Mutant(value = "tells others what is in the cart, not what was done", fails = "meet")
+    @Mutant(value = "tells others what is in the cart, not what was done", fails = "meet", hints = {
+            "One replica told another one what is in its cart. What does the other one do with that if it has heard the same changes?",
+            "known() has to return the changes themselves, with their ids."})
     static final class TellsContents extends Base {
         @Override public List<Change> known() {
             return contents().entrySet().stream().map(e -> new Change(e.getKey(), e.getKey(), e.getValue())).toList();
         }
     }
 
-    @Mutant(value = "counts an item that has no name", fails = "anyOrder")
-    static final class Nameless extends Base {
-        @Override public Map<String, Integer> contents() {
-            var contents = new HashMap<>(super.contents());
-            contents.put(null, 1);
-            return contents;
+    @Mutant(value = "tells each change once, to whoever asks first", fails = "meet", hints = {
+            "A replica tells two others what it knows. Do both hear the same?",
+            "Do not empty the list in known(): return all changes each time. Hearing one twice does no harm."})
+    static final class TellsOnce extends Base {
+        private final List<Change> news = new ArrayList<>();
+
+        @Override public void hear(Change change) {
+            if (!changes.containsKey(change.id())) news.add(change);
+            super.hear(change);
+        }
+
+        @Override public List<Change> known() {
+            var told = List.copyOf(news);
+            news.clear();
+            return told;
         }
     }
 
-    @Mutant(value = "tells others only what was put in", fails = "meet")
+    @Mutant(value = "tells others only what was put in", fails = "meet", hints = {
+            "A piece was taken out at one replica. How does another one learn that?",
+            "known() must include what was taken out, or the other replica still has it."})
     static final class OnlyAdded extends Base {
         @Override public List<Change> known() {
             return changes.values().stream().filter(change -> change.count() > 0).toList();

@@ -43,21 +43,27 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "commits an entry of an earlier term by counting: figure 8", fails = "ownTerm")
+    @Mutant(value = "commits an entry of an earlier term by counting: figure 8", fails = "ownTerm", hints = {
+            "A majority has stored the entry. In which term was it written, and which term does the leader lead?",
+            "Commit by counting only if termAt(index) is currentTerm; figure 8 shows why. Older entries are committed together with it."})
     static final class CountsOldTerms extends Base {
         @Override boolean isSafe(Leader now, int index) {
             return true;
         }
     }
 
-    @Mutant(value = "asks whether the last entry of the log is of its term, not the one it commits", fails = "ownTerm")
+    @Mutant(value = "asks whether the last entry of the log is of its term, not the one it commits", fails = "ownTerm", hints = {
+            "Which entry does your rule commit, and which entry's term did it look at?",
+            "Ask for the term of the entry that a majority has stored, not for that of the last one in the log."})
     static final class LooksAtLast extends Base {
         @Override boolean isSafe(Leader now, int index) {
             return now.termAt(now.lastIndex()) == now.currentTerm();
         }
     }
 
-    @Mutant(value = "counts itself twice", fails = "majority")
+    @Mutant(value = "counts itself twice", fails = "majority", hints = {
+            "How many servers are there, and how many of them have stored the entry?",
+            "Of four servers, two are no majority. Count the leader once and the others once: more than half must have the entry."})
     static final class CountsItselfTwice extends Base {
         @Override List<Integer> stored(Leader now) {
             List<Integer> stored = super.stored(now);
@@ -66,63 +72,116 @@ final class CommitMutants {
         }
     }
 
-    @Mutant(value = "takes the greatest index that anybody has", fails = "majority")
+    @Mutant(value = "takes the greatest index that any server has", fails = "majority", hints = {
+            "How many servers have stored the entry that your rule commits?",
+            "Sort what all servers have stored. The index that a majority has reached is in the middle."})
     static final class Greatest extends Base {
         @Override int place(int size) {
             return size - 1;
         }
     }
 
-    @Mutant(value = "takes half of the servers for a majority", fails = "majority")
+    @Mutant(value = "takes half of the servers for a majority", fails = "majority", hints = {
+            "How many servers are there, and how many of them have stored the entry?",
+            "Of four servers, two are no majority. Count the leader once and the others once: more than half must have the entry."})
     static final class Half extends Base {
         @Override int place(int size) {
             return size / 2;
         }
     }
 
-    @Mutant(value = "waits for all servers", fails = "atOnce")
+    @Mutant(value = "waits for all servers", fails = "atOnce", hints = {
+            "How many servers lack the entry? Does the leader have to wait for them?",
+            "A majority is enough. With n numbers in increasing order, a majority has reached the one at index (n - 1) / 2."})
     static final class Least extends Base {
         @Override int place(int size) {
             return 0;
         }
     }
 
-    @Mutant(value = "forgets that the leader stores its log, too", fails = "atOnce")
+    @Mutant(value = "forgets that the leader stores its log, too", fails = "atOnce", hints = {
+            "Count the servers that have stored the entry. Who has it besides those in matchIndex?",
+            "The leader stores its whole log: add lastIndex() to the numbers in matchIndex."})
     static final class ForgetsItself extends Base {
         @Override List<Integer> stored(Leader now) {
             return new ArrayList<>(now.matchIndex());
         }
     }
 
-    @Mutant(value = "commits one entry at a time", fails = "atOnce")
+    @Mutant(value = "commits one entry at a time", fails = "atOnce", hints = {
+            "Up to which entry does a majority have the log, and how far did your rule go?",
+            "Return the highest index that a majority has reached, not only the next one."})
     static final class OneByOne extends Base {
         @Override public int leader(Leader now) {
-            return Math.min(now.commitIndex() + 1, super.leader(now));
+            int next = now.commitIndex();
+            if (super.leader(now) == next) return next;
+            do next++; while (now.termAt(next) != now.currentTerm());
+            return next;
         }
     }
 
-    @Mutant(value = "a follower believes leaderCommit, whatever the message has shown", fails = "shown")
+    @Mutant(value = "stops counting at an entry of an earlier term", fails = "atOnce", hints = {
+            "An entry of an earlier term stopped your rule. What is behind that entry?",
+            "Look further: an entry of the leader's own term that a majority has stored commits all entries before it, too."})
+    static final class StopsAtOldTerms extends Base {
+        @Override public int leader(Leader now) {
+            int next = super.leader(now);
+            for (int index = now.commitIndex() + 1; index <= next; index++) {
+                if (now.termAt(index) != now.currentTerm()) return index - 1;
+            }
+            return next;
+        }
+    }
+
+    @Mutant(value = "compares terms as objects", fails = "atOnce", hints = {
+            "Your rule works in early terms, and not in late ones. How does it compare two terms?",
+            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    static final class ComparesBoxes extends Base {
+        @Override boolean isSafe(Leader now, int index) {
+            return index > 0 && now.terms().get(index - 1) == (Integer) now.currentTerm();
+        }
+    }
+
+    @Mutant(value = "a follower believes leaderCommit, whatever the message has shown", fails = "shown", hints = {
+            "The leader has committed more than the message has shown. Whose entries are behind lastNewEntry?",
+            "Return no more than lastNewEntry(): what is behind it may come from a different leader."})
     static final class NoMin extends Base {
         @Override public int follower(Follower now) {
             return Math.max(now.commitIndex(), now.leaderCommit());
         }
     }
 
-    @Mutant(value = "a follower commits all that it is sent", fails = "shown")
+    @Mutant(value = "a follower commits all that it is sent", fails = "shown", hints = {
+            "The follower has stored these entries. Has the leader already committed them?",
+            "Return no more than leaderCommit()."})
     static final class AllThatCame extends Base {
         @Override public int follower(Follower now) {
             return Math.max(now.commitIndex(), now.lastNewEntry());
         }
     }
 
-    @Mutant(value = "a follower goes back when an old message comes", fails = "stays")
+    @Mutant(value = "a follower goes back when an old message comes", fails = "stays", hints = {
+            "The message is an old one. What had the follower already committed?",
+            "Never return less than now.commitIndex()."})
     static final class FollowerGoesBack extends Base {
         @Override public int follower(Follower now) {
             return Math.min(now.leaderCommit(), now.lastNewEntry());
         }
     }
 
-    @Mutant(value = "a leader goes back to 0 where the last entry on a majority is an old one", fails = "stays")
+    @Mutant(value = "a follower does as figure 2 says, to the letter", fails = "stays", hints = {
+            "The message is an old one. What had the follower already committed?",
+            "Never return less than now.commitIndex()."})
+    static final class AsInFigure2 extends Base {
+        @Override public int follower(Follower now) {
+            return now.leaderCommit() > now.commitIndex() ? super.follower(new Follower(0, now.leaderCommit(), now.lastNewEntry()))
+                    : now.commitIndex();
+        }
+    }
+
+    @Mutant(value = "a leader goes back to 0 where the last entry on a majority is an old one", fails = "stays", hints = {
+            "The leader can commit nothing new at the moment. What had it already committed?",
+            "Never return less than now.commitIndex()."})
     static final class LeaderGoesBack extends Base {
         @Override public int leader(Leader now) {
             int next = super.leader(now);

@@ -39,28 +39,61 @@ final class VoteMutants {
         }
     }
 
-    @Mutant(value = "votes for everybody who asks in its term", fails = "oneVote")
+    @Mutant(value = "votes for every candidate that asks in its term", fails = "oneVote", hints = {
+            "Two candidates asked in one term. Which of them has the server's vote afterwards?",
+            "Vote only if votedFor() is null in the term of the request."})
     static final class VotesTwice extends Base {
         @Override boolean isFree(Ballot now) {
             return true;
         }
     }
 
-    @Mutant(value = "takes its vote along into the next term", fails = "oneVote")
+    @Mutant(value = "takes its vote back when it rejects a second candidate", fails = "oneVote", hints = {
+            "The second candidate was rejected, and rightly so. What became of the vote for the first one?",
+            "If the term stays the same, a rejection returns mine as it is, with the vote that it contains."})
+    static final class TakesBack extends Base {
+        @Override public Ballot vote(Ballot mine, Last last, Request asked) {
+            Ballot next = super.vote(mine, last, asked);
+            return next.equals(mine) && !asked.candidate().equals(mine.votedFor()) ? new Ballot(mine.term(), null) : next;
+        }
+    }
+
+    @Mutant(value = "thinks again when the same candidate asks again", fails = "oneVote", hints = {
+            "This candidate already has the server's vote in this term. What did your rule decide the second time?",
+            "A vote is final: if votedFor() is not null in the term of the request, return mine as it is."})
+    static final class ThinksAgain extends Base {
+        @Override boolean isFree(Ballot now) {
+            return true;
+        }
+
+        @Override public Ballot vote(Ballot mine, Last last, Request asked) {
+            boolean again = asked.term() == mine.term() && asked.candidate().equals(mine.votedFor());
+            if (again) return isUpToDate(asked.last(), last) ? mine : new Ballot(mine.term(), null);
+            return asked.term() == mine.term() && mine.votedFor() != null ? mine : super.vote(mine, last, asked);
+        }
+    }
+
+    @Mutant(value = "takes its vote along into the next term", fails = "oneVote", hints = {
+            "The request has a later term. For which term was the vote on the ballot?",
+            "A later term begins with votedFor null: new Ballot(asked.term(), null)."})
     static final class KeepsVote extends Base {
         @Override Ballot inTerm(int term, Ballot mine) {
             return new Ballot(term, mine.votedFor());
         }
     }
 
-    @Mutant(value = "votes now for one who asked in an earlier term", fails = "oneVote")
+    @Mutant(value = "votes now for a candidate that asked in an earlier term", fails = "oneVote", hints = {
+            "Compare the term of the request with that of the ballot. Can this candidate still become leader?",
+            "Return mine as it is if asked.term() is earlier than mine.term()."})
     static final class VotesLate extends Base {
         @Override boolean isOfThisTerm(int asked, int term) {
             return true;
         }
     }
 
-    @Mutant(value = "remembers its vote in a field, and a crash forgets it", fails = "oneVote")
+    @Mutant(value = "remembers its vote in a field, and a crash forgets it", fails = "oneVote", hints = {
+            "The server crashed and came back. What do the fields of your class contain then?",
+            "Use only mine, last and asked: everything that must survive a crash is on the ballot."})
     static final class InAField implements VoteRule {
         private Ballot mine = new Ballot(0, null);
 
@@ -70,56 +103,72 @@ final class VoteMutants {
         }
     }
 
-    @Mutant(value = "adopts a later term only together with a vote", fails = "laterTerm")
+    @Mutant(value = "adopts a later term only together with a vote", fails = "laterTerm", hints = {
+            "The candidate did not get the vote. In which term should the server be now?",
+            "If asked.term() is later, return a ballot with that term in any case."})
     static final class StaysBehind extends Base {
         @Override public Ballot vote(Ballot mine, Last last, Request asked) {
             return isUpToDate(asked.last(), last) ? super.vote(mine, last, asked) : mine;
         }
     }
 
-    @Mutant(value = "goes back to the term of whoever asks", fails = "laterTerm")
+    @Mutant(value = "goes back to the candidate's term", fails = "laterTerm", hints = {
+            "The request has an earlier term than the ballot. Which of the two should the server believe?",
+            "Return mine as it is if asked.term() is earlier than mine.term()."})
     static final class GoesBack extends Base {
         @Override public Ballot vote(Ballot mine, Last last, Request asked) {
             return super.vote(asked.term() < mine.term() ? new Ballot(asked.term(), null) : mine, last, asked);
         }
     }
 
-    @Mutant(value = "does not look at the logs", fails = "upToDate")
+    @Mutant(value = "does not look at the logs", fails = "upToDate", hints = {
+            "Compare where the two logs end. What would a leader do with entries that it lacks and the voter has?",
+            "No vote if last.term() is later than the candidate's, or if they are equal and last.index() is greater."})
     static final class NoLogCheck extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return true;
         }
     }
 
-    @Mutant(value = "takes the longer log for the better one", fails = "upToDate")
+    @Mutant(value = "takes the longer log for the more up-to-date one", fails = "upToDate", hints = {
+            "The candidate's log is long enough. But in which terms were the two last entries written?",
+            "Compare the terms of the last entries first. The length counts only if they are equal."})
     static final class LengthOnly extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return candidate.index() >= voter.index();
         }
     }
 
-    @Mutant(value = "makes one number of term and length, in which a long log outweighs a later term", fails = "upToDate")
+    @Mutant(value = "makes one number of term and length, in which a long log outweighs a later term", fails = "upToDate", hints = {
+            "The candidate's log is long enough. But in which terms were the two last entries written?",
+            "Compare the terms of the last entries first. The length counts only if they are equal."})
     static final class OneNumber extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return 1_000L * candidate.term() + candidate.index() >= 1_000L * voter.term() + voter.index();
         }
     }
 
-    @Mutant(value = "looks at the last terms only", fails = "upToDate")
+    @Mutant(value = "looks at the last terms only", fails = "upToDate", hints = {
+            "The last entries have the same term. Which of the two logs is longer?",
+            "If the terms of the last entries are equal, compare index(), too."})
     static final class TermOnly extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return candidate.term() >= voter.term();
         }
     }
 
-    @Mutant(value = "asks for a log that is better than its own", fails = "willing")
+    @Mutant(value = "asks for a log that is better than its own", fails = "willing", hints = {
+            "Both logs end with the same entry. Is one of them less up to date?",
+            "The candidate's log may be as good as the voter's: compare the lengths with >=, not with >."})
     static final class WantsMore extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return candidate.term() > voter.term() || candidate.term() == voter.term() && candidate.index() > voter.index();
         }
     }
 
-    @Mutant(value = "asks for a later term and for a greater length", fails = "willing")
+    @Mutant(value = "asks for a later term and for a greater length", fails = "willing", hints = {
+            "The candidate's last entry has the later term. Does its length still matter?",
+            "A later last term is enough. The length counts only if the terms are equal."})
     static final class WantsBoth extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return candidate.term() >= voter.term() && candidate.index() >= voter.index();

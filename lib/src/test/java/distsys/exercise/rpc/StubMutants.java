@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Wrong answers to 13-once. */
-@Mutants(value = "13-once", shows = {})
+@Mutants(value = "13-once", shows = "a copy whose answer has been received")
 final class StubMutants {
 
     private StubMutants() {}
@@ -20,11 +20,19 @@ final class StubMutants {
 
         @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
             var mine = answers.computeIfAbsent(name(client), _ -> new TreeMap<>());
-            forgotten.merge(name(client), upTo(heard, number), Math::max);
+            forgotten.merge(name(client), upTo(heard, number), this::later);
             forget(mine, forgotten.get(name(client)));
             if (isOld(number, forgotten.get(name(client)))) return null;
+            return answer(mine, number, work);
+        }
+
+        Object answer(TreeMap<Integer, Object> mine, int number, Supplier<Object> work) {
             if (!mine.containsKey(number)) mine.put(number, work.get());
             return mine.get(number);
+        }
+
+        int later(int before, int heard) {
+            return Math.max(before, heard);
         }
 
         String name(String client) {
@@ -48,35 +56,106 @@ final class StubMutants {
         }
     }
 
-    @Mutant(value = "looks at the number only, not at who asks", fails = "same")
+    @Mutant(value = "looks at the number only, not at who asks", fails = "same", hints = {
+            "Two clients sent a request with the same number. Is it the same request?",
+            "Each client counts for itself: keep a table of answers for each client."})
     static final class NumberOnly extends Base {
         @Override String name(String client) {
             return "anybody";
         }
     }
 
-    @Mutant(value = "has no table", fails = "once")
+    @Mutant(value = "has no table", fails = "once", hints = {
+            "The same request arrived twice. How can your stub know that it has already carried it out?",
+            "Store the answer under the client and the number, and call work.get() only if there is none yet."})
     static final class NoTable extends Base {
         @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
             return work.get();
         }
     }
 
-    @Mutant(value = "does a late copy again whose answer is forgotten", fails = "once")
+    @Mutant(value = "does a late copy again whose answer is forgotten", fails = "once", hints = {
+            "This copy is late: its client received the answer long ago. How can you tell, although the answer is forgotten?",
+            "Remember for each client the greatest heard of all its copies. A request up to that number has been carried out."})
     static final class Forgetful extends Base {
         @Override boolean isOld(int number, int last) {
             return false;
         }
     }
 
-    @Mutant(value = "takes a request for old when a later one has come", fails = "same")
+    @Mutant(value = "does a request again if its answer was null", fails = "once", hints = {
+            "Which answer did this request get the first time?",
+            "get(…) and computeIfAbsent(…) take a stored null for no entry. Ask containsKey(number)."})
+    static final class NullAgain extends Base {
+        @Override Object answer(TreeMap<Integer, Object> mine, int number, Supplier<Object> work) {
+            return mine.computeIfAbsent(number, _ -> work.get());
+        }
+    }
+
+    @Mutant(value = "believes the last copy, not the greatest heard", fails = "once", hints = {
+            "This copy is late: its client received the answer long ago. How can you tell, although the answer is forgotten?",
+            "Remember for each client the greatest heard of all its copies. A request up to that number has been carried out."})
+    static final class LastHeard extends Base {
+        @Override int later(int before, int heard) {
+            return heard;
+        }
+    }
+
+    @Mutant(value = "puts client and number together to one text", fails = "same", hints = {
+            "Bob2's request 1 and Bob's request 21: what are their keys in your table?",
+            "\"Bob2\" + 1 equals \"Bob\" + 21. Use a table for each client, or a record with both."})
+    static final class OneText implements Stub {
+        private final Map<String, Object> answers = new TreeMap<>();
+        private final Map<String, Integer> forgotten = new TreeMap<>();
+
+        @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+            int before = forgotten.getOrDefault(client, 0);
+            for (int old = before + 1; old <= heard; old++) answers.remove(client + old);
+            forgotten.put(client, Math.max(before, heard));
+            if (number <= forgotten.get(client)) return null;
+            if (!answers.containsKey(client + number)) answers.put(client + number, work.get());
+            return answers.get(client + number);
+        }
+
+        @Override public int remembered() {
+            return answers.size();
+        }
+    }
+
+    @Mutant(value = "keeps the last answer that was received, and gives it to a late copy", fails = "same", hints = {
+            "The client has received this answer. What does the text ask you to return?",
+            "Return null up to the greatest heard, that number included. headMap(heard) leaves it out; headMap(heard, true) does not."})
+    static final class AnswersLate extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            mine.headMap(upTo).clear();
+        }
+
+        @Override boolean isOld(int number, int last) {
+            return number < last;
+        }
+    }
+
+    @Mutant(value = "counts the clients, not the answers", fails = "forgets", hints = {
+            "How many answers are in your tables now, and what does remembered() return?",
+            "Add up the sizes of all the clients' tables."})
+    static final class CountsClients extends Base {
+        @Override public int remembered() {
+            return answers.size();
+        }
+    }
+
+    @Mutant(value = "takes a request for old when a later one has come", fails = "same", hints = {
+            "A later request has overtaken this one. Has this one been carried out?",
+            "Only heard tells you which requests are finished, not the greatest number that has arrived."})
     static final class LaterWins extends Base {
         @Override int upTo(int heard, int number) {
             return number - 1;
         }
     }
 
-    @Mutant(value = "answers only the first copy", fails = "same")
+    @Mutant(value = "answers only the first copy", fails = "same", hints = {
+            "The answer was lost, so the client asked again. What does it get the second time?",
+            "Return the stored answer to every copy."})
     static final class FirstOnly extends Base {
         @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
             boolean known = answers.containsKey(client) && answers.get(client).containsKey(number);
@@ -85,7 +164,9 @@ final class StubMutants {
         }
     }
 
-    @Mutant(value = "forgets nothing", fails = "forgets")
+    @Mutant(value = "forgets nothing", fails = "forgets", hints = {
+            "Which answers will the client never ask for again?",
+            "Delete the client's answers up to heard: mine.headMap(heard, true).clear()."})
     static final class Keeps extends Base {
         @Override void forget(TreeMap<Integer, Object> mine, int upTo) {}
     }

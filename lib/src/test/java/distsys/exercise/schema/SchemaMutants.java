@@ -17,9 +17,13 @@ final class SchemaMutants {
 
         @Override protected void hear(NodeId from, Word word) {
             switch (word) {
-                case Define(String table, String columns) -> take(new Definition(table, columns, next(table), id()));
+                case Define(String table, String columns) -> take(new Definition(table, columns, next(table), by(from)));
                 case Definition news -> take(news);
             }
+        }
+
+        NodeId by(NodeId client) {
+            return id();
         }
 
         int next(String table) {
@@ -56,35 +60,89 @@ final class SchemaMutants {
         }
     }
 
-    @Mutant(value = "tells the others only what a client has asked it for", fails = "reaches")
+    @Mutant(value = "leaves it all to push-pull", fails = "reaches", hints = {
+            "A client has asked one server for a table. Which message tells the other servers about it?",
+            "Call spread(definition) when you put a new definition into tables."})
+    static final class SpreadsNothing extends Base {
+        @Override void tell(Definition heard) {}
+    }
+
+    @Mutant(value = "tells the others only what a client has asked it for", fails = "reaches", hints = {
+            "Some servers never hear of the table. The first server sends it a few times only: which others could pass it on?",
+            "A server that hears of a definition for the first time calls spread(…), too."})
     static final class KeepsNewsToItself extends Base {
         @Override void tell(Definition heard) {
             if (heard.by().equals(id())) spread(heard);
         }
     }
 
-    @Mutant(value = "believes whatever it hears last", fails = "latest")
+    @Mutant(value = "believes whatever it hears last", fails = "latest", hints = {
+            "Old gossip may arrive after new. How can your server tell which is which?",
+            "Before you put a definition into tables, compare its version with that of the one you have: the higher one stays."})
     static final class BelievesTheLast extends Base {
         @Override boolean replaces(Definition heard, Definition known) {
             return !heard.equals(known);
         }
     }
 
-    @Mutant(value = "gives every definition version 1", fails = "latest")
+    @Mutant(value = "gives every definition version 1", fails = "latest", hints = {
+            "Which version had the table before, and which one does the new definition get?",
+            "For a table that is in tables, take the version there and add 1."})
     static final class CountsNothing extends Base {
         @Override int next(String table) {
             return 1;
         }
     }
 
-    @Mutant(value = "between equal versions the one that it knew first stays", fails = "agree")
+    @Mutant(value = "counts versions from 0", fails = "latest", hints = {
+            "Which version does the first definition of a table get?",
+            "A table that is not in tables yet begins with version 1, not 0."})
+    static final class CountsFromZero extends Base {
+        @Override int next(String table) {
+            return tables.containsKey(table) ? tables.get(table).version() + 1 : 0;
+        }
+    }
+
+    @Mutant(value = "counts one version for all tables", fails = "latest", hints = {
+            "The version has grown by more than 1. Which other tables were defined in the meantime?",
+            "Each table has versions of its own: add 1 to the version of this table, not to a number that all tables share."})
+    static final class CountsAllTables extends Base {
+        @Override int next(String table) {
+            return tables.values().stream().mapToInt(Definition::version).max().orElse(0) + 1;
+        }
+    }
+
+    @Mutant(value = "names the client in by", fails = "latest", hints = {
+            "Whose name is in by? Two servers that the same client asks would have the same one there.",
+            "by is the server that the client asked: id(), not from."})
+    static final class NamesTheClient extends Base {
+        @Override NodeId by(NodeId client) {
+            return client;
+        }
+    }
+
+    @Mutant(value = "compares the servers before the versions", fails = "latest", hints = {
+            "The new definition has the higher version, and still loses. What does your rule compare first?",
+            "Compare versions first, and by only if the versions are equal."})
+    static final class ComparesServersFirst extends Base {
+        @Override boolean replaces(Definition heard, Definition known) {
+            int servers = heard.by().compareTo(known.by());
+            return servers != 0 ? servers > 0 : heard.version() > known.version();
+        }
+    }
+
+    @Mutant(value = "between equal versions the one that it knew first stays", fails = "agree", hints = {
+            "Two servers define the table at the same moment, so both definitions have the same version. Which one does each server keep?",
+            "Equal versions need a rule with the same winner on every server: the greater by, for example. NodeId has compareTo."})
     static final class KeepsTheFirst extends Base {
         @Override boolean replaces(Definition heard, Definition known) {
             return heard.version() > known.version();
         }
     }
 
-    @Mutant(value = "between equal versions its own stays", fails = "agree")
+    @Mutant(value = "between equal versions its own stays", fails = "agree", hints = {
+            "Two servers define the table at the same moment. Each prefers its own definition: can they ever agree?",
+            "The rule for equal versions must not depend on which server applies it. Compare the two definitions only with each other."})
     static final class PrefersItsOwn extends Base {
         @Override boolean replaces(Definition heard, Definition known) {
             if (heard.version() != known.version()) return heard.version() > known.version();
@@ -92,14 +150,19 @@ final class SchemaMutants {
         }
     }
 
-    @Mutant(value = "tells nothing when two members exchange all they know", fails = "catchesUp")
+    @Mutant(value = "tells nothing when two servers exchange all they know", fails = "catchesUp", hints = {
+            "Gossip about a table ends after a second or two. A server was away for longer: how does it learn about the table?",
+            "localState(…) returns all definitions that this server has, and merge(…) takes in those of another one."})
     static final class TellsNothing extends Base {
         @Override protected List<Definition> localState(boolean join) {
             return null;
         }
     }
 
-    @Mutant(value = "takes the other’s map in place of its own", fails = "catchesUp")
+    @Mutant(value = "takes the other’s map in place of its own", fails = "catchesUp", hints = {
+            "Two servers exchange what they know, and each has a table that the other lacks. What is left of your own tables after "
+                    + "merge(…)?",
+            "Go through the definitions that have come, and treat each like news. Never clear your own map."})
     static final class Overwrites extends Base {
         @Override protected void merge(List<Definition> remote, boolean join) {
             tables.clear();
@@ -107,24 +170,58 @@ final class SchemaMutants {
         }
     }
 
-    @Mutant(value = "merges only when somebody joins", fails = "catchesUp")
+    @Mutant(value = "puts whatever another server has over its own", fails = "catchesUp", hints = {
+            "A server comes back with an old definition, and another one merges it. Which of the two definitions is newer?",
+            "merge(…) needs the same comparison as hear(…): a definition replaces yours only if it is newer."})
+    static final class MergesBlindly extends Base {
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            for (Definition d : remote) tables.put(d.table(), d);
+        }
+    }
+
+    @Mutant(value = "merges only tables that it does not know", fails = "catchesUp", hints = {
+            "The server knew the table, which changed while it was away. What does merge(…) do with the new definition?",
+            "merge(…) also replaces a definition that you have, if the other one is newer."})
+    static final class TakesOnlyUnknown extends Base {
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            for (Definition d : remote) if (!tables.containsKey(d.table())) take(d);
+        }
+    }
+
+    @Mutant(value = "merges only when a server joins", fails = "catchesUp", hints = {
+            "A server that was only cut off has never stopped running. Is join true when it exchanges what it knows with another one?",
+            "Merge in any case: join only tells you why you are asked."})
     static final class MergesOnJoin extends Base {
         @Override protected void merge(List<Definition> remote, boolean join) {
             if (join) super.merge(remote, true);
         }
     }
 
-    @Mutant(value = "tells others of the tables that it was asked for itself, and no more", fails = "catchesUp")
+    @Mutant(value = "tells others only of the tables that it was asked for itself", fails = "catchesUp", hints = {
+            "The returning server talks to another server than the one that the client asked for this table. What does that one tell it?",
+            "localState(…) returns every definition in tables, whichever server it came from."})
     static final class TellsItsOwn extends Base {
         @Override protected List<Definition> localState(boolean join) {
             return tables.values().stream().filter(d -> d.by().equals(id())).toList();
         }
     }
 
-    @Mutant(value = "passes on what it has known for long", fails = "diesOut")
+    @Mutant(value = "passes on what it has known for long", fails = "diesOut", hints = {
+            "When is a definition no longer news?",
+            "Call spread(…) only if the definition has changed tables on this server."})
     static final class NeverSilent extends Base {
         @Override void stale(Definition heard) {
             spread(heard);
+        }
+    }
+
+    @Mutant(value = "spreads all that push-pull brings", fails = "diesOut", hints = {
+            "Every 5 s two servers exchange everything they know. How much of it is news?",
+            "In merge(…), call spread(…) only for a definition that has changed tables on this server."})
+    static final class SpreadsAllItMerges extends Base {
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            remote.forEach(this::take);
+            remote.forEach(this::spread);
         }
     }
 }

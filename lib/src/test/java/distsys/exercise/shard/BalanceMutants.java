@@ -54,7 +54,9 @@ final class BalanceMutants {
         }
     }
 
-    @Mutant(value = "leaves shards with a group that is gone", fails = "covers")
+    @Mutant(value = "leaves shards with a group that is gone", fails = "covers", hints = {
+            "Which groups exist now, and which of them are in your result?",
+            "Give every shard whose group is not in groups to one that is."})
     static final class KeepsGone extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             var all = new TreeSet<>(groups);
@@ -63,7 +65,18 @@ final class BalanceMutants {
         }
     }
 
-    @Mutant(value = "does not count those that have nothing", fails = "even")
+    @Mutant(value = "changes nothing if there is no group", fails = "covers", hints = {
+            "There is no group any more. What does your result say?",
+            "If groups is empty, return a list as long as owner in which every entry is 0."})
+    static final class KeepsLast extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            return groups.isEmpty() ? owner : super.assign(owner, groups);
+        }
+    }
+
+    @Mutant(value = "does not count groups that have nothing", fails = "even", hints = {
+            "How many shards has each group in your result? Is one of them missing?",
+            "Count all groups in groups, even those that have no shard yet: they have 0."})
     static final class ForgetsNew extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             var known = new TreeSet<>(owner);
@@ -72,21 +85,52 @@ final class BalanceMutants {
         }
     }
 
-    @Mutant(value = "is content with a difference of two", fails = "even")
+    @Mutant(value = "is content with a difference of two", fails = "even", hints = {
+            "How many shards does the group with most have, and how many the one with fewest?",
+            "Go on as long as the difference is greater than 1."})
     static final class Content extends Base {
         @Override int most() {
             return 2;
         }
     }
 
-    @Mutant(value = "deals all shards anew", fails = "few")
-    static final class DealsAnew extends Base {
+    @Mutant(value = "compares the numbers of groups as objects", fails = "even", hints = {
+            "Look at the numbers of the groups in this run. How does your program find the shards of a group?",
+            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    static final class ComparesBoxes extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            if (groups.isEmpty()) return super.assign(owner, groups);
+            var next = new ArrayList<Integer>();
+            for (Integer group : owner) next.add(groups.contains(group) ? group : 0);
+            var sorted = new ArrayList<>(sorted(groups));
+            for (int i = 0; i < next.size(); i++) {
+                Integer poor = Collections.min(sorted, java.util.Comparator.comparing(group -> count(next, group)));
+                Integer mine = next.get(i);
+                if (mine == 0 || count(next, mine) > count(next, poor) + 1) next.set(i, poor);
+            }
+            return next;
+        }
+
+        @SuppressWarnings("NumberEquality")
+        private static int count(List<Integer> owner, Integer group) {
+            int count = 0;
+            for (Integer one : owner) if (one == group) count++;
+            return count;
+        }
+    }
+
+    @Mutant(value = "deals all shards again", fails = "few", hints = {
+            "Which shards could have stayed where they were?",
+            "Begin with the old assignment, and change only as much as you must."})
+    static final class DealsAgain extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             return super.assign(Collections.nCopies(owner.size(), 0), groups);
         }
     }
 
-    @Mutant(value = "takes from the richest first, and then gives away what has no group", fails = "few")
+    @Mutant(value = "takes from the largest group first, and then gives away what has no group", fails = "few", hints = {
+            "A shard had no group, and another one was taken from a group that exists. Which of the two had to move anyway?",
+            "Give away the shards without a group first. Then move others only if the groups still differ by more than 1."})
     static final class TakesFirst extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             if (groups.isEmpty()) return super.assign(owner, groups);
@@ -104,14 +148,47 @@ final class BalanceMutants {
         }
     }
 
-    @Mutant(value = "takes the groups in the order in which they come", fails = "same")
+    @Mutant(value = "lets the first groups have one more, whatever they had", fails = "few", hints = {
+            "Some groups get one shard more than the others. Which ones, and how many did they have before?",
+            "If the groups cannot have equal numbers, let those keep one more that have most already."})
+    static final class FirstGetMore extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            if (groups.isEmpty()) return super.assign(owner, groups);
+            var next = new ArrayList<>(owner);
+            var order = new ArrayList<>(new TreeSet<>(groups));
+            var room = new java.util.TreeMap<Integer, Integer>();
+            for (int i = 0; i < order.size(); i++) {
+                room.put(order.get(i), owner.size() / order.size() + (i < owner.size() % order.size() ? 1 : 0));
+            }
+            next.replaceAll(group -> room.getOrDefault(group, 0) > 0 && room.merge(group, -1, Integer::sum) >= 0 ? group : 0);
+            for (int group : order) {
+                for (int left = room.get(group); left > 0; left--) next.set(next.indexOf(0), group);
+            }
+            return next;
+        }
+    }
+
+    @Mutant(value = "relies on the order of a HashMap", fails = "same", hints = {
+            "The same groups were listed in a different order. Does your program go through a HashMap or a HashSet?",
+            "Their order can depend on the order in which something was added. Use a TreeMap or a TreeSet."})
+    static final class HashOrder extends Base {
+        @Override Collection<Integer> sorted(Set<Integer> groups) {
+            return new java.util.HashSet<>(groups);
+        }
+    }
+
+    @Mutant(value = "takes the groups in the order in which they are listed", fails = "same", hints = {
+            "The same groups were listed in a different order. Which group does your program begin with?",
+            "Sort the groups first, for example with new TreeSet<>(groups)."})
     static final class AsTheyCome extends Base {
         @Override Collection<Integer> sorted(Set<Integer> groups) {
             return groups;
         }
     }
 
-    @Mutant(value = "lets groups take turns, and remembers whose turn it is", fails = "same")
+    @Mutant(value = "lets groups take turns, and remembers whose turn it is", fails = "same", hints = {
+            "Two objects were asked the same. Had they been asked the same before?",
+            "Use only the arguments: no fields that change, and no random numbers."})
     static final class TakesTurns extends Base {
         private int turn;
 

@@ -108,7 +108,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "has no table of answers: what comes twice is done twice", fails = "serves")
+    @Mutant(value = "has no table of answers: what arrives twice is carried out twice", fails = "serves", hints = {
+            "The request arrived twice. How often was it carried out?",
+            "Remember the number and answer of each client's last request, as in lesson 60. If the number comes again, return the answer."})
     static final class HasNoTable extends Base {
         HasNoTable(int me) { super(me); }
 
@@ -118,7 +120,43 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "serves whatever it is asked for", fails = "serves")
+    @Mutant(value = "carries out an old request again that arrives after newer ones", fails = "serves", hints = {
+            "An old request arrived once more, after a newer one of the same client. What did your group do?",
+            "Carry out a request only if its number is greater than that of the client's last request, not just different."})
+    static final class RepeatsOld extends Base {
+        RepeatsOld(int me) { super(me); }
+
+        @Override public Answer request(NodeId client, int number, Call what) {
+            last.values().forEach(table -> table.computeIfPresent(client, (_, before) -> before.number() > number ? null : before));
+            return super.request(client, number, what);
+        }
+    }
+
+    @Mutant(value = "remembers one last request, whichever client it is from", fails = "serves", hints = {
+            "Two clients asked. Look at the numbers of their requests.",
+            "Each client counts its own requests: keep the last number and answer of every client."})
+    static final class ForgetsWhoAsks extends Base {
+        ForgetsWhoAsks(int me) { super(me); }
+
+        @Override public Answer request(NodeId client, int number, Call what) {
+            return super.request(new NodeId(0, "anyone"), number, what);
+        }
+    }
+
+    @Mutant(value = "waits for a parcel from no group", fails = "serves", hints = {
+            "Which group had this shard before? Who should send a parcel?",
+            "If owner(shard) was 0, no parcel will arrive: start with an empty shard."})
+    static final class WaitsForNoGroup extends Base {
+        WaitsForNoGroup(int me) { super(me); }
+
+        @Override void arrive(int shard, int was) {
+            coming.add(shard);
+        }
+    }
+
+    @Mutant(value = "serves whatever it is asked for", fails = "serves", hints = {
+            "Which group has the shard of this key, according to the configuration?",
+            "Return null if Config.shard(key) is not one of the shards that you have now."})
     static final class ServesAll extends Base {
         ServesAll(int me) { super(me); }
 
@@ -128,7 +166,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "serves a shard until the other group has it", fails = "one")
+    @Mutant(value = "serves a shard until the other group has it", fails = "one", hints = {
+            "The old group still answered after the new configuration. Is that answer in the parcel?",
+            "Stop serving the shard in configure(…): take its data out, and put it into the parcel."})
     static final class ServesOn extends Base {
         ServesOn(int me) { super(me); }
 
@@ -145,7 +185,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "serves a new shard at once, and adds the parcel when it comes", fails = "one")
+    @Mutant(value = "serves a new shard immediately, and adds the parcel when it arrives", fails = "one", hints = {
+            "The new group answered before the parcel arrived. What could it know by then?",
+            "Serve a shard that another group had only once receive(…) has got its parcel."})
     static final class ServesAtOnce extends Base {
         ServesAtOnce(int me) { super(me); }
 
@@ -163,7 +205,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "leaves the table of answers behind", fails = "once")
+    @Mutant(value = "leaves the table of answers behind", fails = "once", hints = {
+            "A request was answered by the old group, the answer was lost, and the client asked the new group. How can that one know?",
+            "Put the last answers to the clients into the parcel, not only the data."})
     static final class NoTableInParcel extends Base {
         NoTableInParcel(int me) { super(me); }
 
@@ -172,7 +216,26 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "takes a parcel again that comes again, over what was written since", fails = "once")
+    @Mutant(value = "goes on writing into the maps that came in a parcel", fails = "once", hints = {
+            "The parcel contains maps. Which group writes into them now?",
+            "The parcel may be sent again, so its content must stay as it is. Copy the maps before you write into them."})
+    static final class SharesContent extends Base {
+        SharesContent(int me) { super(me); }
+
+        @Override void leave(int shard, int will, int number) {
+            leaving.put(shard, new Parcel(number, shard, me, will, new Content(data.remove(shard), last.remove(shard))));
+        }
+
+        @Override void open(int shard, Content content) {
+            boolean isNew = content.data().isEmpty() && content.last().isEmpty();
+            data.put(shard, isNew ? new TreeMap<>() : content.data());
+            last.put(shard, isNew ? new TreeMap<>() : content.last());
+        }
+    }
+
+    @Mutant(value = "takes a parcel again that arrives again, over what was written since", fails = "once", hints = {
+            "The parcel arrived twice. What was written in between?",
+            "Take a parcel only while you wait for its shard. Then return true, but change nothing."})
     static final class TakesAgain extends Base {
         TakesAgain(int me) { super(me); }
 
@@ -184,7 +247,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "takes a parcel of an earlier division for the one it waits for", fails = "once")
+    @Mutant(value = "takes a parcel of an earlier configuration for the one it waits for", fails = "once", hints = {
+            "Which configuration does the parcel belong to, and which one is the group in?",
+            "Take a parcel only if parcel.config() is the number of your configuration. For an older one return true, and change nothing."})
     static final class TakesOld extends Base {
         TakesOld(int me) { super(me); }
 
@@ -195,7 +260,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "sends each parcel once", fails = "arrives")
+    @Mutant(value = "sends each parcel once", fails = "arrives", hints = {
+            "The parcel was lost. Which group still has the shard?",
+            "Keep each parcel in parcels() until delivered(…) is called for it."})
     static final class SendsOnce extends Base {
         SendsOnce(int me) { super(me); }
 
@@ -206,7 +273,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "confirms a parcel that is early, and does not take it", fails = "arrives")
+    @Mutant(value = "confirms a parcel that is early, and does not take it", fails = "arrives", hints = {
+            "A parcel arrived before the configuration that moves it. Did your group keep it?",
+            "Return false for a parcel of a later configuration: it is sent again. true means that its sender may forget it."})
     static final class ConfirmsEarly extends Base {
         ConfirmsEarly(int me) { super(me); }
 
@@ -216,7 +285,9 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "confirms a parcel only the first time", fails = "arrives")
+    @Mutant(value = "confirms a parcel only the first time", fails = "arrives", hints = {
+            "Your group has the parcel, but its true was lost. What does it return when the parcel comes again?",
+            "Return true for every parcel that you have already taken, and for older ones."})
     static final class ConfirmsOnce extends Base {
         ConfirmsOnce(int me) { super(me); }
 
@@ -227,7 +298,20 @@ final class ShardsMutants {
         }
     }
 
-    @Mutant(value = "goes on to the next division before its own shards have come", fails = "arrives")
+    @Mutant(value = "forgets a parcel when an older one for the same shard is confirmed", fails = "arrives", hints = {
+            "delivered(…) was called late. Which parcel was it about, and which one did your group forget?",
+            "Compare the number in delivered(…) with that of the parcel before you remove it."})
+    static final class ForgetsTooMuch extends Base {
+        ForgetsTooMuch(int me) { super(me); }
+
+        @Override public void delivered(int number, int shard) {
+            leaving.remove(shard);
+        }
+    }
+
+    @Mutant(value = "goes on to the next configuration before its own shards have arrived", fails = "arrives", hints = {
+            "A shard was still on its way to your group when the next configuration came. What became of it?",
+            "isSettled() is true only if no shard is coming any more."})
     static final class Hasty extends Base {
         Hasty(int me) { super(me); }
 

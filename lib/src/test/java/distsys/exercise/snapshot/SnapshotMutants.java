@@ -7,7 +7,7 @@ import distsys.model.NodeId;
 import java.util.TreeSet;
 
 /** Wrong answers to 16-snapshot. */
-@Mutants(value = "16-snapshot", shows = "money on its way")
+@Mutants(value = "16-snapshot", shows = {"money in flight", "several requests for a snapshot"})
 final class SnapshotMutants {
 
     private SnapshotMutants() {}
@@ -42,12 +42,16 @@ final class SnapshotMutants {
         }
     }
 
-    @Mutant(value = "puts in its own crowns, and nothing that was on its way", fails = "total")
+    @Mutant(value = "puts in its own crowns, and nothing that was on its way", fails = "total", hints = {
+            "Some crowns had left one branch and not yet reached the other. Who records them?",
+            "Once a branch has recorded its balance, record the money from each other branch until that branch's marker arrives."})
     static final class OnlyBalances extends Base {
         @Override protected void money(NodeId from, int crowns) {}
     }
 
-    @Mutant(value = "puts its crowns in with the next money, not with the marker", fails = "exact")
+    @Mutant(value = "puts its crowns in with the next money, not with the marker", fails = "exact", hints = {
+            "Between the first marker and keepBalance(), money arrived or left. To which side of the snapshot does it belong?",
+            "Call keepBalance() and sendMarkers() immediately, in begin() or in marker(from), before anything else can happen."})
     static final class Later extends Base {
         private boolean waits;
 
@@ -70,28 +74,60 @@ final class SnapshotMutants {
         }
     }
 
-    @Mutant(value = "stops to listen to all channels with the first marker", fails = "total")
+    @Mutant(value = "stops to listen to all channels with the first marker", fails = "total", hints = {
+            "A marker came from one branch. What can still be in flight from the others?",
+            "Once a branch has recorded its balance, record the money from each other branch until that branch's marker arrives."})
     static final class ClosesAll extends Base {
         @Override protected void money(NodeId from, int crowns) {
             if (open.size() == others().size()) keepUnderWay(from, crowns);
         }
     }
 
-    @Mutant(value = "takes money that comes after the marker, too", fails = "exact")
+    @Mutant(value = "takes money that comes after the marker, too", fails = "exact", hints = {
+            "This money was sent after its sender had recorded its balance. How can the receiver see that?",
+            "A branch's marker closes the channel from that branch: do not record what arrives from it afterwards, even if other "
+                    + "channels are still open."})
     static final class NeverCloses extends Base {
         @Override protected void money(NodeId from, int crowns) {
             if (!open.isEmpty()) keepUnderWay(from, crowns);
         }
     }
 
-    @Mutant(value = "forgets the channel from the last branch", fails = "total")
+    @Mutant(value = "forgets the channel from the last branch", fails = "total", hints = {
+            "From which branch is the missing money? What does your code do with the channel from it?",
+            "Once a branch has recorded its balance, record the money from each other branch until that branch's marker arrives."})
     static final class ForgetsOne extends Base {
         @Override protected void money(NodeId from, int crowns) {
             if (from.index() < others().size()) super.money(from, crowns);
         }
     }
 
-    @Mutant(value = "puts its crowns in again with each marker", fails = "exact")
+    @Mutant(value = "records anew whenever it is asked", fails = "exact", hints = {
+            "This branch was asked for a snapshot when it had already begun one. What did begin() do then?",
+            "Begin with a look at whether this branch has recorded its balance. If it has, begin() does nothing: it is the same "
+                    + "snapshot."})
+    static final class BeginsAgain extends Base {
+        @Override protected void begin() {
+            record();
+        }
+    }
+
+    @Mutant(value = "says that it is ready with the first marker, and goes on recording", fails = "ends", hints = {
+            "One marker has arrived. From which branches could money still be in flight?",
+            "Call finish() when a marker has arrived from every other branch, not before."})
+    static final class ReadyEarly extends Base {
+        private boolean ready;
+
+        @Override void close(NodeId from) {
+            open.remove(from);
+            if (!ready) finish();
+            ready = true;
+        }
+    }
+
+    @Mutant(value = "puts its crowns in again with each marker", fails = "exact", hints = {
+            "How often did this branch record its balance? Which of the numbers belongs to the snapshot?",
+            "Only the first marker makes a branch record its balance, and only if it has not done so yet."})
     static final class Again extends Base {
         @Override protected void marker(NodeId from) {
             if (recorded) keepBalance();
@@ -99,7 +135,9 @@ final class SnapshotMutants {
         }
     }
 
-    @Mutant(value = "the one that begins waits for no marker from whom it has told first", fails = "ends")
+    @Mutant(value = "the one that begins waits for no marker from whom it has told first", fails = "ends", hints = {
+            "Markers have arrived from all the other branches. Which line calls finish() then?",
+            "After each marker, check whether it was the last one that was missing. If so, call finish(), once."})
     static final class NeverReady extends Base {
         @Override void close(NodeId from) {
             open.remove(from);
@@ -111,7 +149,9 @@ final class SnapshotMutants {
         }
     }
 
-    @Mutant(value = "answers each marker with markers", fails = "markers")
+    @Mutant(value = "answers each marker with markers", fails = "markers", hints = {
+            "This branch had sent its markers already. What made it send more?",
+            "A branch sends markers only once, right after it has recorded its balance. Later markers are not answered."})
     static final class AnswersAll extends Base {
         private int sent;
 

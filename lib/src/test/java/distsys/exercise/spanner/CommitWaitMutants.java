@@ -76,14 +76,18 @@ final class CommitWaitMutants {
         }
     }
 
-    @Mutant(value = "waits once and does not look again: a read behind a transaction is forgotten", fails = "answers")
+    @Mutant(value = "waits once and does not look again: a read behind a transaction is forgotten", fails = "answers", hints = {
+            "A read waited for a transaction. What told your leader that the transaction had committed?",
+            "When committed(…) is called, the transaction is no longer coming: remove it, so that look() can answer the reads behind it."})
     static final class Forgets extends Base {
         @Override protected void committed(String transaction, long stamp) {
             release(transaction, stamp);
         }
     }
 
-    @Mutant(value = "waits without asking to be woken", fails = "answers")
+    @Mutant(value = "waits without asking to be woken", fails = "answers", hints = {
+            "Who calls look() when no message arrives?",
+            "Call lookAgain(…) with the time that is left until the timestamp is over."})
     static final class Sleeps extends Base {
         @Override protected void commit(String transaction, List<Long> prepared) {
             coming.put(transaction, stamp(prepared));
@@ -91,7 +95,9 @@ final class CommitWaitMutants {
         }
     }
 
-    @Mutant(value = "waits ε, not 2ε", fails = "inOrder")
+    @Mutant(value = "waits ε, not 2ε", fails = "inOrder", hints = {
+            "Suppose that this clock is as fast as it can be, and the other one as slow. How far apart are they?",
+            "Wait until earliest() > timestamp. The middle of the interval is not enough."})
     static final class WaitsHalf extends Base {
         @Override protected void commit(String transaction, List<Long> prepared) {
             super.commit(transaction, prepared);
@@ -103,28 +109,36 @@ final class CommitWaitMutants {
         }
     }
 
-    @Mutant(value = "does not wait", fails = "inOrder")
+    @Mutant(value = "does not wait", fails = "inOrder", hints = {
+            "When did the client hear of the transaction, and when was its timestamp over?",
+            "That is the commit wait: release and reply only when earliest() > timestamp."})
     static final class Hurries extends Base {
         @Override boolean isOver(long stamp) {
             return true;
         }
     }
 
-    @Mutant(value = "takes the earliest time for its timestamp", fails = "inOrder")
+    @Mutant(value = "takes the earliest time for its timestamp", fails = "inOrder", hints = {
+            "Is the timestamp before or after the true time at which it was chosen?",
+            "Take latest(): it is certainly not before the true time."})
     static final class Earliest extends Base {
         @Override long stamp(List<Long> prepared) {
             return Math.max(earliest(), prepared.stream().mapToLong(promise -> promise).max().orElse(0));
         }
     }
 
-    @Mutant(value = "takes the middle of the interval for its timestamp", fails = "inOrder")
+    @Mutant(value = "takes the middle of the interval for its timestamp", fails = "inOrder", hints = {
+            "The true time may be anywhere between earliest() and latest(). Is the middle certainly not before it?",
+            "Take latest(): it is certainly not before the true time."})
     static final class Middle extends Base {
         @Override long stamp(List<Long> prepared) {
             return Math.max((earliest() + latest()) / 2, prepared.stream().mapToLong(promise -> promise).max().orElse(0));
         }
     }
 
-    @Mutant(value = "releases the locks at once, and lets only the customer wait", fails = "inOrderOfSight")
+    @Mutant(value = "releases the locks at once, and lets only the customer wait", fails = "inOrderOfSight", hints = {
+            "From release(…) on, others can see what the transaction wrote. What may they do next, and at which leader?",
+            "Call release(…) after the commit wait, like reply(…): whoever sees the transaction can begin another one."})
     static final class ReleasesEarly extends Base {
         @Override protected void commit(String transaction, List<Long> prepared) {
             super.commit(transaction, prepared);
@@ -137,63 +151,92 @@ final class CommitWaitMutants {
         }
     }
 
-    @Mutant(value = "takes its own latest time, though a participant has promised a later one", fails = "past")
+    @Mutant(value = "takes its own latest time, though a participant has promised a later one", fails = "past", hints = {
+            "A participant had answered reads because of its promise. Does the timestamp keep that promise?",
+            "The timestamp is the largest of latest() and everything in prepared."})
     static final class BelowPromise extends Base {
         @Override long stamp(List<Long> prepared) {
             return latest();
         }
     }
 
-    @Mutant(value = "answers a read at once", fails = "past")
+    @Mutant(value = "heeds the promise of one participant only", fails = "past", hints = {
+            "How many participants did the transaction have, and does its timestamp keep the promise of each?",
+            "The timestamp is the largest of latest() and everything in prepared."})
+    static final class FirstPromise extends Base {
+        @Override long stamp(List<Long> prepared) {
+            return prepared.isEmpty() ? latest() : Math.max(latest(), prepared.getFirst());
+        }
+    }
+
+    @Mutant(value = "answers a read at once", fails = "past", hints = {
+            "Could a transaction still get a timestamp up to the time of this read?",
+            "Answer a read at t only when earliest() > t and nothing that is coming can get a timestamp up to t."})
     static final class ReadsAtOnce extends Base {
         @Override boolean isSafe(long at) {
             return true;
         }
     }
 
-    @Mutant(value = "answers a read when its time is over, whatever is prepared", fails = "past")
+    @Mutant(value = "answers a read when its time is over, whatever is prepared", fails = "past", hints = {
+            "The time of the read was over. Which transaction was still open, and which timestamp could it get?",
+            "Remember what you promised as a participant. A read at t waits for each transaction here whose promise or timestamp is "
+                    + "up to t."})
     static final class OnlyTime extends Base {
         @Override boolean isSafe(long at) {
             return earliest() > at;
         }
     }
 
-    @Mutant(value = "answers a read when nothing is open, even if its time is still to come", fails = "past")
+    @Mutant(value = "answers a read when nothing is open, even if its time is still to come", fails = "past", hints = {
+            "No transaction was open. Could a new one still get a timestamp up to the time of this read?",
+            "A read at t also waits until t is over: earliest() > t."})
     static final class OnlyOpen extends Base {
         @Override boolean isSafe(long at) {
             return coming.values().stream().allMatch(least -> least > at);
         }
     }
 
-    @Mutant(value = "forgets what it has promised as a participant", fails = "past")
+    @Mutant(value = "forgets what it has promised as a participant", fails = "past", hints = {
+            "The time of the read was over. Which transaction was still open, and which timestamp could it get?",
+            "Remember what you promised as a participant. A read at t waits for each transaction here whose promise or timestamp is "
+                    + "up to t."})
     static final class ForgetsPromise extends Base {
         @Override protected long prepare(String transaction) {
             return latest();
         }
     }
 
-    @Mutant(value = "writes a participant's part with its own promise as the timestamp", fails = "past")
+    @Mutant(value = "writes a participant's part with its own promise as the timestamp", fails = "past", hints = {
+            "Which timestamp did the client hear, and with which one did this group release the transaction?",
+            "Release with the stamp that comes with committed(…), not with your own promise."})
     static final class OwnStamp extends Base {
         @Override protected void committed(String transaction, long stamp) {
             release(transaction, coming.remove(transaction));
         }
     }
 
-    @Mutant(value = "lets each read wait until nothing is open", fails = "quickly")
+    @Mutant(value = "lets each read wait until nothing is open", fails = "quickly", hints = {
+            "The read waited for a transaction. Which timestamps could that one still get?",
+            "A read at t need not wait for a transaction whose promise is later than t."})
     static final class BlocksReads extends Base {
         @Override boolean isSafe(long at) {
             return earliest() > at && coming.isEmpty();
         }
     }
 
-    @Mutant(value = "promises nothing that helps: the earliest time", fails = "quickly")
+    @Mutant(value = "promises nothing that helps: the earliest time", fails = "quickly", hints = {
+            "The read waited for a transaction that got a much later timestamp. What had this leader promised?",
+            "Promise latest(): the coordinator will not choose less, and reads before that time need not wait."})
     static final class WeakPromise extends Base {
         @Override long promise() {
             return earliest();
         }
     }
 
-    @Mutant(value = "waits twice as long as it must", fails = "quickly")
+    @Mutant(value = "waits twice as long as it must", fails = "quickly", hints = {
+            "From when on was the timestamp over? What was your leader waiting for after that?",
+            "The wait ends as soon as earliest() > timestamp."})
     static final class WaitsTwice extends Base {
         @Override protected void commit(String transaction, List<Long> prepared) {
             super.commit(transaction, prepared);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Wrong databases with one value. */
-@Mutants("34-one-value")
+@Mutants(value = "34-one-value", shows = "a removal that a server misses")
 final class OneValueMutants {
 
     private OneValueMutants() {}
@@ -33,14 +33,14 @@ final class OneValueMutants {
         @Override protected void receive(NodeId from, Object msg) {
             switch (msg) {
                 case Write(int number, int value) -> {
-                    now = new Version(next(), value);
-                    send(from, new WriteOk(number));
+                    write(value);
+                    written(from, number);
                 }
                 case Remove(int number) -> {
                     remove();
-                    send(from, new WriteOk(number));
+                    written(from, number);
                 }
-                case Read(int number) -> send(from, new ReadOk(number, now.value()));
+                case Read(int number) -> send(from, new ReadOk(number, value()));
                 case Version theirs -> hear(from, theirs);
                 case Tick tick -> {
                     tell();
@@ -54,8 +54,20 @@ final class OneValueMutants {
             return now.generation() + 1;
         }
 
+        void write(int value) {
+            now = new Version(next(), value);
+        }
+
         void remove() {
             now = new Version(next(), null);
+        }
+
+        void written(NodeId client, int number) {
+            send(client, new WriteOk(number));
+        }
+
+        Integer value() {
+            return now.value();
         }
 
         void hear(NodeId from, Version theirs) {
@@ -85,33 +97,44 @@ final class OneValueMutants {
     }
 
     @Mutant(value = "keeps its own value if the other is of the same generation, as in the program that the lesson reads",
-            fails = "together")
+            fails = "together", hints = {
+            "Two servers are both in generation 4, with different values. Each tells the other. What does your server do?",
+            "Of two versions with the same generation one must win, and the same one on every server: the greater value, for example."})
     static final class KeepsItsOwn extends Base {
         @Override boolean isAfter(Version theirs) {
             return theirs.generation() > now.generation();
         }
     }
 
-    @Mutant(value = "takes the generation from its clock: a write by a slow clock is lost though it came last", fails = "turns")
+    @Mutant(value = "takes the generation from its clock: a write by a slow clock is lost though it came last", fails = "turns", hints = {
+            "The clocks of two servers are up to a minute apart. Which of two writes has the later time on it?",
+            "Do not take the generation from a clock. Count: one more than the generation that this server has."})
     static final class WallClock extends Base {
         @Override long next() {
             return now().toNanos();
         }
     }
 
-    @Mutant(value = "takes over the value, but not its generation", fails = "turns")
+    @Mutant(value = "takes over the value, but not its generation", fails = "turns", hints = {
+            "A server hears of generation 3 and takes the value. In which generation is it now, and what if a client writes there next?",
+            "Take over the whole version: the value and its generation."})
     static final class ForgetsTheGeneration extends Base {
         @Override void adopt(Version theirs) {
             now = new Version(now.generation(), theirs.value());
         }
     }
 
-    @Mutant(value = "tells nobody: each server has a value of its own", fails = "turns")
+    @Mutant(value = "tells no other server: each has a value of its own", fails = "turns", hints = {
+            "A client writes at one server. Which message tells the others?",
+            "Every second, send your version to one or two other servers."})
     static final class Mute extends Base {
         @Override void tell() { }
     }
 
-    @Mutant(value = "tells only those it has heard from in the last ten seconds: after a cut both sides wait for each other", fails = "cut")
+    @Mutant(value = "tells only those it has heard from in the last ten seconds: after a partition both sides wait for each other",
+            fails = "cut", hints = {
+            "A server could not be reached for 20 s. Which server speaks first when it can be reached again?",
+            "Choose among all of group(), not among the servers that you have heard from lately."})
     static final class CallsItsFriends extends Base {
         private final TreeMap<NodeId, Integer> friends = new TreeMap<>();
 
@@ -132,20 +155,95 @@ final class OneValueMutants {
         }
     }
 
-    @Mutant(value = "removes the generation with the value: whoever still has it brings it back", fails = "removed")
+    @Mutant(value = "removes the generation with the value: a server that still has it brings it back", fails = "removed", hints = {
+            "One server has removed the value, and another one has not heard of it yet. What does that one send, and why does it win?",
+            "A removal is a version, too: without a value, but with the next generation."})
     static final class ForgetsThatItIsGone extends Base {
         @Override void remove() {
             now = new Version(0, null);
         }
     }
 
-    @Mutant(value = "passes on at once what it hears, and a removal is always news to it", fails = "quiet")
+    @Mutant(value = "passes on immediately what it hears, and a removal is always news to it", fails = "quiet", hints = {
+            "A server passes on what it hears. When does that end?",
+            "A removal that this server already knows is not news."})
     static final class PassesOnForEver extends Base {
         @Override void hear(NodeId from, Version theirs) {
             boolean isNews = isAfter(theirs) || theirs.value() == null && theirs.generation() > 0
                     && theirs.generation() >= now.generation();
             super.hear(from, theirs);
             if (isNews) for (NodeId other : known()) if (!other.equals(from)) send(other, now);
+        }
+    }
+
+    @Mutant(value = "answers when it has told another server", fails = "turns", hints = {
+            "How long does the client wait for its WriteOk, and what does your server wait for?",
+            "Send WriteOk as soon as this server has the value. The others hear of it later."})
+    static final class AnswersLater extends Base {
+        private record Waits(NodeId client, int number) {}
+
+        private final List<Waits> waiting = new ArrayList<>();
+
+        @Override void written(NodeId client, int number) {
+            waiting.add(new Waits(client, number));
+        }
+
+        @Override void tell() {
+            super.tell();
+            for (Waits w : waiting) send(w.client(), new WriteOk(w.number()));
+            waiting.clear();
+        }
+    }
+
+    @Mutant(value = "takes 0 for no value", fails = "turns", hints = {
+            "A client wrote 0. What does your server say when it is asked for the value?",
+            "Any int can be a value. Only null means that there is none, so keep an Integer."})
+    static final class ZeroIsNone extends Base {
+        @Override Integer value() {
+            return now.value() == null || now.value() == 0 ? null : now.value();
+        }
+    }
+
+    @Mutant(value = "remembers that the value was removed, and never forgets it", fails = "turns", hints = {
+            "The value was removed, and then a client wrote a new one. Why does the old removal still count?",
+            "The next write begins a new generation, like any other: it replaces the removal."})
+    static final class RemovedForever extends Base {
+        private static final long GONE = Long.MAX_VALUE;
+
+        @Override void write(int value) {
+            if (now.generation() < GONE) super.write(value);
+        }
+
+        @Override void remove() {
+            now = new Version(GONE, null);
+        }
+    }
+
+    @Mutant(value = "compares two versions of one generation only if both have a value", fails = "together", hints = {
+            "At the same moment one server wrote a value and another one removed it. Which of the two does each server keep?",
+            "Your rule for equal generations must also choose between a value and none, in the same way on every server."})
+    static final class ComparesOnlyValues extends Base {
+        @Override boolean isAfter(Version theirs) {
+            if (theirs.generation() != now.generation()) return theirs.generation() > now.generation();
+            return theirs.value() != null && now.value() != null && theirs.value() > now.value();
+        }
+    }
+
+    @Mutant(value = "tells all others every second", fails = "quiet", hints = {
+            "How many messages does your server send every second, and how many would it be with a hundred servers?",
+            "Tell one or two others, chosen at random: the news spreads all the same."})
+    static final class TellsAll extends Base {
+        @Override void tell() {
+            for (NodeId other : known()) send(other, now);
+        }
+    }
+
+    @Mutant(value = "takes the other’s value if it is of the same generation", fails = "together", hints = {
+            "Two servers are in the same generation, with different values, and each tells the other. Do they ever agree, or do they swap?",
+            "Of two versions with the same generation one must win, and the same one on every server: the greater value, for example."})
+    static final class TakesTheirs extends Base {
+        @Override boolean isAfter(Version theirs) {
+            return theirs.generation() >= now.generation();
         }
     }
 }

@@ -77,7 +77,7 @@ class StoreSubmissionsTest {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(10, "", value(field, news, up)));
         table.put("on-membership", new Expected(10, "", ON_MEMBERSHIP));
-        table.put("as-in-the-reading", new Expected(6, "Nodes keep different values", value(field, higher, up)));
+        table.put("as-in-the-reading", new Expected(6, "Servers keep different values", value(field, higher, up)));
         table.put("forgets", new Expected(8, "A removed value is back", value(field, news, "generation = 0")));
         table.put("stub", new Expected(0, "not written yet", value(field, STUB, up)));
         table.put("endless", new Expected(0, "took more than", value(field, "while (true) { }", up)));

@@ -60,14 +60,38 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "takes the last answer", fails = "answers")
+    @Mutant(value = "sends every other request to its second server first", fails = "answers", hints = {
+            "To which server did this request go first? To which one should it?",
+            "Send each request to request.first(). It has been chosen so that the load is even."})
+    static final class Balances extends Base {
+        @Override protected void ask(Request request) {
+            boolean swapped = request.id() % 2 == 0;
+            super.ask(swapped ? new Request(request.id(), request.writes(), request.second(), request.first()) : request);
+        }
+    }
+
+    @Mutant(value = "compares numbers of requests as objects, which Java keeps for small ones only", fails = "answers", hints = {
+            "It goes well for the first 127 requests. How do you compare the numbers?",
+            "Two Integer objects can be equal and still not be the same object. Compare with equals, or as ints; never with ==."})
+    static final class ByIdentity extends Base {
+        @Override void answered(NodeId from, Request request) {
+            Integer id = request.id();
+            if (open.stream().anyMatch(other -> other == id)) super.answered(from, request);
+        }
+    }
+
+    @Mutant(value = "takes the last answer", fails = "answers", hints = {
+            "Two servers were asked. When did the first answer arrive, and when did the application get one?",
+            "The first answer counts, whichever server it comes from: call finish(request) for it, and ignore the second one."})
     static final class LastAnswer extends Base {
         @Override void answered(NodeId from, Request request) {
             if (!hedged.remove(request.id())) super.answered(from, request);
         }
     }
 
-    @Mutant(value = "gives the application both answers", fails = "answers")
+    @Mutant(value = "gives the application both answers", fails = "answers", hints = {
+            "Two servers have answered. How many answers does the application need?",
+            "Remember which requests are open. The first answer closes one; ignore an answer to a request that is closed."})
     static final class Both extends Base {
         @Override void answered(NodeId from, Request request) {
             if (open.contains(request.id())) super.answered(from, request);
@@ -75,21 +99,27 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "listens to the second server alone once it has asked it", fails = "answers")
+    @Mutant(value = "listens to the second server alone once it has asked it", fails = "answers", hints = {
+            "The first server answered after all, and earlier than the second. What did your front end do with that answer?",
+            "The first answer counts, whichever server it comes from: call finish(request) for it."})
     static final class ForgetsTheFirst extends Base {
         @Override void answered(NodeId from, Request request) {
             if (!hedged.contains(request.id()) || from.equals(request.second())) super.answered(from, request);
         }
     }
 
-    @Mutant(value = "waits for the first server as long as it takes", fails = "hedges")
+    @Mutant(value = "waits for the first server as long as it takes", fails = "hedges", hints = {
+            "The read waited, and its second server was free. How could your front end have noticed that 10 ms had passed?",
+            "after(ms(10), new Late(request)) comes back as a message to hear(…) after 10 ms. Set this timer for each read."})
     static final class Patient extends Base {
         @Override boolean mayTwice(Request request) {
             return false;
         }
     }
 
-    @Mutant(value = "has one timer for all requests, which each new one starts anew", fails = "hedges")
+    @Mutant(value = "has one timer for all requests, which each new one starts anew", fails = "hedges", hints = {
+            "Several reads were waiting at the same time. How many timers were running?",
+            "Each read needs a timer of its own: put the request into its message, so that no two are equal."})
     static final class OneTimer extends Base {
         private Request last;
 
@@ -107,14 +137,18 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "hedges after 20 ms", fails = "hedges")
+    @Mutant(value = "hedges after 20 ms", fails = "hedges", hints = {
+            "After how many milliseconds did the second server get the read?",
+            "after(ms(10), new Late(request)) comes back as a message to hear(…) after 10 ms."})
     static final class TooLate extends Base {
         @Override Duration patience() {
             return ms(20);
         }
     }
 
-    @Mutant(value = "asks the first server again", fails = "hedges")
+    @Mutant(value = "asks the first server again", fails = "hedges", hints = {
+            "The read was sent again. Which server got it?",
+            "The first server is busy. Send the read to request.second()."})
     static final class SameServer extends Base {
         @Override void late(Request request) {
             hedged.add(request.id());
@@ -122,14 +156,19 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "asks both at once: the load doubles", fails = "spares")
+    @Mutant(value = "asks both at once: the load doubles", fails = "spares", hints = {
+            "How long had the first server had time to answer?",
+            "Most requests are answered within a few milliseconds. Wait for 10 ms before you ask the second server."})
     static final class AtOnce extends Base {
         @Override Duration patience() {
             return ms(0);
         }
     }
 
-    @Mutant(value = "lets the timer go on when the answer is there", fails = "spares")
+    @Mutant(value = "lets the timer go on when the answer is there", fails = "spares", hints = {
+            "The answer had arrived, and then the timer fired. What should stop it?",
+            "On the first answer call cancel(new Late(request)): it stops the timer whose message is equal. Or check in hear(…) "
+                    + "whether the request is still open."})
     static final class TimerGoesOn extends Base {
         @Override void answered(NodeId from, Request request) {
             if (!open.remove(request.id())) return;
@@ -138,7 +177,9 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "asks again every 10 ms", fails = "spares")
+    @Mutant(value = "asks again every 10 ms", fails = "spares", hints = {
+            "Both servers have this request already. What made your front end send it once more?",
+            "Ask the second server once, and set no further timer."})
     static final class AgainAndAgain extends Base {
         @Override void late(Request request) {
             super.late(request);
@@ -146,33 +187,56 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "hedges writes", fails = "writes")
+    @Mutant(value = "hedges writes", fails = "writes", hints = {
+            "Suppose the write was \"add 10 to the account\". What has happened when both servers are done?",
+            "request.writes() says which requests must not be sent twice, however long they take. Set no timer for them."})
     static final class HedgesWrites extends Base {
         @Override boolean mayTwice(Request request) {
             return true;
         }
     }
 
-    @Mutant(value = "lets the loser work", fails = "cancels")
+    @Mutant(value = "lets the loser work", fails = "cancels", hints = {
+            "One of the two servers has answered. What is the other one still doing?",
+            "The parameter from says who has answered. If both servers were asked, send new Cancel(request) to the other one of "
+                    + "request.first() and request.second()."})
     static final class NeverCancels extends Base {
         @Override void stop(NodeId winner, Request request) {}
     }
 
-    @Mutant(value = "calls back the request that was answered", fails = "cancels")
+    @Mutant(value = "calls back the request that was answered", fails = "cancels", hints = {
+            "Which server has answered, and which one got the Cancel?",
+            "The parameter from says who has answered. If both servers were asked, send new Cancel(request) to the other one of "
+                    + "request.first() and request.second()."})
     static final class CancelsTheWinner extends Base {
         @Override void stop(NodeId winner, Request request) {
             send(winner, new Cancel(request));
         }
     }
 
-    @Mutant(value = "takes for granted that the second server wins", fails = "cancels")
+    @Mutant(value = "sends the other server a cancellation, even if it was never asked", fails = "cancels", hints = {
+            "Was the server that got this Cancel ever asked?",
+            "Remember which requests have gone to two servers. Only for those, send a Cancel to the one that has not answered."})
+    static final class AlwaysCancels extends Base {
+        @Override void answered(NodeId from, Request request) {
+            hedged.add(request.id());
+            super.answered(from, request);
+        }
+    }
+
+    @Mutant(value = "takes for granted that the second server wins", fails = "cancels", hints = {
+            "Which server has answered, and which one got the Cancel? Is it always the second one that wins?",
+            "The parameter from says who has answered. If both servers were asked, send new Cancel(request) to the other one of "
+                    + "request.first() and request.second()."})
     static final class CancelsTheFirst extends Base {
         @Override void stop(NodeId winner, Request request) {
             send(request.first(), new Cancel(request));
         }
     }
 
-    @Mutant(value = "calls back the first request when it sends the second", fails = "cancels")
+    @Mutant(value = "calls back the first request when it sends the second", fails = "cancels", hints = {
+            "When did this Cancel go out? Had any server answered by then?",
+            "Let both servers work until one of them answers. Only then send a Cancel, to the other one."})
     static final class MovesOn extends Base {
         @Override void late(Request request) {
             super.late(request);

@@ -255,7 +255,7 @@ class GraderTest {
         }
     }
 
-    @Test @DisplayName("uncovers a hint with each new failure, and none for the same again")
+    @Test @DisplayName("uncovers a hint with each new failure of the same kind, and none for the same again")
     void hints() {
         uncoversHints(Progress.nowhere(), 1, 1, 2, 2);
         assertEquals(List.of(), Grader.submission(ID, StandsStill.class).hints(), "the check that counts gives none");
@@ -271,7 +271,7 @@ class GraderTest {
     }
 
     private static void uncoversHints(Progress progress, int... hints) {
-        List<Class<?>> answers = List.of(NoPlusOne.class, NoPlusOne.class, StandsStill.class, NoPlusOne.class);
+        List<Class<?>> answers = List.of(NoPlusOne.class, NoPlusOne.class, SeldomPlusOne.class, NoPlusOne.class);
         for (int i = 0; i < hints.length; i++) {
             assertEquals(hints[i], Grader.visible(ID, answers.get(i), progress).hints().size(), "after answer " + (i + 1));
         }
@@ -392,6 +392,13 @@ class GraderTest {
     static final class NoPlusOne extends Right {
         @Override public long receive(long stamp) {
             return time = Math.max(time, stamp);
+        }
+    }
+
+    /** The same mistake, but not on the shortest runs. */
+    static final class SeldomPlusOne extends Right {
+        @Override public long receive(long stamp) {
+            return time = Math.max(time, stamp) + (time == 1 && stamp == 1 ? 1 : 0);
         }
     }
 

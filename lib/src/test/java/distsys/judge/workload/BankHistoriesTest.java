@@ -73,7 +73,7 @@ class BankHistoriesTest {
         Ruling r = ruling("total", "", h);
         assertEquals(List.of("wrong-total"), r.anomalies());
         assertEquals("Process b, events 4 to 5: read → {1: 7, 2: 5} is 12 in all; expected 15, as was opened."
-                + " A transfer of just the difference was under way: process a, transfer 3 from 1 to 2 done.", r.why());
+                + " A transfer of just the difference was in progress: process a, transfer 3 from 1 to 2 done.", r.why());
         assertEquals(3, r.part().size());
         assertEquals(List.of("not-linearizable", "wrong-total"), ruling("linearizable", "", h).anomalies());
     }

@@ -577,7 +577,7 @@ class OutsideTest {
 
         @Test @DisplayName("an iterator, an entry, a collection of one's own, a thread's thing, a plain object, a comparator")
         void sentences() {
-            refused(List.of(1).iterator(), "an iterator, which stands somewhere in another collection; keep an index, or a copy of what is left");
+            refused(List.of(1).iterator(), "an iterator, which is a position in another collection; keep an index, or a copy of what is left");
             refused(Map.entry("a", 1), "a Map.Entry, which the explorer cannot read; use a record with a key and a value");
             refused(new ArrayList<>() { }, "an ArrayList, which extends the JDK's ArrayList; keep one of those in a field instead");
             refused(new AtomicBoolean(), "an AtomicBoolean, which is for threads; a node runs alone and needs no locks, so use a plain field or collection");

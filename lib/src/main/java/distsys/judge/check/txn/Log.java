@@ -84,7 +84,7 @@ final class Log {
 
     private static IllegalArgumentException twice(MicroOp op, Transaction one, Transaction other) {
         return new IllegalArgumentException(one.name() + " and " + other.name() + " both do " + op
-                + "; who reads it cannot tell them apart: give every write to a key a value of its own");
+                + "; a reader cannot tell them apart: give every write to a key a value of its own");
     }
 
     /** By place among these nodes of the graph, when each was called; 0 for a relay. */

@@ -1,0 +1,114 @@
+package distsys.exercise.mapreduce;
+
+import distsys.model.NodeId;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.MessageText;
+import distsys.trace.Times;
+import distsys.trace.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Which tasks a master gave to which workers, and what it heard of them. A task is told by its name, such as {@code map task 3}. */
+final class Tasks {
+
+    private static final String MAP = "map task ", REDUCE = "reduce task ";
+
+    private final Trace trace;
+    private final List<NodeId> workers;
+    private final List<String> maps, reduces;
+    private final List<Event> given = new ArrayList<>(), done = new ArrayList<>(), failed = new ArrayList<>(), crashes;
+
+    Tasks(Trace trace, int maps, int parts) {
+        this.trace = trace;
+        this.maps = IntStream.range(0, maps).mapToObj(number -> MAP + number).toList();
+        reduces = IntStream.range(0, parts).mapToObj(part -> REDUCE + part).toList();
+        workers = trace.nodes().subList(2, trace.nodes().size());
+        crashes = trace.ofKind(Kind.CRASH);
+        for (Event e : trace.events()) {
+            if (e.kind() == Kind.SEND && e.from().index() == 0 && e.to().index() > 1 && !name(e).isEmpty()) given.add(e);
+            if (e.kind() != Kind.DELIVER || e.node().index() != 0) continue;
+            if (e.type().equals("Done")) done.add(e);
+            if (e.type().equals("Failed")) failed.add(e);
+        }
+    }
+
+    /** The messages with which the master gave tasks to workers, in order. */
+    List<Event> given() {
+        return given;
+    }
+
+    /** The messages with which workers told the master that they had done a task. */
+    List<Event> done() {
+        return done;
+    }
+
+    /** Whether a worker gave this task up between these times. */
+    boolean hasFailed(String task, long from, long to) {
+        return failed.stream().anyMatch(e -> e.time() >= from && e.time() <= to && name(e).equals(task));
+    }
+
+    /** The task that this message is about; empty if it is about none. */
+    static String name(Event e) {
+        MessageText message = e.message();
+        if (message.has("task")) message = message.part("task");
+        boolean maps = message.type().equals("MapTask") && message.has("number");
+        if (maps) return MAP + message.text("number");
+        return message.type().equals("ReduceTask") && message.has("part") ? REDUCE + message.text("part") : "";
+    }
+
+    /** A worker that had no task from one time to the other; null if there is none. */
+    NodeId idle(long from, long to) {
+        return workers.stream().filter(worker -> {
+            long got = given.stream().filter(e -> e.time() <= to && e.to().equals(worker)).count();
+            return got <= Stream.concat(done.stream(), failed.stream()).filter(e -> e.time() <= from && e.from().equals(worker)).count();
+        }).findFirst().orElse(null);
+    }
+
+    /** A task that could have been given to a worker from one time to the other, and was not; empty if there is none. */
+    String waiting(long from, long to) {
+        Set<String> taken = names(given, to), over = names(done, from);
+        Stream<String> ready = over.containsAll(maps) ? reduces.stream() : maps.stream();
+        return ready.filter(task -> !taken.contains(task)).findFirst().orElse("");
+    }
+
+    private static Set<String> names(List<Event> events, long by) {
+        return events.stream().filter(e -> e.time() <= by).map(Tasks::name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A sentence on the first reduce task that was to fetch something lost in a crash; empty if there is none. */
+    String lost() {
+        for (Event reduce : given) {
+            if (!reduce.type().equals("ReduceTask") || !reduce.message().has("sources")) continue;
+            for (String source : sources(reduce)) {
+                String[] parts = source.split(": ");                                // 3: n2
+                if (parts.length < 2) continue;
+                String map = MAP + parts[0];
+                Event crash = crash(parts[1], reduce.seq());
+                if (crash == null || done.stream().anyMatch(e -> name(e).equals(map) && e.from().toString().equals(parts[1])
+                        && trace.event(e.cause()).seq() > crash.seq() && e.seq() < reduce.seq())) {
+                    continue;
+                }
+                return " " + reduce.to() + " got " + name(reduce) + " at " + Times.text(reduce.time()) + ", and was to fetch the output of "
+                        + map + " from " + parts[1] + ". But " + parts[1] + " had lost it in a crash at " + Times.text(crash.time()) + ".";
+            }
+        }
+        return "";
+    }
+
+    private static List<String> sources(Event reduce) {
+        String text = reduce.message().text("sources");
+        return text.startsWith("{") ? reduce.message().list("sources") : List.of();
+    }
+
+    /** The last crash of a node before this event; null if there is none. */
+    private Event crash(String node, long before) {
+        return crashes.stream().filter(e -> e.node().toString().equals(node) && e.seq() < before)
+                .reduce((first, second) -> second).orElse(null);
+    }
+}

@@ -1,0 +1,124 @@
+package distsys.exercise.store;
+
+import distsys.algo.store.Asked;
+import distsys.judge.grade.Trial;
+import distsys.model.Draws;
+import distsys.model.NodeId;
+import distsys.trace.Times;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What clients saw of a made-up store before, during and after a cut, and what is to be said of it. */
+final class Watched {
+
+    /** How often the mean outside the cut is exactly the distance, which is not less. */
+    private static final double EXACTLY = 0.15;
+
+    private final Duration cut, healed, far;
+    private final List<Asked> all = new ArrayList<>();
+
+    private Watched(Draws draws, int length) {
+        cut = Duration.ofMillis(1_000 + draws.nextInt(1_000));
+        healed = cut.plusMillis(300 + draws.nextInt(1_500));
+        far = micros(5_000 + draws.nextInt(195_000));
+        boolean isAvailable = draws.chance(0.5);
+        // Some responses are fast and some slow, in all proportions: neither one of them nor most of them tell the mean.
+        double fast = 0.1 + 0.2 * draws.nextInt(5), fastInCut = 0.1 + 0.2 * draws.nextInt(5);
+        var client = new NodeId(3, "n3");
+        long end = healed.plus(cut).toMillis();
+        for (int i = 0; i < length; i++) {
+            Duration at = micros(1_000 * (end * i / length) + 1 + draws.nextInt(900));
+            Duration took = took(draws, draws.chance(isIn(at) ? fastInCut : fast));
+            boolean isSwallowed = at.compareTo(cut) < 0 && at.plus(took).compareTo(cut) >= 0;
+            all.add(new Asked(client, draws.chance(0.7), at, isSwallowed ? null : took));
+        }
+        List<Integer> during = IntStream.range(0, length).filter(i -> isIn(all.get(i).at())).boxed().toList();
+        if (!isAvailable && !during.isEmpty()) {
+            silence(during.get(draws.nextInt(during.size())));
+            if (draws.chance(0.5)) for (int i : during) if (draws.chance(0.4)) silence(i);
+        }
+        if (draws.chance(EXACTLY)) meet();
+    }
+
+    static Watched of(Trial<?> trial, long purpose) {
+        return new Watched(trial.draws(purpose), trial.length());
+    }
+
+    private Duration took(Draws draws, boolean isFast) {
+        long least = isFast ? 5 : 105, most = isFast ? 95 : 400;
+        return micros(far.toNanos() / 100_000 * (least + draws.nextInt((int) (most - least))));
+    }
+
+    private static Duration micros(long micros) {
+        return Duration.ofNanos(1_000 * micros);
+    }
+
+    private void silence(int i) {
+        Asked a = all.get(i);
+        all.set(i, new Asked(a.client(), a.read(), a.at(), null));
+    }
+
+    /** Changes the last response, if it came after the cut, so that the mean is the distance. */
+    private void meet() {
+        Asked last = all.getLast();
+        long others = answered().stream().filter(a -> a != last).mapToLong(a -> a.took().toNanos()).sum();
+        long left = far.toNanos() * answered().size() - others;
+        if (last.at().compareTo(healed) < 0 || left <= 0) return;
+        all.set(all.size() - 1, new Asked(last.client(), last.read(), last.at(), Duration.ofNanos(left)));
+    }
+
+    private boolean isIn(Duration at) {
+        return at.compareTo(cut) >= 0 && at.compareTo(healed) < 0;
+    }
+
+    /** The requests outside the cut that have a response. */
+    private List<Asked> answered() {
+        return all.stream().filter(a -> !isIn(a.at()) && a.took() != null).toList();
+    }
+
+    Duration cut() {
+        return cut;
+    }
+
+    Duration healed() {
+        return healed;
+    }
+
+    Duration far() {
+        return far;
+    }
+
+    List<Asked> all() {
+        return List.copyOf(all);
+    }
+
+    boolean isAvailable() {
+        return all.stream().noneMatch(a -> isIn(a.at()) && a.took() == null);
+    }
+
+    boolean isQuick() {
+        return total() < far.toNanos() * answered().size();
+    }
+
+    private long total() {
+        return answered().stream().mapToLong(a -> a.took().toNanos()).sum();
+    }
+
+    /** What the responses outside the cut took on average. */
+    Duration mean() {
+        return Duration.ofNanos(total() / answered().size());
+    }
+
+    /** The requests of one part of the run, a line for each. */
+    String lines(boolean during) {
+        var lines = new StringBuilder();
+        for (Asked a : all) {
+            if (during != isIn(a.at())) continue;
+            lines.append('\n').append(Times.text(a.at())).append(": ")
+                    .append(a.took() == null ? "no response" : "took " + Times.text(a.took()));
+        }
+        return lines.isEmpty() ? "\nnone" : lines.toString();
+    }
+}

@@ -1,0 +1,63 @@
+package distsys.judge.grade;
+
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * What came of the runs of a property, in little room: a point for each run on which it held, and three letters for each on which it did
+ * not, one for the kind of violation and two for its details.
+ */
+final class Outcomes {
+
+    private static final String LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-_";
+    private static final char HELD = '.';
+    /** What two violations of a kind count that differ in their details; equal ones count 1, and two of different kinds {@link #OTHER}. */
+    private static final double KIND = 0.7, OTHER = 0.2;
+
+    private Outcomes() {}
+
+    /** Of one run; {@code broken} is null if the property held. */
+    static String of(Error broken) {
+        if (broken == null) return String.valueOf(HELD);
+        String kind = broken instanceof Violation v ? v.headline() : ((LearnersFault) broken).reason().name();
+        String details = broken instanceof Violation v ? v.detail() + '|' + v.expected() + '|' + v.got() : broken.getMessage();
+        int hash = details.hashCode();
+        hash ^= hash >>> 12;
+        return "" + letter(kind.hashCode()) + letter(hash) + letter(hash >>> 6);
+    }
+
+    private static char letter(int hash) {
+        return LETTERS.charAt(Math.floorMod(hash, LETTERS.length()));
+    }
+
+    /**
+     * How alike two answers behave, from 0 to 1: the mean over all runs on which at least one of them fails. Where fewer runs were made for
+     * one of them, only those that both made count.
+     */
+    static double likeness(Map<String, String> a, Map<String, String> b) {
+        var properties = new TreeSet<>(a.keySet());
+        properties.addAll(b.keySet());
+        double like = 0, runs = 0;
+        for (String property : properties) {
+            String one = a.get(property), other = b.get(property);
+            for (int i = 0, j = 0; more(one, i) && more(other, j); i += width(one, i), j += width(other, j)) {
+                boolean fails = width(one, i) > 1, failsToo = width(other, j) > 1;
+                if (!fails && !failsToo) continue;
+                runs++;
+                if (!fails || !failsToo) continue;
+                if (one.charAt(i) != other.charAt(j)) like += OTHER;
+                else like += one.regionMatches(i, other, j, 3) ? 1 : KIND;
+            }
+        }
+        return runs == 0 ? 0 : like / runs;
+    }
+
+    /** Null stands for a property that held on each run. */
+    private static boolean more(String runs, int at) {
+        return runs == null || at < runs.length();
+    }
+
+    private static int width(String runs, int at) {
+        return runs == null || runs.charAt(at) == HELD ? 1 : 3;
+    }
+}
