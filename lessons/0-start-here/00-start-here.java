@@ -15,9 +15,17 @@
 // *Here for the crash course, six sessions in two weeks? Parts 1 to 4 are enough and take ten minutes; then go to [session 1](01-crash-setup-and-cap.ipynb). Part 11 lists all the sessions.*
 //
 // **How this page works.** The grey boxes are *cells*: Java that runs right here. Click into one and press **Shift-Enter**: it runs, its result
-// appears below it, and the next cell is selected. Work from top to bottom. Everything after your first guess is folded, so that nothing gives the
-// answer away: click **+ … cells hidden** below a heading to open its section. Change whatever you like: nothing you do here can break anything. The
-// square button ■ in the toolbar stops a cell that takes too long.
+// appears below it, and the next cell is selected. So Shift-Enter alone takes you through the page. What comes after your first guess is folded, so that nothing
+// gives the answer away; each section opens when you get there. Change whatever you like: nothing you do here can break anything. The square button ■ in
+// the toolbar stops a cell that takes too long.
+//
+// ## 1 · A guess
+//
+// A *store* is a program that keeps one number, initially 0. Two other programs, the *clients* Ann and Bob, talk to it over a network. Each does this **ten times**: read the number,
+// add one, write it back. Nothing crashes. No message is lost. When both have finished, what is the **smallest** number the store can hold?
+//
+// The first cell gets the lesson ready. In the second one, type your answer between the two quotation marks `""`, for example `"20"`. Only your first guess
+// counts.
 
 // %% tags=["setup"]
 import distsys.algo.counter.*;
@@ -25,28 +33,6 @@ import distsys.algo.counter.Store.*;
 import java.time.Duration;
 
 lesson("00-start-here", "0.1")
-
-// %% [markdown]
-// **Back again?** Run the cell above and this one. Your guesses and solutions are kept, even overnight.
-
-// %%
-progress()
-
-// %% [markdown]
-// ## 1 · Is everything in place?
-
-// %%
-SelfTest.run()
-
-// %% [markdown]
-// If a line shows ✗, it also says what to do. For more help, type `./course doctor` in a terminal.
-//
-// ## 2 · A guess
-//
-// A *store* is a program that keeps one number, initially 0. Two other programs, the *clients* Ann and Bob, talk to it over a network. Each does this **ten times**: read the number,
-// add one, write it back. Nothing crashes. No message is lost. When both have finished, what is the **smallest** number the store can hold?
-//
-// Type your answer between the two quotation marks `""`, for example `"20"`, and run the cell. Only your first guess counts.
 
 // %%
 predict("Two clients add one, ten times each. The smallest possible number?",
@@ -59,7 +45,7 @@ predict("Two clients add one, ten times each. The smallest possible number?",
 var pairs = cluster(1, Store::new).with(2, Adder::new)
         .latency(exponential(ms(1), ms(10))).seeds(1, 1_000)
         .measure("number", run -> Store.in(run.nodes()).value());
-Chart.tally("Nobody gets 20, and a few do not even get 10", pairs.values("number"), 2, 20)
+Chart.tally("Nobody gets 20, and a few do not even get 10", pairs.values("number"), 0, 20)
         .subtitle("2 clients, 10 additions each; 1,000 seeds; delay 1 ms + exponential, mean 10 ms")
         .x("number in the end").y("runs")
 
@@ -76,6 +62,20 @@ Chart.tally("Nobody gets 20, and a few do not even get 10", pairs.values("number
 //   takes to compute its messages: the cell above covered minutes of virtual time. Nothing really waits, and a busy laptop does not change
 //   the results.
 //
+// ## 2 · Is everything in place?
+//
+// If a cell above did not do what it should, this one finds the reason. If a line shows ✗, it also says what to do; for more help, type `./course doctor` in a terminal.
+
+// %%
+SelfTest.run()
+
+// %% [markdown]
+// **Back another day?** Run the first cell of the lesson and this one. Your guesses and solutions are kept.
+
+// %%
+progress()
+
+// %% [markdown]
 // ## 3 · What ran
 //
 // The library calls the client `Adder`. This is the part that matters:

@@ -66,7 +66,7 @@ evening.run().spaceTime().title("The cable is cut, and one seat is sold twice")
 // So `answerAlways` is a bad rule. There are better ones. Which rule sells the seat at most once **and** never turns anyone away, on either side of the partition? Type your guess between the quotes; once you run the cell, it is locked.
 
 // %%
-var question = "Which rule sells the seat once and turns nobody away while the cable is cut?";
+var question = "Which rule sells the seat only once and turns no one away while the cable is cut?";
 predict(question, "", "ask a majority", "ask one fixed replica", "ask all", "there is none")
 
 // %% [markdown]

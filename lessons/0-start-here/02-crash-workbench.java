@@ -45,7 +45,7 @@ for (int rate : List.of(2, 200))
 // does a call take on average? Type your guess between the quotes; once you run the cell, it is locked.
 
 // %%
-var question = "One message in five is lost. How many attempts does a call take, in the mean?";
+var question = "One message in five is lost. How many attempts does a call take on average?";
 predict(question, "", "1.20", "1.25", "1.56", "2.50")
 
 // %% [markdown]
@@ -511,13 +511,15 @@ behindBy
 //
 // | what comes | what must go out |
 // |---|---|
-// | the first `init` | `init_ok`; from then on `me` is the node's name. Any later `init` is malformed |
-// | `echo` | `echo_ok` with the same `echo`; malformed if there is none |
+// | the first `init` | `init_ok`; from then on `me` is the node's name, which `node_id` says. Any later `init` is malformed: error 12 |
+// | `echo` | `echo_ok` with the same `echo`; if there is none, the request is malformed: error 12 |
 // | a type that it does not know; no type | error 10; error 12 |
 // | no envelope at all; a request without `msg_id` | nothing |
 // | the store's `cas_ok`, or its error | to the client: `cas_ok`, or an error with the store's code |
 // | `late(msgId)` | to the client: an error with a code that is true. The codes 0 and 13 say "it may or may not have happened", 11, 12, 20 and 22 "it definitely did not" |
-// | an answer that nobody waits for any more | nothing |
+// | a response from the store that no client waits for any more | nothing |
+//
+// Every line that goes out is a message from `me`. Your own notes go to `System.err`.
 //
 // `Envelope.read(line)` gives `src()`, `dest()`, `body()`, `type()` (empty if there is none), `msgId()` and `inReplyTo()` (null if there is none); it is null if the line is no envelope. You have five gaps to fill.
 

@@ -71,7 +71,7 @@ predict(birthday, "", "about 77 thousand", "about 65 million", "about 2 billion"
 
 // %%
 var messages = "How many messages between machines does an id cost at least?";
-predict(messages, "", "none", "one, to whoever counts", "two: there and back", "four: to a majority and back")
+predict(messages, "", "none", "one, to the server that counts", "two: a request and a response", "four: a request to each of a majority, and their responses")
 
 // %% [markdown]
 // ## 3 · Ask one
@@ -363,7 +363,7 @@ claims
 // - two machines never give out the same id, although they never hear from each other (there may be thirty of them, `n0` to `n29`);
 // - a machine that has crashed and restarted gives out none of its old ids;
 // - a clock that is set back makes no id come twice, not even in combination with a crash;
-// - every request is answered immediately;
+// - every request is answered immediately, even if two arrive at the same moment;
 // - the disk is synced at most twice per start, and once more for every ten ids: `Saved` is correct, but too slow;
 // - the machine alone decides the id: no static fields, no random numbers from elsewhere.
 //

@@ -48,8 +48,8 @@ String.format(Locale.ROOT, "%.0f values were told; %.0f of those are lost", kill
 // loses an acknowledged value? Put your guess between the quotes; it is then locked. (If a value is not yet durable when the node crashes, a coin toss decides whether it survives.)
 
 // %%
-var question = "Durable 20 ms after the answer, a value every 100 ms, one crash: who loses something?";
-predict(question, "", "nobody: 20 ms is too short", "1 run in 1,000", "1 run in 10", "1 run in 2")
+var question = "A value is durable 20 ms after its response, there is one every 100 ms, and the server crashes once. How often is a value lost?";
+predict(question, "", "never: 20 ms is too short", "1 run in 1,000", "1 run in 10", "1 run in 2")
 
 // %% [markdown]
 // ## 3 · Three messages
@@ -351,6 +351,7 @@ chart("Four seconds of syncs become a quarter of one, if answers may wait a mill
 // ### Exercise · The node that keeps its word (25 min)
 //
 // Write `Keeper`, a broadcast service on a single node. It receives `Topology`, `Broadcast` and `Read`, and each response carries the number of its request.
+// A value can be any `int`.
 //
 // - A value that is sent twice appears only once in a read, but is *acknowledged* twice.
 // - A read returns every acknowledged value, and only values that a client has sent.

@@ -51,7 +51,7 @@ plain
 
 // %%
 var question = "How long after healing is every value everywhere?";
-predict(question, "", "at once", "within 2 s", "about 10 s, as long as the cut was", "nobody can say")
+predict(question, "", "immediately", "within 2 s", "about 10 s, as long as the partition lasted", "that depends on luck")
 
 // %% [markdown]
 // ## 3 · Flat, then everywhere
@@ -99,7 +99,7 @@ healing("Flat while the network is cut; everywhere soon after it heals", spread)
 // %%
 double needed = (spread.everywhere(2).toMillis() - 15_000) / 1_000.0;
 assert needed <= 1.8;
-reveal(question, needed <= 2 ? "within 2 s" : "about 10 s, as long as the cut was")
+reveal(question, needed <= 2 ? "within 2 s" : "about 10 s, as long as the partition lasted")
 
 // %% [markdown]
 // During the cut, a value fills its own side, 12 or 13 nodes of 25, and stops there. After the network heals, the next retry comes within a second, and from then on the value floods the other
@@ -156,7 +156,7 @@ double[] stubborn = inVain(ms(250), ms(250)), capped = inVain(ms(250), seconds(4
 
 assert stubborn[60] > 230 && capped[60] < 20 && fading[60] < 10;
 chart("Back-off makes a dead neighbour cheap: " + (int) capped[60] + " messages a minute instead of " + (int) stubborn[60])
-        .subtitle("2 nodes; n1 is gone from 1 s on; one value, told at 2 s; seed 1").x("virtual time (s)").y("messages sent in vain").logY().yFrom(1).xFrom(2).xTo(60)
+        .subtitle("2 nodes; n1 is gone from 1 s on; one value, told at 2 s; seed 1").x("virtual time (s)").y("messages sent for nothing").logY().yFrom(1).xFrom(2).xTo(60)
         .line("every 250 ms", minute, stubborn).number("every 250 ms", (int) stubborn[60] + " in a minute")
         .line("doubling, cap 4 s", minute, capped).number("doubling, cap 4 s", (int) capped[60] + " in a minute")
         .line("doubling, no cap", minute, fading).number("doubling, no cap", (int) fading[60] + " in a minute")
@@ -369,8 +369,9 @@ claims
 //
 // - whatever is lost or duplicated, every node eventually has every value that was acknowledged to a client;
 // - after an outage of half a second everything is repaired within 1.5 s, after one of twelve seconds within 5 s: start at 250 ms, double the wait each time, and stop at 4 s;
-// - on a healthy network, a value crosses each link at most once in each direction, with one acknowledgement;
-// - ten seconds after the last fault, all nodes are silent;
+// - neither new values nor a neighbour that is gone may delay a repair: each neighbour has a wait of its own;
+// - on a healthy network, a value crosses each link at most once in each direction, with one acknowledgement (if you use digests: at most two per second and node);
+// - ten seconds after the last fault, no node sends a value any more;
 // - a neighbour that is gone forever gets at most ten messages in half a minute.
 
 // %%

@@ -94,8 +94,8 @@ System.out.println("one machine bears %.0f requests a second".formatted(one))
 // You buy a second machine.
 
 // %%
-var question = "All uploads go to the new machine, and all readers stay with the old one. How many requests a second do the two bear?";
-predict(question, "", "half as many more", "twice as many", "more than twice as many")
+var question = "All uploads go to the new machine, and all reads stay on the old one. How many more requests per second can the two handle?";
+predict(question, "", "half as many again", "twice as many", "more than twice as many")
 
 // %% [markdown]
 // ## 3 · Block by block
@@ -116,7 +116,7 @@ chart("A block helps where something is full, and nowhere else").subtitle("until
     .bars("", new String[] {"one machine", "uploads apart", "four shards", "with a cache", "with a queue"}, new double[] {one, split, shards, cached, queued})
 
 // %%
-reveal(question, "half as many more")
+reveal(question, "half as many again")
 
 // %% [markdown]
 // The cache gained us nothing. Reads were no longer the **bottleneck**: the upload machine was, which can store only 40 pictures a second. So measure before you build, and again afterwards.
@@ -208,8 +208,8 @@ for (double most : new double[] {31e6, 1e6, 1e5, 1e4}) {
 // | `fetch(key)` | the store is asked for the picture |
 // | `answer(reader, key, value)` | the reader gets its answer; `null` says that the picture is not available |
 //
-// For each key, the proxy has at most one request to the store in flight. Every reader gets an answer. If the store fails, the proxy tells the readers that are waiting; for a reader that comes
-// later, it asks the store again.
+// For each key, the proxy has at most one request to the store in flight. Every reader gets an answer, and can wait for several pictures at the same time. If the store fails, the proxy tells
+// the readers that are waiting; for a reader that comes later, it asks the store again.
 //
 // **Before you write:** a reader asks for a picture just after the store's answer has arrived. Do you ask the store?
 

@@ -41,7 +41,7 @@ Chart.tail("One in fifty waits for more than half a second").subtitle("10,000 re
 // There are ten servers. Nine answer in 10 ms on average. The tenth is struggling, and fifty times slower.
 
 // %%
-var question = "Each server reports its p99, and somebody takes the mean of the ten. How does it compare with the p99 of all requests together?";
+var question = "Each server reports its p99, and someone averages the ten numbers. How does the average compare with the p99 of all requests together?";
 predict(question, "", "it is the same", "it is far too low", "it is far too high")
 
 // %%
@@ -203,9 +203,9 @@ for (boolean waits : new boolean[] {true, false}) {
 // |---|---|
 // | `answered(millis)` | a request was answered after this many milliseconds, between 0.1 and 100,000 |
 // | `givenUp()` | the client gave up on a request. It was slower than every request that was answered |
-// | `counts()` | what another server needs to know, in at most 500 pairs of numbers |
+// | `counts()` | what another server needs to know, in at most 500 pairs of numbers; it includes what was added |
 // | `add(counts)` | adds the counts that another server has reported |
-// | `percentile(percent)` | the time within which this percentage of the requests was answered, accurate to within 5%; `Double.POSITIVE_INFINITY` if that request was given up |
+// | `percentile(percent)` | the time within which this percentage (99.9, for example) of the requests was answered, accurate to within 5%; `Double.POSITIVE_INFINITY` if that request was given up |
 //
 // **Before you write:** which is better, 500 buckets of one millisecond each, or buckets that get wider? Think of 0.3 ms, and of 30 s.
 

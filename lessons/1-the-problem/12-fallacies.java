@@ -241,7 +241,7 @@ chart("A signature keeps forgeries out, a number keeps replays out")
         .bars("forged", believes, forged)
 
 // %% [markdown]
-// The sender's name is only a part of the message, and anyone can write it. A signature, or a *seal* that takes a shared secret to make (a message authentication code, MAC), ties the words to whoever has the key. It does not tie them to the occasion: the replayed letter is genuine. The number does, and it is the same kind of number that made retries harmless in section 3.
+// The sender's name is only a part of the message, and anyone can write it. A signature, or a *seal* that takes a shared secret to make (a message authentication code, MAC), ties the words to a holder of the key. It does not tie them to the occasion: the replayed letter is genuine. The number does, and it is the same kind of number that made retries harmless in section 3.
 //
 // **The habit: trust what you can verify, not the name on the message.** We leave out where keys come from, and how to revoke a stolen one.
 

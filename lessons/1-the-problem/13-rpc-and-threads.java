@@ -43,7 +43,7 @@ two.spaceTime().title("The answer is lost, and Bob likes it twice")
 // ## 2 · Predict
 
 // %%
-var question = "Of a thousand such clicks, with one message in ten lost: how many likes are there?";
+var question = "A thousand such clicks, and one message in ten is lost. How many likes are there?";
 predict(question, "", "1,000", "about 1,010", "about 1,110", "about 1,230")
 
 // %%
@@ -51,7 +51,7 @@ double[] losses = {0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3};
 double[] done = Arrays.stream(losses).map(p -> Arrays.stream(click(p).seeds(1, 1_000).measure("likes", run -> ((Likes) run.node(0)).likes).values("likes")).average().getAsDouble()).toArray();
 
 assert Math.abs(done[2] - 1 / 0.9) < 0.03;
-chart("The more is lost, the more is done twice").subtitle("1,000 clicks at each loss; who hears nothing asks again").x("messages lost (%)").xFrom(0).y("likes a click").yFrom(1)
+chart("The more is lost, the more is done twice").subtitle("1,000 clicks at each loss; a client that gets no response asks again").x("messages lost (%)").xFrom(0).y("likes a click").yFrom(1)
     .line("measured", Arrays.stream(losses).map(p -> 100 * p).toArray(), done).line("1 / (1 − loss)", Arrays.stream(losses).map(p -> 100 * p).toArray(), Arrays.stream(losses).map(p -> 1 / (1 - p)).toArray())
 
 // %%
@@ -74,7 +74,7 @@ reveal(question, "about 1,110")
 //
 // `MyStub` sits between the network and the work.
 //
-// - `handle(client, number, heard, work)`: a request has arrived. `work.get()` carries it out and returns the answer; call it once for each request, however many copies arrive. Return the answer, the same one each time.
+// - `handle(client, number, heard, work)`: a request has arrived. `work.get()` carries it out and returns the answer, which can be `null`; call it once for each request, however many copies arrive. Return the answer, the same one each time.
 // - Each client numbers its requests 1, 2, 3, … Several of them may be in flight at the same time, and they may overtake each other.
 // - `heard`: when the client sent this request, it had received the answers to all its requests up to this number. It will never need those answers again, so forget them. But late copies of those requests may still arrive. Return `null` then, and do nothing.
 // - `remembered()`: how many answers you keep.

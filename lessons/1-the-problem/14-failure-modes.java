@@ -104,7 +104,7 @@ double[] inBound = late(synchronous, 7), unbounded = late(asynchronous, waits.le
 assert Arrays.stream(synchronous).allMatch(t -> t <= 100) && unbounded[12] > 0 : "100 ms is the bound, or there is none";
 chart("With a known bound there is a time after which silence means death; without one there is none")
         .subtitle("a living process is asked once; 10,000 seeds; each way 1–50 ms, or Pareto from 5 ms, α = 1")
-        .x("how long the asker waits (ms)").y("living processes taken for dead (%)")
+        .x("how long the asker waits (ms)").y("living processes considered dead (%)")
         .logX().logY().yFrom(0.01).yTo(100)
         .line("synchronous", Arrays.copyOf(waits, 7), inBound).line("asynchronous", waits, unbounded)
         .mark(100, "2 × 50 ms: none beyond")
@@ -290,7 +290,7 @@ wrong.spaceTime().title("The writer considers r0 dead. The reader does not, and 
 // A process sends a heartbeat every 100 ms. The delay is 5 ms plus a random part with a mean of 8 ms (exponentially distributed), and one heartbeat in fifty is lost; after a minute the process crashes. We judge *the same* 100 runs with timeouts from 105 to 320 ms.
 
 // %%
-var question2 = "The time-out is raised from 150 to 180 ms. How many false alarms does that save?";
+var question2 = "The timeout is raised from 150 to 180 ms. How many false alarms does that avoid?";
 predict(question2, "", "hardly any", "about half", "nine in ten")
 
 // %%
@@ -426,7 +426,7 @@ claims
 //
 // ### Exercise 1 · The diagnosis (15 min)
 //
-// An examiner has asked a process some questions, numbered from 1, one every 100 ms. You get the list of its answers, in the order in which they arrived. An `Answer` tells you which `question()` it answers, how many `millis()` after that question it arrived, and whether it is `right()`. A process without failures answers every question, correctly, within `boundMillis`.
+// An examiner has asked a process some questions, numbered from 1, one every 100 ms. You get the list of its answers, in the order in which they arrived. An `Answer` tells you which `question()` it answers, how many `millis()` after that question it arrived, and whether it is `right()`. There is at most one answer to each question, and answers can overtake each other. A process without failures answers every question, correctly, after at most `boundMillis`.
 //
 // Name the **smallest** class that explains all of it: `"none"`, `"crash"`, `"omission"`, `"timing"` or `"byzantine"`. If the answers are missing from some question on, up to the last one, and nothing else is wrong, it is a crash: so far.
 
@@ -455,12 +455,12 @@ grade("14-diagnosis", MyDiagnosis.class)
 // %% [markdown]
 // ### Exercise 2 · A detector with a budget (25 min)
 //
-// Write a failure detector for *any* network. It gets a **budget**: 0.05 means that about 5% of the heartbeats may arrive while their process is suspected. It learns the rest from the gaps between the heartbeats that it has seen.
+// Write a failure detector for *any* network, and for heartbeats every 10 ms as well as every second. It gets a **budget**: 0.05 means that about 5% of the heartbeats may arrive while their process is suspected. It learns the rest from the gaps between the heartbeats that it has seen.
 //
 // - `heartbeat(now)`: a heartbeat arrived. `suspects(now)`: is the process suspected at this moment? Both are told the time, in milliseconds, by two clocks: `now.wall()` is the time of day, which people and time servers *set*; `now.steady()`, a *monotonic clock*, only ever goes forward. (In Java: `System.currentTimeMillis()` and `System.nanoTime()`.)
-// - While it has seen only a few gaps, it had better not suspect. Its false alarms are counted only after 40 gaps.
+// - Until it has seen ten gaps, it knows too little and suspects no process. False alarms are counted only after 40 gaps.
 //
-// What must hold: a process that has just been heard from is not suspected; false alarms stay within twice the budget; a crash is suspected within twice the *ideal* timeout (with a budget of 0.05, the one that exactly 5% of the gaps exceed); and a step of the wall clock changes nothing.
+// What must hold: a process that has just been heard from is not suspected; false alarms stay within twice the budget, and ten more, because chance plays a part; a crash is suspected within twice the *ideal* timeout (with a budget of 0.05, the one that exactly 5% of the gaps exceed) plus half the time between two heartbeats; and a step of the wall clock changes nothing.
 
 // %%
 class MyDetector implements Detector {

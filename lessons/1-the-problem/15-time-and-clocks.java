@@ -179,7 +179,7 @@ var traffic = cluster(4, Traffic.with(Lamport::new, 20)).latency(uniform(ms(5), 
 var sorted = traffic.seeds(1, 1_000)
         .count("runs whose total order puts an effect before its cause", run -> Stamps.inversions(run.trace()) > 0);
 
-assert sorted.hits() == 0 : "an effect stands before its cause";
+assert sorted.hits() == 0 : "an effect comes before its cause";
 sorted
 
 // %% [markdown]
@@ -221,7 +221,7 @@ wrong.spaceTime().title("Without + 1 an arrival gets the stamp of its sending, a
 // How often are we wrong to conclude from a smaller stamp that an event happened before another? Each of five processes has 20 events of its own a second, and sends messages besides. We take all pairs of events at different processes, less than 100 ms apart, with C(a) < C(b).
 
 // %%
-var guess = "One message a second each: how many pairs with C(a) < C(b) are really ordered?";
+var guess = "Each process sends one message per second. How many pairs with C(a) < C(b) are really ordered?";
 predict(guess, "", "nearly all", "about half", "one in twenty")
 
 // %%
@@ -533,7 +533,9 @@ table
 //
 // ### Exercise 1 · Lamport's clock (10 min)
 //
-// Implement rules IR1 and IR2. What must hold: the stamps of one process grow; an arrival has a later stamp than its sending; and nothing but events moves the clock.
+// Implement rules IR1 and IR2 of section 6. `tick()` is called for each event of the process; if the event sends a message, the message carries the stamp that `tick()` returned. `receive(stamp)` is called when a message with this stamp arrives, which is an event, too.
+//
+// What must hold: the stamps of one process grow; an arrival has a later stamp than its sending; and nothing but events moves the clock. Each of them counts one: on an arrival, the clock moves to one more than the larger of the two stamps.
 
 // %%
 class LamportClock implements LogicalClock {
@@ -584,7 +586,7 @@ answers("15-lamport-clock", "", "", "")
 // %% [markdown]
 // ### Exercise 2 · The vector clock (20 min, further)
 //
-// `tick` and `receive` return a stamp that never changes afterwards (if you hand out a list and write to it later, you rewrite history); `before(a, b)` tells whether a happened before b.
+// Write the clock of section 9 for process number `me` of `size` processes. `tick()` and `receive(stamp)` are called as in exercise 1. Both return the stamp of the event: a list with one number per process, which never changes afterwards. (If you hand out a list and write to it later, you rewrite history.) `before(a, b)` is given the stamps of two events, and tells whether the first happened before the second.
 
 // %%
 class VectorClock implements CausalClock {
@@ -627,9 +629,9 @@ grade("15-vector-clock", VectorClock.class)
 // %% [markdown]
 // ### Exercise 3 · The lock (30 min, further)
 //
-// `Lock` calls `request()` when your process wants the resource and `release()` when it has finished with it. It passes you the messages of the other processes in `message(from, msg)`, and `waiting()` tells you whether you have asked and have not been served yet. You call `enter()`, once, when rule 5 holds. Links are FIFO.
+// `Lock` calls `request()` when your process wants the resource and `release()` when it has finished with it. It passes you the messages of the other processes in `message(from, msg)`, and `waiting()` tells you whether you have asked and have not been served yet. You call `enter()`, once, when rule 5 of section 10 holds. Messages between two processes arrive in the order in which they were sent.
 //
-// What must hold: there are never two owners; a request that happened before another is served before it; every request is served.
+// What must hold: there are never two owners, and not by luck: a process enters only after it has been told, directly or through others, that the previous owner has left. A request that happened before another is served before it. Every request is served. Among N processes, an entry costs at most 3(N − 1) messages.
 
 // %%
 class QueueLock extends Lock<QueueLock.Msg> {

@@ -54,7 +54,7 @@ Chart.histogram("The bank has 400 crowns, and who asks around finds any number",
 // What the first branch needs is a **distributed snapshot**: one consistent picture of the whole system. K. Mani Chandy and Leslie Lamport found a way to take one without clocks and without stopping anything, now called the **Chandy–Lamport algorithm**. It costs one short message, a **marker**, per channel. A channel leads from one branch to another, in one direction.
 
 // %%
-var question = "How many markers does a picture of the four branches take?";
+var question = "How many markers does a snapshot of the four branches take?";
 predict(question, "", "3", "4", "6", "12")
 
 // %% [markdown]
@@ -160,6 +160,8 @@ Chart.histogram("Where messages overtake the marker, money is lost or counted tw
 // | `sendMarkers()` | a marker goes to every other branch |
 // | `finish()` | this branch's part is complete: call it once |
 // | `others()` | all other branches |
+//
+// What must hold: every crown is in the snapshot once, in a balance or in flight, and for each channel exactly what was in flight is recorded. One marker goes over each channel. A branch finishes when a marker has arrived from every other branch. Several branches may be asked at the same time, and one may be asked twice: they all take part in one snapshot. Between two branches, messages arrive in the order in which they were sent.
 //
 // **Before you write:** the first marker comes from n2. Which money was in flight from n2 at that moment?
 

@@ -172,7 +172,9 @@ comparison("Letters for the fewest generals that are enough")
 // | `post.send(to, letter.by(post.me()))` | passes the letter on; it arrives in the next round |
 // | `post.me()`, `post.generals()`, `post.traitors()` | this general's number; how many generals there are, including the commander, who is 0; the largest possible number of traitors |
 //
-// Each letter is passed on to every general whose hands it has not gone through. With m traitors a path has at most m + 1 hands. There is no silence: a general who writes nothing counts as having written *retreat*. A tie also means *retreat*.
+// Each letter is passed on to every general whose hands it has not gone through. With m traitors a path has at most m + 1 hands. No letter is ever missing: if a traitor writes nothing, *retreat* arrives in its place. A tie also means *retreat*.
+//
+// What must hold: all loyal lieutenants do the same, and if the commander is loyal, they do what he ordered. No letter is sent that is not needed.
 //
 // **Before you write:** there are two traitors, and you want to know what general 2 was told. Which letters say something about that?
 
@@ -226,6 +228,8 @@ grade("17-oral", MyLieutenant.class)
 // ## 7 · Your turn: signed orders (20 min)
 //
 // What if nobody can forge a signature? Then a lieutenant cannot lie about the commander's order, because he has to show it. A traitor in command can still sign two different orders. Every general who receives an order for the first time signs it as well and passes it on. A general who has seen both orders knows enough.
+//
+// What must hold is the same as before: all loyal lieutenants do the same, and they obey a loyal commander. Each of them passes on an order only once.
 //
 // | there is | and |
 // |---|---|

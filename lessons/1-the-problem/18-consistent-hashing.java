@@ -90,7 +90,7 @@ waiting("One cache server more, and the database is busy for minutes", Map.of("h
 // ## 2 · Who has to move?
 
 // %%
-var question = "The eleventh server has come. How many of the things now belong to another server than before?";
+var question = "An eleventh server joins. How many of the keys now belong to a different server?";
 predict(question, "", "one in 11", "one in 10", "half of them", "10 in 11")
 
 // %%
@@ -122,7 +122,7 @@ double[] place(long hash, double radius, double middle) {
 
 // %%
 var hashes = Ring.random(6);                                                // of the servers' numbers
-var circles = chart("The fourth server takes things from one other, and all else stays where it is")
+var circles = chart("The fourth server takes things from one neighbour, and all else stays where it is")
         .subtitle("60 things; left 3 servers, right 4; seed 6")
         .xFrom(-3).xTo(3).yFrom(-1.3).yTo(1.3);
 for (NodeId server : servers(4)) {
@@ -267,7 +267,7 @@ assert same.busiest() > 5 * own.busiest();
 // Write a ring for servers of different capacity, and for keys that are stored on several servers, so that one of them may fail.
 //
 // - `add(server, weight)`: a server has joined. With weight 3 it gets three times as many keys as with weight 1. `remove(server)`: it has left.
-// - `replicas(key, count)`: the servers that store a key. The first is the next server clockwise from `key`, which is already a hash. The others are those that follow it on the circle: `count` *different* servers in all, or every server if there are fewer.
+// - `replicas(key, count)`: the servers that store a key. The first is the next server clockwise from `key`, which is already a hash. The others are those that follow it on the circle: `count` *different* servers in all, or every server if there are fewer (an empty list if there are none).
 // - When a server joins or leaves, no key moves between the others.
 // - Two clients that know the same servers find a key on the same ones, no matter in which order they learned about them.
 //

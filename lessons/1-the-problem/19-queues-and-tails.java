@@ -265,7 +265,7 @@ comparison("Hedging after 10 ms, for 1,000 values")
 //
 // An application sends its requests to your front end, which passes them on to servers. Most answer within a few milliseconds. Now and then one is busy with something else.
 //
-// - `ask(request)` is called when the application makes a request. Send it to the server `request.first()`.
+// - `ask(request)` is called when the application makes a request. Send it to the server `request.first()` immediately.
 // - A read that has not been answered after 10 ms also goes to `request.second()`. A write does not, however long it takes, because it might be executed twice. `request.writes()` tells them apart.
 // - When a server is done, it sends `Answer(request)`. On the first answer call `finish(request)`, once: this hands the answer to the application.
 // - If two servers were asked, send the other one a `Cancel(request)` immediately.

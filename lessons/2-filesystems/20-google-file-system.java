@@ -53,7 +53,7 @@ cluster(3, () -> new Replica(0)).with(1, () -> new Author(true, 1)).names("n0", 
 
 // %%
 var question = "What may a reader find at the beginning of the file?";
-predict(question, "", "Ann's two pieces, or Bob's", "also one of each, on all replicas alike", "also one of each, and it depends on the replica")
+predict(question, "", "Ann's two pieces, or Bob's", "or one of each, the same on all replicas", "or one of each, depending on the replica")
 
 // %% [markdown]
 // The paper has three terms for the state of a part of a file:
@@ -114,7 +114,7 @@ assert table.agrees() && states > 1_000;
 table
 
 // %%
-reveal(question, "also one of each, on all replicas alike")
+reveal(question, "or one of each, the same on all replicas")
 
 // %% [markdown]
 // The paper's table is right, and in this model nothing worse can happen: the explorer has seen every order. (A reader of the real GFS may also meet a **stale** replica, which missed some changes while its server was down. Clients remember for a while where a chunk is, and may still read it there. As most files are only appended to, such a replica usually just ends too early.)
@@ -150,7 +150,7 @@ hasty.spaceTime("all read the same")
 // - If the lease has expired, nothing is written, and the answer is `Failed(data)`.
 // - If the chunk has no room for the record, the rest of the chunk, if there is any, is padded on all three replicas. The answer is `NextChunk(data)`, without waiting for the others, and the client continues in the next chunk.
 // - Otherwise the record goes to the end of your replica, and to the same place on the two others. The answer is `Done(data, offset)` when all three have it, and `Failed(data)` if one of the disks refused. If your own disk refuses, the others need not be told about the record.
-// - A second attempt is treated like any other record.
+// - A second attempt is treated like any other record, even if the first one succeeded: the client may not have received its answer.
 //
 // | call | and |
 // |---|---|
@@ -257,7 +257,7 @@ figure("Writers get 45 to 71 % of what the network allows", writes, 200 / 3.0, 6
 // Now all clients append to *one* file. One client gets 6 MB/s.
 
 // %%
-var together = "All append to the same file. What do sixteen clients get, all together?";
+var together = "All append to the same file. What is the total throughput of sixteen clients?";
 predict(together, "", "about 6 MB/s", "about 10 MB/s", "about 35 MB/s", "about 96 MB/s")
 
 // %%
@@ -332,7 +332,7 @@ double each = 125 * 40.0 / lasts(whole) / 9;                                // M
 assert each > 5.5 && each < 6.3;
 comparison("Recovery")
         .row("a copy, on average", "440 / 91 = 4.8 MB/s", "%.1f MB/s".formatted(each), "the limit is 6.25; the paper does not say what held theirs up")
-        .row("600 GB, 91 copies at a time", "23.2 min", "%.1f min".formatted(600_000 / each / 91 / 60), "reckoned from the row above")
+        .row("600 GB, 91 copies at a time", "23.2 min", "%.1f min".formatted(600_000 / each / 91 / 60), "computed from the row above")
         .row("two machines: no chunk with one replica", "within 2 min", "%.0f of %.0f s".formatted(lasts(urgent), lasts(whole)), "266 chunks there, 5 here")
 
 // %% [markdown]

@@ -72,7 +72,7 @@ rates("For the last minutes almost nothing happens", alone)
 // But at the end other machines are idle. So the paper's master also gives each task that is still in progress to a second machine, and takes whichever result comes first: a **backup task**. Ours does so only if the task takes longer than usual. Lesson 19 does the same with requests.
 
 // %%
-var question = "Without backup tasks the paper's sort took 44 % longer than with them. How many more tasks do our machines do for that?";
+var question = "Without backup tasks, the paper's sort took 44 % longer. How many extra tasks do our machines run to avoid that?";
 predict(question, "", "less than 1 %", "about 10 %", "about 44 %", "100 %: each task is done twice")
 
 // %%
@@ -143,7 +143,7 @@ assert sum(sum(1, 2), sum(6)) == sum(1, 2, 6);
 
 // %%
 var killed = "A ninth of the workers is killed after 350 seconds. How much longer does the sort take?";
-predict(killed, "", "less than 10 %", "about 11 %", "about 50 %", "it has to begin again")
+predict(killed, "", "less than 10 %", "about 11 %", "about 50 %", "it has to start over")
 
 // %%
 var sorters = sorters(true);
@@ -254,6 +254,7 @@ assert results.size() == 1;
 // - For the other words `reduce` returns the names of the documents in alphabetical order, each once.
 // - No worker sends the same pair twice: `combine` receives the values that one document gave for a word.
 // - Words with the same first letter go to the same part, from 0 to `parts - 1`, whichever worker asks. The letters do not all go to one part.
+// - Any worker may repeat any of these calls, whatever it has done before, and gets the same result.
 
 // %%
 class Index implements Job<String> {

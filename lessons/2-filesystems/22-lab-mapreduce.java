@@ -6,7 +6,7 @@
 // | **Time** | core 90 min: sections 1 to 4, most of it the exercise · further 15 min: Spark, the questions |
 // | **Needs** | lesson 21: what map tasks and reduce tasks are |
 // | **You can then** | hand out work to machines that die, come back with nothing, or become slow; decide when work may be done twice, and make sure that the result does not show it |
-// | **Its model** | network: delays messages, keeps their order on each link, loses none · processes: workers crash, and may come back with nothing; the master does not crash · timing: a worker may be slow without being dead |
+// | **Its model** | network: delays messages, keeps their order on each link, loses none, except while a cable is unplugged · processes: workers crash, and may come back with nothing; the master does not crash · timing: a worker may be slow without being dead |
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -38,7 +38,7 @@ eventful.busy().between(ms(0), UserProgram.in(eventful.nodes()).finished()).titl
 // A worker has finished three map tasks and reported them. Now it is working on a reduce task, and its power fails. Which message tells the master?
 
 // %%
-var question = "The power of a worker fails. Which message tells the master?";
+var question = "A worker loses power. Which message tells the master?";
 predict(question, "", "Failed", "Started", "Done", "none")
 
 // %%
@@ -77,7 +77,7 @@ reveal(question, "none")
 //
 // 1. **One worker.** It gets one task after another: first all map tasks, then the reduce tasks. Then send `Finished`.
 // 2. **Several workers.** No worker is idle while there is a task for it. No task is given out twice.
-// 3. **Crashes.** A worker that has been silent for 20 seconds is considered dead. Whatever is lost is done again. All workers may be dead for a while; at least one comes back.
+// 3. **Crashes.** A worker that has been silent for 20 seconds is considered dead: it has crashed, or its network cable is unplugged, and messages are lost. Whatever is lost is done again. A dead worker that sends `Started` or `Alive` is back, and gets tasks again. All workers may be dead for a while; at least one comes back.
 // 4. **Whole files.** A reader that looks at `out-0` at any time sees either the complete file or no file.
 // 5. **A slow worker.** A task that has been running for a minute is given to one more worker, as soon as one is free. In this case it may be done twice.
 //
@@ -115,7 +115,10 @@ class MyMaster extends Node<Object> {
                 free.add(from);
                 after(seconds(20), new Silent(from));
             }
-            case Alive() -> after(seconds(20), new Silent(from));
+            case Alive() -> {
+                if (!busy.containsKey(from)) free.add(from);                // perhaps it was considered dead, and is back
+                after(seconds(20), new Silent(from));
+            }
             case Silent(NodeId worker) -> lost(worker);
             case Late(NodeId worker) -> late.add(worker);
             case Failed(Task task) -> done(from);

@@ -339,8 +339,8 @@ comparison("Round trips until the tablet is found (section 5.1)")
 // Figure 6 of the paper shows how many values of 1,000 bytes a cluster reads and writes per second. A tablet server keeps its files in the Google File System, so nearly all of them are on other machines. It fetches them in blocks of 64 KB, and a value chosen at random needs a block of its own. In this way a single server reads 1,212 values a second.
 
 // %%
-var scaling = "500 servers read values drawn at random. How many does one server read, if all work at once?";
-predict(scaling, "", "about 1,200 a second, as before", "about 600", "about 240", "about 24")
+var scaling = "500 servers read random values, all at the same time. How many does each server read per second?";
+predict(scaling, "", "about 1,200, as before", "about 600", "about 240", "about 24")
 
 // %% [markdown]
 // We give each kind of request the processor time that it takes on a single server, according to the paper's first column. With many servers, two more things matter:
@@ -395,7 +395,7 @@ String shown(double[] rates) { return DoubleStream.of(rates).mapToObj(r -> "%,.0
 var figure6 = comparison("Figure 6: values a second and server, with 1 · 50 · 250 · 500 servers")
         .row("random reads", "1,212 · 593 · 479 · 241", shown(random), "the last is fitted, by the number of links")
         .row("random reads (memory)", "10,811 · 8,511 · 8,000 · 6,250", shown(memory), "the last is fitted, by what other programs take")
-        .row("random writes", "8,850 · 3,745 · 3,425 · 2,000", shown(writes), "we do not know why 50 servers get so much less there")
+        .row("random writes", "8,850 · 3,745 · 3,425 · 2,000", shown(writes), "we do not know why 50 servers achieve much less there")
         .row("sequential reads", "4,425 · 2,463 · 2,625 · 2,469", shown(sequential), "")
         .row("sequential writes", "8,547 · 3,623 · 2,451 · 1,905", shown(inOrder), "ours are the random ones, but for the first number")
         .row("scans", "15,385 · 10,526 · 9,524 · 7,843", shown(scans), "");

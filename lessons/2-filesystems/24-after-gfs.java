@@ -94,7 +94,7 @@ comparison("How long a start takes")
 // One remedy was to put several masters over the same chunkservers, eight for example. Each is responsible for some of the names; dividing data like this is called **sharding**. There are two common ways to do it: by a **hash** of the name (*hash partitioning*), or by **range** (*range partitioning*), so that the first master has all names from a to c, the next from d to g, and so on.
 
 // %%
-var eight = "Eight masters instead of one, with names divided by range. The files have 1 MB. How much more do the hundred tasks read?";
+var eight = "Eight masters instead of one, each responsible for a range of names. Files have 1 MB. How much more do the hundred tasks read?";
 predict(eight, "", "nothing", "about 3 times as much", "8 times as much")
 
 // %%
@@ -217,7 +217,7 @@ deciding
 // Until 2010 Google's search index was built by MapReduce (lesson 21), which reads all pages in each run. A new page had to wait until the next run began, and then until that run had ended. The authors of Percolator measured a small part of this on 240 machines. A run over the whole repository took 20 minutes, and the next one began immediately.
 
 // %%
-var age = "Runs of 20 minutes, one after the other. How long after it was crawled is a page in the result, on average?";
+var age = "Runs take 20 minutes, one after the other. How long after a page was crawled does it appear in the result, on average?";
 predict(age, "", "10 minutes", "20 minutes", "30 minutes", "40 minutes")
 
 // %% [markdown]
@@ -303,7 +303,7 @@ comparison("Percolator’s paper, section 3.1 and figure 7")
 // |---|---|
 // | `tell(word, by, ticket)` | sends a delta, a change to a count, to the machine that counts this word: there are `by` more of it, or fewer if `by` is negative. That machine may be yourself |
 // | `delta.word()`, `delta.by()`, `delta.ticket()` | what the other machine gave to `tell` |
-// | `page.url()`, `page.version()` | where the page was found, and which version it is: 1, 2, 3, … |
+// | `page.url()`, `page.version()` | where the page was found, and which version it is: 1, 2, 3, …; the crawler may miss some |
 // | `page.words()`, `page.times(word)` | a map from each word to how often it occurs; how often this word occurs, which may be 0 |
 //
 // Messages may be lost, so `tell` repeats a delta until it is acknowledged. A delta may therefore arrive twice, and a later one may overtake it. Each must be added once. You recognize it by its **ticket**, a text that you choose. Tell only what has changed: one delta for each word whose number on the page is different now.

@@ -98,8 +98,8 @@ assert order.stream().filter(n -> n % 2 == 1).toList().equals(List.of(1, 3, 5, 7
 // A producer packs messages into requests. Each request costs its processor 18 µs, however much is in it, and each message another 2 µs. So it can send 50,000 requests a second with one message in each.
 
 // %%
-var batches = "50 messages in each request instead of 1. How many times as many messages a second?";
-predict(batches, "", "about 2 times", "about 8 times", "about 25 times", "about 50 times")
+var batches = "50 messages in each request instead of 1. By what factor does throughput rise?";
+predict(batches, "", "about 2", "about 8", "about 25", "about 50")
 
 // %%
 /** Messages that come to the broker in a second. */
@@ -117,7 +117,7 @@ chart("Ten messages in a request bring more than half of what fifty bring")
         .points("Kafka, 2011", new double[] {1, 50}, new double[] {50_000, 400_000})
 
 // %%
-reveal(batches, "about 8 times")
+reveal(batches, "about 8")
 
 // %% [markdown]
 // Be careful with such a picture. We *chose* 18 and 2 so that the ends fit: two numbers for two measurements. That proves nothing, neither about the values in between nor about what takes the time. However large the batch, our producer sends at most 500,000 messages a second, because its processor needs 2 µs for each. The paper names another limit: with 50 messages in a request, its network of 1 Gb/s was almost full.
@@ -205,7 +205,7 @@ chart("A crash repeats half a batch, or loses it")
 // - `commit(partition, offset)` records that everything before the offset is done. `message.next()` is the offset at which the next message begins.
 // - `release(partition)` gives the partition back.
 //
-// No message may be left out, whichever consumer crashes. Before you poll again or release a partition, commit everything you have finished. If you are asked to give up a partition, finish the batch that you have, and do not start another.
+// No message may be left out, whichever consumer crashes. Before you poll again or release a partition, commit everything you have finished. When you are asked for a partition, finish what you have given to `process`, do not poll again, and release it. Keep the other partitions.
 
 // %%
 class MyConsumer extends LogConsumer {

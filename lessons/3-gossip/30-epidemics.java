@@ -45,7 +45,7 @@ int done = 1 + (int) Arrays.stream(know).filter(k -> k < 900).count();
 
 assert know[know.length - 1] == 900 && rumour.lost() > rumour.sent() / 3;
 chart("After %d s all 900 running nodes know it, though %.0f %% of all messages were lost".formatted(done, 100.0 * rumour.lost() / rumour.sent()))
-        .subtitle("1,000 nodes, 100 of them down; each that knows the news tells one other a second; seed 1")
+        .subtitle("1,000 nodes, 100 of them down; each node that knows the news tells another one per second; seed 1")
         .x("time (s)").y("nodes that know the news").line("know it", IntStream.rangeClosed(1, know.length).asDoubleStream().toArray(), know)
 
 // %% [markdown]
@@ -340,7 +340,7 @@ Chart draw(String finding, String x, Map<String, double[]> served) {
 var whenDown = serving(true);
 
 assert Arrays.stream(whenDown.get("gossip")).allMatch(x -> x == 100) && whenDown.get("consensus")[2] > whenDown.get("one store")[2];
-draw("Gossip serves whoever is up; five servers bear more failures than one", "machines that are down (%)", whenDown)
+draw("Gossip serves every node that is up; five servers bear more failures than one", "machines that are down (%)", whenDown)
 
 // %%
 var whenCut = serving(false);
@@ -375,7 +375,7 @@ torn.logBook()
 // Write push-pull anti-entropy with digests. You already have a timer that fires once a second, the clients’ reads, and `items`. An `Item` has a `value`, a `number`, and `by`, the node that wrote it; `item.version()` combines the last two, and versions can be compared. A deleted key has the value `null`: such an item is a **death certificate**, elsewhere called a tombstone.
 //
 // - `call`: tell a random other node which versions you have, in a `Digest`.
-// - `write`: a client sets a key. Any clock may be wrong, and yet this value must be newer than the one you have.
+// - `write`: a client sets a key, or deletes it with the value `null`. Any clock may be wrong, and yet this value must be newer than the one you have.
 // - `compare`: another node has these versions. Answer with `Items`: the items that are newer on your side, and in `wanted` the keys that are newer on the other. If there are neither, send nothing.
 // - `take`: keep what is newer than what you have now, and send what is wanted.
 

@@ -26,7 +26,7 @@ lesson("31-swim", "0.1")
 // **Vote.** And in a cluster of 10,000, in which each node still sends one ping a second?
 
 // %%
-var big = "10,000 machines, each asks one other a second. How long until somebody notices a crash?";
+var big = "10,000 machines, each sends one ping per second. How long until some machine notices a crash?";
 predict(big, "", "about 2 s", "about 8 s", "about 20 s", "more than an hour")
 
 // %%
@@ -109,8 +109,8 @@ class Asker extends Node<Asker.Msg> {
 var quiet = cluster(5, Asker::new).seed(1).crash(3, ms(1_500)).run(seconds(8));
 var lossy = cluster(10, Asker::new).seed(1).loss(0.1).run(seconds(300));
 
-System.out.println("n3 has crashed. n0 holds for dead: " + quiet.node(0).dead);
-System.out.println("Nobody has crashed, but one message in ten was lost, for five minutes. n0 holds for dead: " + lossy.node(0).dead);
+System.out.println("n3 has crashed. n0 considers dead: " + quiet.node(0).dead);
+System.out.println("Nobody has crashed, but one message in ten was lost, for five minutes. n0 considers dead: " + lossy.node(0).dead);
 assert lossy.nodes().stream().allMatch(n -> n.dead.size() == 9);
 
 // %% [markdown]
@@ -133,7 +133,8 @@ class Count extends Swim {
 
 /** Of 100 pings of healthy machines, how many fail. */
 double alarms(double loss, int helpers) {
-    return mean(cluster(100, () -> new Count(helpers)).loss(loss).until(seconds(20)).seeds(1, 5)
+    // Each node pings once a second, and judges a ping a second later: after 21 s it has judged 20.
+    return mean(cluster(100, () -> new Count(helpers)).loss(loss).until(seconds(21)).seeds(1, 5)
             .measure("alarms", run -> run.nodes().stream().mapToInt(n -> n.alarms).sum() / 20.0).values("alarms"));
 }
 
@@ -180,7 +181,7 @@ int buried(Options options) {
 }
 int atOnce = buried(Options.PAPER.withHelpers(3).withSuspicion(0)), later = buried(Options.PAPER.withHelpers(3));
 
-System.out.println("dead at once if they do not answer: healthy machines were held for dead " + atOnce + " times");
+System.out.println("dead at once if they do not answer: healthy machines were declared dead " + atOnce + " times");
 System.out.println("suspect first: " + later + " times");
 assert atOnce > 100 && later == 0;
 
@@ -217,9 +218,9 @@ rumour
 Options few = Options.PAPER.withNumbers(1).withLambda(1);                      // fewer states: pings have no numbers, news is told twice
 boolean allAlive(State<? extends Swim> s) { return s.nodes().stream().allMatch(n -> n.alive().size() == 3); }
 
-var comeBack = explore(3, () -> new Swim(few)).settling().cuts(1).alwaysPossibly("all are held for alive", s -> allAlive(s));
+var comeBack = explore(3, () -> new Swim(few)).settling().cuts(1).alwaysPossibly("all are considered alive", s -> allAlive(s));
 
-assert comeBack.isExhaustive() && comeBack.states() == 29_118 && comeBack.holds("all are held for alive");
+assert comeBack.isExhaustive() && comeBack.states() == 29_118 && comeBack.holds("all are considered alive");
 comeBack
 
 // %% [markdown]
@@ -230,18 +231,18 @@ class Polite extends Swim {
     Polite() { super(few); }
     @Override protected int incarnationAfter(Belief heard, int incarnation) { return incarnation; }
 }
-var polite = explore(3, Polite::new).settling().cuts(1).alwaysPossibly("all are held for alive", s -> allAlive(s));
+var polite = explore(3, Polite::new).settling().cuts(1).alwaysPossibly("all are considered alive", s -> allAlive(s));
 
-assert polite.finding("all are held for alive").steps() == 3;
-polite.replay("all are held for alive").beliefs().title("Three steps, and a healthy node is considered dead forever")
+assert polite.finding("all are considered alive").steps() == 3;
+polite.replay("all are considered alive").beliefs().title("Three steps, and a healthy node is considered dead forever")
 
 // %% [markdown]
 // Then there is the paper’s own rule: **a death is final**, whatever is said afterwards (§4.2). So a node that was declared dead by mistake can say what it likes. hashicorp/memberlist, the library of lesson 32, lets a later incarnation override a death, and so do we.
 
 // %%
-var last = explore(3, () -> new Swim(few.withFinalDeath(true))).settling().cuts(1).alwaysPossibly("all are held for alive", s -> allAlive(s));
+var last = explore(3, () -> new Swim(few.withFinalDeath(true))).settling().cuts(1).alwaysPossibly("all are considered alive", s -> allAlive(s));
 
-assert last.finding("all are held for alive").steps() == 3;
+assert last.finding("all are considered alive").steps() == 3;
 last
 
 // %% [markdown]
@@ -278,9 +279,9 @@ table
 //
 // Write the three decisions on which all this rests. A `Belief` has a `status()`, which is `ALIVE`, `SUSPECT`, `DEAD` or `LEFT`, an `incarnation()`, and `by()`, the node that says so; `new Belief(status, incarnation, by)` creates one.
 //
-// - `accuse`: a node has not answered, and `known` is what you believe about it. What do you, `me`, tell the others? Return the new belief.
+// - `accuse`: a node has not answered, and `known` is what you believe about it. What do you, `me`, tell the others? Return the new belief. Section 4 says what a node becomes that does not answer, and who may raise its number.
 // - `overrides`: you believe `known` about a node, and now you hear `heard` about it. Does this replace what you believe? Within one incarnation the worse status wins, in the order above; `status().compareTo(…)` knows this order.
-// - `answer`: you are in incarnation `mine` and hear `heard` *about yourself*. Return the incarnation in which you say from now on that you are alive: `mine`, unless what you hear contradicts that. Remember that a node that was restarted is in incarnation 0, whatever the others
+// - `answer`: you are in incarnation `mine` and hear `heard` *about yourself*. Return the incarnation in which you say from now on that you are alive: `mine`, unless what you hear contradicts that; news about an earlier incarnation does not. Remember that a node that was restarted is in incarnation 0, whatever the others
 //   have heard about its earlier lives.
 
 // %%

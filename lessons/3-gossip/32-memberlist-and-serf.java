@@ -37,8 +37,8 @@ cut.beliefs().title("The cable has been back for almost two minutes, and each ha
 // **Vote.** All ten servers run, and all links work. Why does no server notice?
 
 // %%
-var silence = "The network is whole again. Why do the halves not find each other?";
-predict(silence, "", "a dead server may not speak", "nobody calls the dead", "they need a majority to agree", "they would, after some minutes")
+var silence = "The partition has healed. Why do the two halves not find each other?";
+predict(silence, "", "a server that was declared dead may not send anything", "no server contacts one that it considers dead", "they need a majority to agree", "they do, after some minutes")
 
 // %% [markdown]
 // ## 2 · Who calls the dead?
@@ -54,7 +54,7 @@ assert calls == 0;
 "%d of %,d messages go from one half to the other".formatted(calls, cut.events().stream().filter(e -> e.kind() == Kind.SEND && e.time() > seconds(70).toNanos()).count())
 
 // %%
-reveal(silence, "nobody calls the dead")
+reveal(silence, "no server contacts one that it considers dead")
 
 // %% [markdown]
 // A dead server is no longer pinged, because that would waste pings forever. Gossip goes to the living, and for 30 s also to servers that have just died, so that they can refute it, but only if there is any gossip to send. So each half is a
@@ -280,12 +280,15 @@ Matrix.of("A list of members is no vote", "rule").subtitle("3 servers; n0 crashe
 //
 // ## Your turn: the shared schema (25 min)
 //
-// Now tables can change. A client sends `Define(table, columns)` to any server, such as `Define("orders", "id, price")`; soon every server should have that definition. Write the three methods of the delegate. You already have `tables`, a map from a table’s name to its `Definition(table, columns,
+// Now tables can change. A client sends `Define(table, columns)` to any server, such as `Define("orders", "id, price")`. Within a few seconds, gossip should bring that definition to nearly every server, and push-pull to the rest. Write the three methods of the delegate. You already have `tables`, a map from a table’s name to its `Definition(table, columns,
 // version, by)`. Eventually this map must be the same on all servers.
 //
 // - `hear(from, word)`: a client’s `Define`, or a `Definition` that another server has spread. A new definition has a version one higher than the one it replaces, or 1 if there is none, and `by` is the server that the client asked, `id()`.
 // - `localState(join)` and `merge(remote, join)`: what push-pull exchanges, here every 5 s.
-// - Old news may arrive after new. Two servers may define the same table at the same moment. A server may be away for some seconds. News that every server knows should not be passed on.
+// - Old news may arrive after new, and must not replace it.
+// - Two servers may define the same table at the same moment. Then all servers must end up with the same one of the two.
+// - A server may be cut off or down for some seconds while tables change. Afterwards it must learn what it has missed, and the others what only it knows.
+// - News that every server knows should not be passed on.
 //
 // Old news arriving after new has really happened: servers came back with new metadata, and the old metadata, still in flight, replaced it.
 

@@ -64,8 +64,8 @@ for (int k : new int[] {1, 2, 4, 5, 10}) {
 //
 // Two servers showed the same number. Then they lost contact for a while, and each went on counting on its own. Now one shows 5 and the other 3. What should both show once they have exchanged what they know?
 // %%
-var question = "One copy shows 5, the other 3. What is right when they have merged?";
-predict(question, "", "3", "5", "8", "the two numbers do not tell")
+var question = "One replica shows 5, the other 3. What should both show after a merge?";
+predict(question, "", "3", "5", "8", "the two numbers are not enough to tell")
 
 // %%
 var right = IntStream.rangeClosed(0, 3).boxed().collect(Collectors.toMap(s -> s, s -> s + (5 - s) + (3 - s)));
@@ -74,7 +74,7 @@ assert right.equals(Map.of(0, 8, 1, 7, 2, 6, 3, 5));
 "if both had shown s before, the visitors are, by s: " + right
 
 // %%
-reveal(question, "the two numbers do not tell")
+reveal(question, "the two numbers are not enough to tell")
 
 // %% [markdown]
 // So the number alone is not enough: a copy must remember more of its past. How much more? The library has such a counter, `GCounter`; the *G* stands for *grow-only*. It is an immutable value: `add` and `merge` return a new one. Here both copies showed 2, and then one went on to 5 and the other to 3:
@@ -256,7 +256,7 @@ assert totals.get(a) == 5 && both == 3;
 //
 // ### Your turn: the global counter (35 min)
 //
-// Write the counter on top of `Memberlist`. Clients send `Add(number, delta)`, where `delta` may be negative, and `Read(number)`. They expect `AddOk(number)` and `ReadOk(number, value)`, with the number of their request.
+// Write the counter on top of `Memberlist`. Clients send `Add(number, delta)`, where `delta` may also be negative or 0, and `Read(number)`. They expect `AddOk(number)` and `ReadOk(number, value)`, with the number of their request. `value` is a `long`, as a sum can be too large for an `int`.
 //
 // - An addition is answered immediately, whether or not any other server is alive.
 // - When the network is calm, every server shows the sum of all additions, at most ten seconds after the last one.

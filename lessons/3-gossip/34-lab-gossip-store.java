@@ -63,7 +63,7 @@ assert hour.lost() == 0 && Set.copyOf(shown).equals(Set.of(7, 8));
 // **Vote.** How many of the 200 writes are lost?
 
 // %%
-var question = "200 writes by two people, one a second each. How many are lost?";
+var question = "Two people make 200 writes, one per second each. How many are lost?";
 predict(question, "", "1 or 2", "about 10", "about 40", "more than 80")
 
 // %% [markdown]
@@ -160,9 +160,9 @@ values.mark(10, "cut").mark(30, "whole")
 // Clients send `Write(number, value)`, `Remove(number)` and `Read(number)`. They expect `WriteOk(number)` for the first two and `ReadOk(number, value)` for the last, with the number of the request, and `null` if there is no value. At the beginning there is none.
 //
 // - Every request is answered immediately.
-// - Fifteen seconds after the last write, all servers show the same value. If each write had reached every server before the next one was made, it is the value written last, whichever server it was written at. After two writes at the same moment, it is one of those two.
-// - When a partition has healed, all servers agree again, on a value that one side has written. A removed value stays removed.
-// - When nothing is new, a server sends at most 8 messages a second.
+// - Fifteen seconds after the last write, all servers show the same value. If each write had reached every server before the next one was made, it is the value written last, whichever server it was written at. After two writes at the same moment, or a write and a removal, it is one of those two.
+// - When a partition has healed, all servers agree again, on the value that one side has written last. A removed value stays removed.
+// - When nothing is new, a server sends at most 8 messages a second, however many servers there are.
 // - Clocks may be a minute apart.
 //
 // `group()` returns all servers, including this one. The check does not look at what your servers send each other, and the fields and records are only a proposal: make them your own.
@@ -234,7 +234,7 @@ grade("34-one-value", MyValue.class)
 //
 // **Vote.** One of the five leaves, and the rule is now modulo 4. How many of 10,000 keys get a different owner?
 // %%
-var moving = "From modulo 5 to modulo 4: how many of 10,000 keys change their owner?";
+var moving = "From modulo 5 to modulo 4: how many of 10,000 keys move to another server?";
 predict(moving, "", "2,000", "4,000", "5,000", "8,000")
 
 // %%
@@ -323,8 +323,8 @@ chart("Leaving and coming back cost next to nothing, a crash some 20 seconds, a 
 //
 // - Whichever member a client asks, it finds the value that was put last.
 // - A member holds at most 20 entries. When it is full, a new entry replaces an old one. `Lru` is a map that does this by evicting the *least recently used* entry: `get(key)`, `put(key, value)`, `remove(key)`, `keys()`.
-// - When a member has crashed and the others know it, they own its keys. The entries it held may be lost.
-// - When it comes back, every key that was put in the meantime is still found.
+// - When a member has crashed and the others know it, they own its keys. Only the entries that it held may be lost.
+// - When it comes back, every key that was put in the meantime is still found. A new value that it is given then is not replaced by an older one.
 // - Forty seconds after a partition has healed, there is one value per key; which side’s is up to you. A value that is put from then on is not replaced by an older one.
 //
 // `Memberlist` is the membership of lesson 31, and your cache is built on it:

@@ -149,7 +149,7 @@ Predicate<State<? extends Consensus<?>>> termination = s -> IntStream.range(0, s
 }
 
 var judged = List.of(judge("WaitForAll: hears both others, decides the smallest", 0, () -> new WaitForAll(0, 1, 1)),
-        judge("FirstTwo: hears one other, decides the smaller", 1, () -> new FirstTwo(0, 1, 1)),
+        judge("FirstTwo: hears from one other node, decides the smaller value", 1, () -> new FirstTwo(0, 1, 1)),
         judge("Constant: decides 0", 1, () -> new Constant(1, 1, 1)),
         judge("Twice: as WaitForAll, and to be sure decides again", 0, () -> new Twice(0, 1, 1)),
         judge("WaitForAll", 1, () -> new WaitForAll(0, 1, 1)));

@@ -262,6 +262,8 @@ narayana.stop();
 // 3. When all nodes are up again, the coordinator finishes, and so does every participant that has voted yes.
 // 4. If the coordinator never comes back, the participants finish as soon as one of them knows the outcome, or has not voted yet.
 //
+// A node that can finish must do so within three seconds.
+//
 // **Before you write:** what would you say?
 //
 // - What must be on a participant's disk before it votes yes?

@@ -46,8 +46,8 @@ eager.spaceTime("one value")
 //
 // Leslie Lamport's answer, **Paxos**, takes two rounds of questions instead of one.
 // %%
-var question = "A server has won a majority for its wish. What may a server that comes later still get chosen?";
-predict(question, "", "its own wish, if it is quick", "its own wish, if all forget the first", "only the value that was chosen")
+var question = "A server has won a majority for its value. What can a server that proposes later still get chosen?";
+predict(question, "", "its own value, if it is quick", "its own value, if all servers forget the first one", "only the value that was chosen")
 
 // %% [markdown]
 // ## 3 · Promise, then accept
@@ -181,7 +181,7 @@ comparison("Round trips a command, between servers that are 10 ms apart")
 //
 // ## 7 · Your turn: one value, chosen once (40 min)
 //
-// Write `MyPaxos`. Every server is an acceptor, and the first two are also proposers. Messages may be lost, delayed or duplicated. Servers may crash at any moment, even in the middle of a method. When a server comes back, its fields have their initial values, and what it saved is still there.
+// Write `MyPaxos` by the rules of section 3. Every server is an acceptor, and the first two are also proposers. Messages may be lost, delayed or duplicated. Servers may crash at any moment, even in the middle of a method. When a server comes back, its fields have their initial values, and what it saved is still there. A minority of the servers may never come back; a value must be chosen all the same. Each attempt needs a ballot of its own, even after a crash.
 //
 // | method | is called when |
 // |---|---|

@@ -49,7 +49,7 @@ System.out.println("what each server holds for chosen: " + odd.nodes().stream().
 //
 // A checksum reveals that something on the disk has changed. What should the server do then?
 // %%
-var question = "Its memory of promises and votes cannot be trusted. May it forget it, and go on as a server that is new?";
+var question = "The server's record of its promises and votes is corrupt. May it delete the record and rejoin as a new server?";
 predict(question, "", "yes, the majority remembers", "only if it does not vote for a while", "never again")
 
 // %%
@@ -182,7 +182,7 @@ StoreTable.of(Store.RAFT, Store.DYNAMO_2, Store.DYNAMO_1)
 // | `granted(number, replica, now)` | an answer has arrived: that replica gave its promise when question `number` reached it. The answer may come late, or twice |
 // | `holds(now)` | a client wants to read |
 //
-// A replica keeps its promise for `TERM`, 5 s, by *its own* clock, from the moment the question reached it. `now` is a time of the *master's* clock. Each clock runs up to `DRIFT`, 1%, too fast or too slow. The lease holds as long as a majority of all replicas, including the master, is guaranteed to be bound by its promise. You may count the promises for each question separately.
+// A replica keeps its promise for `TERM`, 5 s, by *its own* clock, from the moment the question reached it. `now` is a time of the *master's* clock. Each clock runs up to `DRIFT`, 1%, too fast or too slow. The lease holds as long as a majority of all replicas, including the master, is guaranteed to be bound by its promise; up to 0.1 s less is fine. You may count the promises for each question separately.
 //
 // **Before you write:** you asked at 10.0 s, and the answer came at 11.0 s. From which moment may you count the 5 s?
 // %%

@@ -37,7 +37,7 @@ stuck.story().between(ms(0), ms(480)).show("RequestVote").title("66 elections in
 // **Vote.** The servers now wait 150 ms *plus up to 5 ms*. Their leader crashes. What is the median time without one?
 
 // %%
-var outage = "Time-outs of 150 to 155 ms instead of 150: how long is the cluster without a leader?";
+var outage = "Timeouts of 150 to 155 ms instead of 150 ms: how long is the cluster without a leader?";
 predict(outage, "", "still over 10 s", "about 3 s", "about 1 s", "about 0.3 s")
 
 // %% [markdown]

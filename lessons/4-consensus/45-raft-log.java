@@ -93,7 +93,7 @@ System.out.println("refused, term by term:   " + hinted);
 // term and the log is no shorter (§5.4.1).
 
 // %%
-var whoCould = "Besides the leader: who of a to f could have won the election?";
+var whoCould = "Besides the leader, which of the servers a to f could have won the election?";
 predict(whoCould, "", "only d, which has the latest term", "c and d, whose logs are the longest", "a, c and d", "any of them")
 
 // %%
@@ -165,7 +165,7 @@ strands("Without the check they meet again, and nobody notices", trusting, 0, 5,
 
 // %%
 var stored = "A majority of the servers has stored an entry. Can it still vanish?";
-predict(stored, "", "no: some server of every later majority has it", "only if disks fail", "yes, with all disks in order")
+predict(stored, "", "no: some server of every later majority has it", "only if disks fail", "yes, even if all disks work")
 
 // %% [markdown]
 // Let us ask a tool that tries everything. The server below commits whatever a majority has stored. The explorer begins with three *empty* logs; a step is one timer or one request, after which messages
@@ -175,8 +175,9 @@ predict(stored, "", "no: some server of every later majority has it", "only if d
 // %%
 class Counting extends Raft {
     @Override protected int leaderCommitIndex(int commitIndex, int currentTerm, List<Integer> matchIndex, Log log) {
-        Collections.sort(matchIndex);
-        return Math.max(commitIndex, matchIndex.get((matchIndex.size() - 1) / 2));
+        var sorted = new ArrayList<>(matchIndex);
+        Collections.sort(sorted);
+        return Math.max(commitIndex, sorted.get((sorted.size() - 1) / 2));
     }
 }
 
@@ -188,7 +189,7 @@ class Counting extends Raft {
 var counting = everything(Counting::new);
 
 assert counting.finding("safe").steps() == 6;
-System.out.println(reveal(stored, "yes, with all disks in order: the shortest way there has 6 steps"));
+System.out.println(reveal(stored, "yes, with all disks in order: the shortest path there has 6 steps"));
 counting.spaceTime("safe").story().title("Committed by n0 in term 3, and missing from the log of the next leader")
         .subtitle("the shortest of all runs that go wrong, from empty logs")
 
@@ -237,7 +238,7 @@ raft.spaceTime("figure 8 (e)").story().title("With an entry of term 3 behind it 
 //   leader's up to `now.lastNewEntry()`. There may be more entries behind that one, which came from a different leader. The message may be an old one; `now.commitIndex()` is what you have returned so
 //   far.
 //
-// The check runs your rule in clusters of three to five servers, while servers crash, links fail and a client writes; and it tries all small cases. It fails if you commit too much, and also if you commit too little.
+// The check runs your rule in clusters of three to five servers, while servers crash, links fail and a client writes; and it tries all small cases. It fails if you commit too much or too little, and if the commit index goes back.
 //
 // **Before you write:** what would you say?
 //

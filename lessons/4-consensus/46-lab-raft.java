@@ -108,7 +108,7 @@ bad.story().logs("notes").title("n0 was isolated while tea was noted, and leads 
 
 // %%
 var missing = "Two servers have tea, one does not, and that one leads next. What would have prevented it?";
-predict(missing, "", "more than one vote a server and term", "a heartbeat every 10 ms", "votes only for those whose log is no worse", "a disk")
+predict(missing, "", "more than one vote a server and term", "a heartbeat every 10 ms", "votes only for servers whose log is at least as up to date", "a disk")
 
 // %% [markdown]
 // Other mistakes hide better. A learner of MIT’s course [wrote](https://ctsai.me/blog/20240705) about one that showed in 3 runs of 500 and took weeks to find. Here the check breaks links and stops
@@ -146,8 +146,18 @@ predict(missing, "", "more than one vote a server and term", "a heartbeat every 
 // line in the pictures. `servers()` are all servers and `others()` all but this one; `members()` and `peers()` would include clients, too. From part C on, there are `disk().write(key, value)`,
 // `disk().sync()` and `disk().read(key, otherwise)`; a disk cannot store `null`, but there is `disk().delete(key)`.
 //
-// What the checks expect: a server that does not hear from a leader waits 150 to 300 ms, and a leader sends heartbeats about every 50 ms. One server’s clock may run twice as fast. Messages mostly take 1
-// to 10 ms, and some arrive twice. What they contain is up to you: use records, with `List.copyOf(…)` for lists. `Plausible` shows the form: a `switch` with a `case` for each message and timer.
+// These times suit the checks: a server that does not hear from a leader waits 150 to 300 ms, and a leader sends heartbeats about every 50 ms. One server’s clock may run twice as fast. Messages mostly take
+// 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. What they contain is up to you: use records, with `List.copyOf(…)` for lists. `Plausible` shows the form: a `switch` with a `case` for each
+// message and timer.
+//
+// The checks measure the rules of the paper, and this:
+//
+// | part | while a majority can be reached | while nothing new is asked for |
+// |---|---|---|
+// | A | there is a leader within 2 s, after the start and after every outage | the leader stays; at most 50 messages per second for each follower, replies included |
+// | B | a note is committed on every server that can be reached within 2 s; a server that does not lead, or leads no more, says so | messages have at most 250 characters on average |
+// | C | the same, after any server has crashed and restarted | each server calls `disk().sync()` at most twice per second |
+// | D | the same, even for a server that lacks what all others have discarded | after each `compact(…)` the disk holds at most 1,800 characters; our clients note 40 letters |
 
 // %%
 class MyRaft extends Replica<MyRaft.Msg> {
@@ -444,7 +454,7 @@ grade("46-raft-log", MyRaft.class)
 // Your guess from section 1:
 
 // %%
-reveal(missing, "votes only for those whose log is no worse")
+reveal(missing, "votes only for servers whose log is at least as up to date")
 
 // %% [markdown]
 // Your class has that rule now. Here are the two hundred days of section 1 again, with the forty lines and with your class:

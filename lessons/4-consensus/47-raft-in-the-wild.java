@@ -114,7 +114,7 @@ double longest(Run<Node<?>> run) {
     double[] answers = run.history(Raft.NotLeader.class).operations().stream().filter(Operation::isOk).mapToDouble(o -> o.returnedAt() / 1e6).toArray();
     return IntStream.range(1, answers.length).mapToDouble(i -> answers[i] - answers[i - 1]).max().getAsDouble();
 }
-var bother = "How often must the others elect a leader again in these 9 seconds?";
+var bother = "How many new elections do the others need in these 9 seconds?";
 predict(bother, "", "never: n0 is not needed", "once", "about once for each time that n0 comes back")
 
 // %%

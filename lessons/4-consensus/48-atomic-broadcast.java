@@ -43,7 +43,7 @@ System.out.println("n0 has %.2f crowns, n1 has %.2f".formatted(account.node(0).c
 // ## 2 · Predict
 
 // %%
-var question = "Both changes are payments: one of 10 crowns, one of 5. Do the copies come apart?";
+var question = "Both changes are payments, one of 10 crowns and one of 5. Do the replicas diverge?";
 predict(question, "", "yes", "no", "only if a message is late")
 
 // %%
@@ -155,7 +155,7 @@ zab
 // | `propose(place, text)` | the text is proposed for a place. One of the texts proposed for a place is decided |
 // | `deliver(text)` | the text is handed to the program on this server |
 //
-// All servers deliver the same texts in the same order, each text once. A server may crash. If a server that stays up knows a text, every server that stays up delivers it.
+// All servers deliver the same texts in the same order, each text once. A server may crash, and then it does not come back. Every text that a server has wanted is delivered on all servers that stay up, even if the server that wanted it crashes right after `wanted` has returned.
 //
 // **Before you write:** you propose a text for place 4, and learn that a different one was decided there. What do you do?
 

@@ -106,8 +106,8 @@ System.out.println("the file: " + file(true))
 // One statistic covers many Chubby installations, called *cells*, over some weeks. It counts 61 outages; 52 of them were shorter than 30 s.
 
 // %%
-var question = "How many of the 61 outages did a client with an open session notice as the end of that session?";
-predict(question, "", "all 61", "about half", "9 at the most")
+var question = "In how many of the 61 outages did a client with an open session lose the session?";
+predict(question, "", "all 61", "about half", "9 at most")
 
 // %%
 class Cell extends Node<Object> {
@@ -142,7 +142,7 @@ assert ended[3] == 0 && ended[10] == 100;
 chart("Sessions outlive an outage of most of a minute").subtitle("lease 12 s, grace period 45 s; 50 clients").x("Chubby is away for (s)").xFrom(0).y("sessions that end (%)").yFrom(0).line("sessions", outage, ended)
 
 // %%
-reveal(question, "9 at the most")
+reveal(question, "9 at most")
 
 // %% [markdown]
 // The 52 short outages cost no session. During an outage a client cannot get a *new* lock. When its lease has run out, its requests wait, and its program is told that the session is in *jeopardy*.
@@ -255,7 +255,7 @@ table
 // | `remove(name)` | your entry is removed |
 // | `enter()` | the lock is yours |
 //
-// Two clients are never inside at the same time. Every client that waits gets in, even if others crash. A client that leaves wakes only one of those that wait.
+// Two clients are never inside at the same time. Every client that waits gets in, even if others crash. A client that leaves wakes only one of those that wait, and no client keeps asking while it waits.
 //
 // **Before you write:** you are third in line, and the second client is gone. May you go in?
 

@@ -228,10 +228,11 @@ comparison("Four claims, and our thirty runs of each store")
 //
 // ### Exercise 1 · A checker for one register (30 min)
 //
-// Write a `RegisterChecker`. It gets the calls to one register in the order in which they were made; `called()` and `returned()` give the times, and no two times are equal. The register is empty at first.
+// Write a `RegisterChecker`. It gets the calls to one register in the order in which they were made; `called()` and `returned()` give the times, and no two times are equal. The register is empty at first, which is not the same as 0.
 //
+// - Each call takes effect at one moment between its call and its return. This gives one order, the same for all clients.
 // - A read must return what the register holds at the moment when it takes effect.
-// - A write that was never answered (`!isAnswered()`, its `returned()` is later than every other time) may take effect at any time after its call, or never.
+// - A write that was never answered (`!isAnswered()`, its `returned()` is later than every other time) may take effect once, at any time after its call, or never.
 // - The same value may be written more than once. Histories have at most twenty calls.
 //
 // Idea: which call can come first? One that was made before any call had returned. Remove it, and ask the same question about the rest.
@@ -274,8 +275,8 @@ grade("50-register-checker", MyChecker.class)
 // | `pram` | `causal` | `snapshot-isolation` | `serializable` |
 // | `monotonic-reads` | `pram` | `read-committed` | `snapshot-isolation` |
 //
-// Use the notation of this lesson: a line is one operation, which comes after the line before it; `|` makes operations concurrent; several steps separated by commas form a transaction; `!` at the end aborts it. Registers: `write x 1`, `read x 1`, `read x nothing`. Lists: `append x 1`, `read x [1, 2]`. Within one history, use either registers or lists.
-// If one client writes a register twice, the later write is the newer one: a client that reads the newer value and then the older one has gone back in time.
+// Use the notation of this lesson: a line is one operation, which comes after the line before it; `|` makes operations concurrent; several steps separated by commas form a transaction; `!` at the end aborts it. Registers: `write x 1`, `read x 1`, `read x nothing`. Lists: `append x 1`, `read x [1, 2]`. Within one history, use either registers or lists, and at most forty operations.
+// If one client writes a register twice, the later write is the newer one: a client that reads the newer value and then the older one has gone back in time. For *monotonic reads*, writes by different clients may have come in either order.
 // Try your histories with `modelMap(Story.of("…"))` first.
 
 // %%

@@ -36,7 +36,7 @@ reads(0, false).sometimes("2-0", s -> read(s, new Score(2, 0))).spaceTime("2-0")
 
 // %%
 System.out.println(Game.PAPER.scores());
-var question = "How many different scores may a fan read after the end?";
+var question = "How many different scores can a fan read after the game?";
 predict(question, "", "1", "8", "18")
 
 // %% [markdown]
@@ -184,9 +184,17 @@ chart("While the cable is cut, only promises that look back can be kept").subtit
 //
 // - `wrote(version)`: the client's write has become run number `version`. These numbers grow.
 // - `read(version)`: the client got a response from a server that knew everything up to run `version`.
-// - `need(guarantee, now, oldest)`: what must a server know before it may answer the next read? `new Need(version, since)` means: all runs up to this number, and everything that was written up to this time. With `BOUNDED_STALENESS` an answer may be as old as `oldest`. A `since` of `ms(0)` makes no demand about time, and `Need.NOTHING` allows any server.
+// - `need(guarantee, now, oldest)`: what must a server know before it may answer the next read? `new Need(version, since)` means: all runs up to this number, and everything that was written up to this time. With `BOUNDED_STALENESS` a response may be as old as `oldest`, which may differ from read to read. A `since` of `ms(0)` makes no demand about time, and `Need.NOTHING` allows any server.
 //
-// Ask for no more than the guarantee needs, or the client is sent to the distant server for nothing. You need not worry about consistent prefixes: servers send both values in one response.
+// | guarantee | the server must know |
+// |---|---|
+// | `STRONG` | everything that has been written so far |
+// | `BOUNDED_STALENESS` | everything that was written up to `oldest` ago |
+// | `MONOTONIC_READS` | everything that any earlier response knew |
+// | `READ_MY_WRITES` | everything that this client has written |
+// | `CONSISTENT_PREFIX`, `EVENTUAL` | nothing in particular: servers send both values in one response |
+//
+// Ask for no more than the guarantee needs, or the client is sent to the distant server for nothing.
 
 // %%
 class MySession implements Session {

@@ -158,7 +158,7 @@ sensitivity
 //
 // ## 5 · Your turn: which quadrant? (20 min)
 //
-// You see a store from the outside, as a list of requests (the checks call them *questions*). Each has `at()`, when it was sent, and `took()`, how long the response took, or `null` if none came; both are a `Duration`. From `cut` to `healed` a cable was cut. A request to another region and its response take at least `far` together.
+// You see a store from the outside, as a list of requests. Each has `at()`, when it was sent, and `took()`, how long the response took, or `null` if none came; both are a `Duration`. From `cut` to `healed` a cable was cut. A request to another region and its response take at least `far` together.
 //
 // - `PA` if every request that was sent during the cut was answered, else `PC`;
 // - `/EL` if the responses to all *other* requests took less than `far` on average, else `/EC`.

@@ -115,7 +115,7 @@ bank(WholeBranch::new, 0, 1).sometimes("30 crowns are missing", s -> missing(s) 
 // A store is **highly available** if every server that a client can reach answers, even if no server can reach another. Peter Bailis and others went through twenty guarantees that databases offer, from *read uncommitted* to *strict serializability*, and asked of each: can a highly available store provide it?
 
 // %%
-var question = "How many of the twenty can be kept if every server has to answer alone?";
+var question = "How many of the twenty models are possible if every server has to respond on its own?";
 predict(question, "", "none", "3", "8", "17")
 
 // %% [markdown]
@@ -299,7 +299,7 @@ comparison("What coordination costs")
 //
 // Back to the clerk, who asks a different server for each balance. Write a server for a store that has no fractured reads even then. Again each write travels separately: the second write of a transaction may arrive long after the first, and messages overtake each other. These methods are called on your server:
 //
-// - `arrived(write)`: a write has arrived. `write.transaction()` is the number of its transaction: the larger, the later. `write.keys()` are all the keys that this transaction wrote, and `write.key()` is one of them. Each write reaches every server exactly once.
+// - `arrived(write)`: a write has arrived. `write.transaction()` is the number of its transaction: the larger, the later; numbers may be left out. `write.keys()` are all the keys that this transaction wrote, and `write.key()` is one of them. Each write reaches every server exactly once.
 // - `complete(transaction, server)`: the given server has called `tellAll(transaction)`. You are also told about your own calls.
 // - `read(reader, key, atLeast)`: a reader wants to know what the key holds. If `atLeast` is not 0, the reader has already seen another write of the transaction with this number. It then needs that transaction's write of this key, or a later one.
 //
@@ -309,7 +309,7 @@ comparison("What coordination costs")
 // - `answer(reader, key, write)` answers a read. `null` means that the key holds nothing yet.
 // - `servers()` are all servers, including yours.
 //
-// Every read has to be answered before `read` returns, even while some servers cannot reach each other. Nothing is lost: messages sent during that time arrive later. Eventually every server must show the latest write of each key.
+// Every read has to be answered once, before `read` returns, even while some servers cannot reach each other. Nothing is lost: messages sent during that time arrive later. Eventually every server must show the latest write of each key.
 //
 // Think first:
 //

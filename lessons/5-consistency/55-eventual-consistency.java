@@ -107,7 +107,7 @@ chart("It is cheapest to pretend that the plane is smaller than it is").subtitle
 //
 // - `hear(change)`: the customer did something, or another replica reports it. A `Change` has a unique `id()`, an `item()`, and a `count()`: 2 for two pieces put in, or −1 for one taken out. Changes arrive in any order, and may arrive more than once.
 // - `known()`: everything that another replica must hear from you.
-// - `contents()`: which items are in the cart, and how many pieces of each, at least 1.
+// - `contents()`: which items are in the cart, and how many pieces of each: the sum of all counts, if it is at least 1.
 
 // %%
 class MyCart implements Cart {

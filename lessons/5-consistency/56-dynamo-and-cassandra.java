@@ -54,11 +54,11 @@ cart.logBook()
 //
 // ## 2 · Predict
 //
-// In one day of Amazon's shop 99.94% of the reads saw one version. A few saw two, three or four. (In the question below, "people" stands for all clients that write, programs included.)
+// In one day of Amazon's shop 99.94% of the reads saw one version. A few saw two, three or four. (Clients here are people and programs.)
 
 // %%
-var question = "Which makes more versions of a cart: servers that cannot be reached, or people who change one cart at the same time?";
-predict(question, "", "servers", "people", "about the same")
+var question = "What creates more versions of a cart: unreachable servers, or clients that change one cart at the same time?";
+predict(question, "", "servers", "clients", "about the same")
 
 // %% [markdown]
 // ## 3 · Who has seen what
@@ -208,7 +208,7 @@ chart("Versions come from concurrent writers, hardly ever from failures").subtit
     .line("calm", people, calm).line("a server cut off", people, cuts)
 
 // %%
-reveal(question, "people")
+reveal(question, "clients")
 
 // %% [markdown]
 // Our people change their cart several times a second, so the numbers are far from Amazon's. The cause is the same: the paper says that the number of versions grew with the number of concurrent writers, and not with failures. At Amazon those writers were mostly programs, and rarely people.
@@ -236,7 +236,7 @@ comparison("Reads that saw 1, 2, 3 and 4 versions")
 // | `seen.of("n1")` | the number of the last write of n1 that was seen; 0 for none |
 // | `Seen.of(versions)` | what a client has seen after reading all of these versions |
 //
-// The rule: a version is removed when there is another one whose writer had seen it. All others stay, each exactly once, in any order.
+// The rule: a version is removed when there is another one whose writer had seen it. All others stay, each exactly once, in any order, even if two have the same value.
 //
 // **Before you write:** what would you say?
 //

@@ -45,7 +45,7 @@ plain.spaceTime("right in the end")
 // There is a second problem. A post is read 600 times a second, and fetching it from the database takes 20 ms. Someone edits the post, so it is deleted from the cache.
 
 // %%
-var question = "How often is the database asked for this post before it is in the cache again?";
+var question = "How often is the database queried for this post before the post is in the cache again?";
 predict(question, "", "once", "about 13 times", "about 600 times")
 
 // %% [markdown]
@@ -124,7 +124,7 @@ assert fewer > 8 && fewer < 14;
 comparison("Questions to the database: the paper's peak, our second of changes")
         .row("without leases", "17,000 a second", "%,.0f a second".formatted(during(herd)), "a tenth of the traffic")
         .row("with leases", "1,300 a second", "%,.0f a second".formatted(during(tamed)), "")
-        .row("so many times fewer", "13", "%.0f".formatted(fewer), "fitted: readers × time of the database = 12")
+        .row("how many times fewer", "13", "%.0f".formatted(fewer), "fitted: readers × time of the database = 12")
 
 // %% [markdown]
 // The paper does not say how often its posts were read. In our model, a factor of 13 means that a dozen other readers arrive while the first one is fetching. Facebook's caches are also stricter: they hand out a token for a given key only once every 10 s.
@@ -133,7 +133,7 @@ comparison("Questions to the database: the paper's peak, our second of changes")
 //
 // `MyCache` serves many servers. `get`, `put` and `delete` are called for each message that arrives:
 //
-// - `get(from, key)`: answer with `Hit(key, value)`, `Miss(key, token)` or `Wait(key)`, always exactly one of the three. Only one lease per key is out at a time, and only while it is out do others wait. A lease expires after `LEASE`, because its holder may have crashed; `now()` gives the time.
+// - `get(from, key)`: answer with `Hit(key, value)`, `Miss(key, token)` or `Wait(key)`, always exactly one of the three. Only one server at a time has the lease of a key, and others wait only while that lease is out. If its holder asks again, it may wait, too, or get its token again. A lease expires after `LEASE`, because its holder may have crashed; `now()` gives the time.
 // - `put(key, value, token)`: a server has fetched the value. Accept it only with the token of a lease that is still valid.
 // - `delete(key)`: the value has changed. From now on no server may get an older one from you.
 //

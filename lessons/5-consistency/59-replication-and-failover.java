@@ -88,8 +88,8 @@ System.out.println("program: available for %.4f %% of the time, %.0f minutes los
 // The less patient the controller is, the less time customers spend waiting. So why not 100 ms instead of 300? Heartbeats are sent every 50 ms, and a message takes 31 ms on average, now and then much longer.
 
 // %%
-var question = "No server ever fails. How often does the controller name another primary within an hour, with a patience of 100 ms?";
-predict(question, "", "never", "about 10 times", "some hundred times")
+var question = "No server ever fails. With a timeout of 100 ms, how often does the controller appoint a new primary within an hour?";
+predict(question, "", "never", "about 10 times", "a few hundred times")
 
 // %%
 /** Changes of the primary in an hour in which nothing fails. */
@@ -105,7 +105,7 @@ assert needless[0] > 150 && needless[0] < 900 && needless[5] < 10;
 chart("A controller that waits less is wrong more often").subtitle("no server fails; 20 runs of a minute each").x("patience (ms)").y("needless changes an hour").yFrom(0).line("changes", patience, needless)
 
 // %%
-reveal(question, "some hundred times")
+reveal(question, "a few hundred times")
 
 // %% [markdown]
 // Each needless failover stops the service for a moment. If the servers are slow because they are overloaded, a failover gives them even more to do, and the next one follows: this is called **flapping**. So a controller has to be patient, and after a failover it starts to measure the silence again from zero.

@@ -104,8 +104,8 @@ class Remembers extends Naive {
         send(client, last.get(client));
     }
 }
-var question = "Every server remembers, and looks before it proposes. How often does Ann get two coffees, compared with Naive?";
-predict(question, "", "never", "less often", "as often")
+var question = "Every server remembers requests and checks before it proposes. How often does Ann get two coffees, compared with Naive?";
+predict(question, "", "never", "less often", "just as often")
 
 // %%
 long twoCoffees(Supplier<Naive> store) {

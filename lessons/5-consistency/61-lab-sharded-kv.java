@@ -88,7 +88,7 @@ chart("Each group adds as much as the first one had").subtitle("groups of three 
 // There are twelve shards and two groups, with six each. A third group joins.
 
 // %%
-var question = "How many shards must move so that all three have the same?";
+var question = "How many shards must move so that all three groups have the same number?";
 predict(question, "", "3", "4", "6", "12")
 
 // %%
@@ -106,7 +106,7 @@ reveal(question, "4: those that the third group gets. Who gives them out like ca
 //
 // A *controller* knows which groups there are, and asks a `Balance` to divide the shards among them. Dividing them again when groups join or leave is called **rebalancing**. Write the `Balance`.
 //
-// `owner` lists, for each shard, the group that has it now, or 0 if none does. `groups` are the groups that exist from now on, in any order. The result is a list as long as `owner`.
+// `owner` lists, for each shard, the group that has it now, or 0 if none does. `groups` are the groups that exist from now on, in any order; a group's number can be any positive `int`. The result is a list as long as `owner`.
 //
 // - Each shard is assigned to an existing group. If there is none, every entry is 0.
 // - The groups have equal numbers of shards, or numbers that differ by 1.
@@ -163,7 +163,7 @@ class Hasty extends Still {
     }
 }
 
-/** Groups of one machine that never fails: for many quick runs. The division changes five times. */
+/** Groups of one machine that never fails: for many quick runs. The shards are rebalanced five times. */
 Cluster<Node<?>> moving(IntFunction<Shards> shards) {
     var layout = new Layout(3, 1);
     var changes = List.of(new Change(ms(10), Set.of(1)), new Change(ms(300), Set.of(1, 2)), new Change(ms(500), Set.of(1, 2, 3)), new Change(ms(650), Set.of(2, 3)), new Change(ms(800), Set.of(1, 3)), new Change(ms(1_000), Set.of(1, 2, 3)));
@@ -182,7 +182,7 @@ System.out.println("found: " + sad.read())
 // %% [markdown]
 // Both groups did what they were told. What was written before the move got lost between them. (What appears twice was sent twice: `Hasty` does not remember requests.)
 //
-// `MyShards` is the state of a group. Each of its servers has such an object, and Raft makes sure that all of them get the same calls in the same order. So you need no messages and no clocks here. Which group has which shard is called a **configuration**; the hints and the comments in the code say *division*.
+// `MyShards` is the state of a group. Each of its servers has such an object, and Raft makes sure that all of them get the same calls in the same order. So you need no messages and no clocks here. Which group has which shard is called a **configuration**.
 //
 // | method | is called when |
 // |---|---|
@@ -198,7 +198,7 @@ System.out.println("found: " + sad.read())
 // | `Config.shard(key)`, `next.owner(shard)`, `next.number()` | the shard of a key; the group that has a shard in this configuration, 0 for none; the number of the configuration |
 // | `new Parcel(config, shard, from, to, content)` | a shard on its way: the number of the configuration that moves it, the old group, the new group, and everything that the new group needs. You choose what `content` is, but it must not change any more: `Map.copyOf(…)` |
 //
-// A shard that no group had before starts empty. A shard that another group had is served only once its parcel has arrived.
+// A shard that no group had before starts empty; from then on it always has a group. A shard that another group had is served only once its parcel has arrived.
 //
 // **Before you write:** what would you say?
 //
@@ -267,7 +267,7 @@ class MyShards implements Shards {
 
     @Override public boolean receive(Parcel parcel) {
         // BEGIN SOLUTION
-        if (parcel.config() > config.number()) return false;                // this group does not know that division yet
+        if (parcel.config() > config.number()) return false;                // this group does not know that configuration yet
         if (parcel.config() == config.number() && coming.remove(parcel.shard())) here.put(parcel.shard(), ((Shard) parcel.content()).copy());
         return true;
         // END SOLUTION

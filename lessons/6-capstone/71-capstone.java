@@ -60,11 +60,11 @@ run.spaceTime().between(ms(0), ms(260))
 // ## 3 · Predict
 
 // %%
-var question = "A server keeps its tokens on its disk, and in memory only who has the lock. It is away for 300 ms. What can go wrong?";
-predict(question, "", "two have the lock", "nothing: its lease is over", "a token comes again")
+var question = "A server keeps its tokens on disk, but the holder of the lock only in memory. It is down for 300 ms. What can go wrong?";
+predict(question, "", "two have the lock", "nothing: the lease has expired", "a token is issued twice")
 
 // %%
-reveal(question, "nothing: its lease is over")
+reveal(question, "nothing: the lease has expired")
 
 // %% [markdown]
 // The server was away for longer than a lock is lent. If it were away for only 30 ms, it could lend the lock to a second client while the first still has it. So not every crash reveals this fault: the crash has to be short, and to come while a client has the lock.

@@ -19,6 +19,7 @@ from .paths import LIBRARY, ROOT, SOLUTIONS, TOOLS, shown
 from .steps import digest, write_atomically
 
 FOLDER = ROOT / ".ci" / "fingerprints"
+MISTAKES = ".mistakes"  # what the tests of an exercise write beside its class
 SHARE = 8
 REMEDY = "delete it, and ./course test makes it anew"
 SOURCE = re.compile(r"^(?:lib|wild)/src/main/java/|\.java$")  # what a class's file has more than its name
@@ -88,7 +89,7 @@ def surroundings() -> str:
     release = (jdk.find().home / "release").read_text(errors="replace")
     build = re.search(r'^JAVA_RUNTIME_VERSION="([^"]*)"', release, re.M)
     jjava = re.search(r"^jjava==.*", (ROOT / "requirements.in").read_text(encoding="utf-8"), re.M)
-    resources = [f for f in (LIBRARY / "src/main/resources").rglob("*") if f.is_file()]
+    resources = [f for f in (LIBRARY / "src/main/resources").rglob("*") if f.is_file() and f.suffix != MISTAKES]
     shaping = [TOOLS / "course" / name for name in ("execute.py", "lessons.py", "normalise.py")]
     return digest(build[1] if build else "", " ".join(kernel.FLAGS), jjava[0] if jjava else "", LIBRARY / "pom.xml", resources, shaping)
 
@@ -111,8 +112,14 @@ def of_lesson(lesson: Path, reached: Iterable[str]) -> Proof:
     counting = frozenset(name for name in reached if not name.startswith("distsys/exercise/") or reach.topic(name) in topics | {""})
     notebook = lessons.notebook_of(lesson)
     outputs = notebook.read_text(encoding="utf-8") if notebook.exists() else ""
-    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings())
+    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings(), mistakes(GRADED.findall(text)))
     return Proof(whole, reach.fingerprint(code, {name for name in mentioned if reach.topic(name)}, text), counting)
+
+
+def mistakes(identities: Iterable[str]) -> list[Path]:
+    """What the checks of these exercises know of wrong answers: runs that they make, and hints."""
+    folder = LIBRARY / "src/main/resources/distsys/exercise"
+    return sorted(f for identity in set(identities) for f in folder.glob(f"*/{identity}{MISTAKES}"))
 
 
 def concerns(lesson: Path, changed: Iterable[str]) -> bool:
@@ -130,7 +137,7 @@ def of_topic(word: str) -> Proof:
     identities = {identity for identity, name in reach.exercises(code).items() if name in own}
     answers = [SOLUTIONS / identity / f"{identity}.ipynb" for identity in sorted(identities)]
     beside = [f for kind in ("algo", "exercise") for f in (LIBRARY / "src/test/resources/distsys" / kind / word).rglob("*") if f.is_file()]
-    files = [f for f in answers + beside if f.exists()]
+    files = [f for f in answers + beside + mistakes(identities) if f.exists()]
     return Proof(reach.fingerprint(code, reach.closure(code, own), files), reach.fingerprint(code, own, files))
 
 

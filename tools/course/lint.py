@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from . import environment, jdk, library, maven
+from . import environment, jdk, library, maven, wording
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
 from .paths import LIBRARY, ROOT, STATE, TOOLS
@@ -143,6 +143,12 @@ def check(root: Path, files: list[str]) -> list[Finding]:
     return sorted(replace(finding, file=os.path.relpath(root / finding.file, root)) for finding in found)
 
 
+def words(root: Path) -> list[Finding]:
+    """Of all files, old ones, too: a file may have no more of the listed phrases than it had."""
+    _, found = wording.check(root)
+    return [Finding(name, line, "wording", f"“{phrase}”; write: {advice}") for name, line, phrase, advice in found]
+
+
 def follow_moves(root: Path) -> None:
     """An old file that git sees moved since the list was last committed stays exempt; one that was mostly rewritten on the way is new."""
     written = said(root, "git", "log", "-1", "--format=%H", "--", EXEMPT).strip()
@@ -157,7 +163,7 @@ def run() -> tuple[int, int]:
     try:
         ensure(STEPS)
         files = new_files(ROOT)
-        findings = check(ROOT, files)
+        findings = check(ROOT, files) + words(ROOT)
     except Failure as failure:
         fault(str(failure))
         return 0, 1
