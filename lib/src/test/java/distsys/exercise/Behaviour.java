@@ -10,14 +10,16 @@ import distsys.judge.grade.Grader;
 import distsys.judge.grade.Mistakes;
 import distsys.judge.grade.Mistakes.Mistake;
 import distsys.judge.grade.Report;
-import distsys.judge.grade.Told;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** How an exercise's mutants behave in the visible check: what {@link Mistakes} compares a learner's answer with. */
 final class Behaviour {
@@ -26,20 +28,33 @@ final class Behaviour {
 
     private Behaviour() {}
 
-    /** Writes the file anew. A mutant that the seeds of the visible check miss gets a run of its own there. */
-    static void write(Exercise exercise) {
-        var plain = exercise.visible().withAlso(List.of());
-        var runs = new ArrayList<Told>();
-        var known = new ArrayList<Mistake>();
-        for (Wrong mutant : Answers.wrong(exercise)) {
-            if (finds(Grader.grade(exercise, mutant.code(), plain.withAlso(runs)), mutant)) continue;
+    /** Each mutant's report on this scope. */
+    static Map<Wrong, Report> reports(Exercise exercise, Scope scope) {
+        var reports = new LinkedHashMap<Wrong, Report>();
+        for (Wrong mutant : Answers.wrong(exercise)) reports.put(mutant, Grader.grade(exercise, mutant.code(), scope));
+        return reports;
+    }
+
+    /**
+     * Writes the file again. A mutant that the visible check misses gets a run of its own there. The runs that the file has stay, so
+     * that the mutants need not be graded twice each time; delete it to start afresh.
+     *
+     * @return each mutant's report on the visible check as it is now
+     */
+    static Map<Wrong, Report> write(Exercise exercise) {
+        Scope before = exercise.visible();
+        var runs = new ArrayList<>(before.also());
+        Map<Wrong, Report> reports = reports(exercise, before);
+        reports.forEach((mutant, report) -> {
+            if (finds(report, mutant)) return;
+            if (!runs.equals(before.also()) && finds(Grader.grade(exercise, mutant.code(), before.withAlso(runs)), mutant)) return;
             Finding late = finding(Grader.grade(exercise, mutant.code(), exercise.submission()), mutant);
             if (late.verdict() == Verdict.FAIL && late.told() != null && late.seed() != 0) runs.add(late.told());
-        }
-        for (Wrong mutant : Answers.wrong(exercise)) {
-            var findings = Grader.grade(exercise, mutant.code(), plain.withAlso(runs)).findings();
-            known.add(new Mistake(mutant.toString(), mutant.fails(), mutant.hints(), Mistakes.outcomes(findings)));
-        }
+        });
+        if (!runs.equals(before.also())) reports = reports(exercise, before.withAlso(runs));
+        var known = new ArrayList<Mistake>();
+        reports.forEach((mutant, report) ->
+                known.add(new Mistake(mutant.toString(), mutant.fails(), mutant.hints(), Mistakes.outcomes(report.findings()))));
         String text = new Mistakes(runs, known).text(), place = exercise.getClass().getPackageName().replace('.', '/');
         try {
             for (Path root : List.of(RESOURCES, BUILT)) {
@@ -48,6 +63,7 @@ final class Behaviour {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return reports;
     }
 
     static Finding finding(Report report, Wrong mutant) {

@@ -63,7 +63,7 @@ public abstract class GradersTest {
     }
 
     private void matrix(Exercise exercise) {
-        if (REWRITE) Behaviour.write(exercise);
+        Map<Wrong, Report> reports = REWRITE ? Behaviour.write(exercise) : Behaviour.reports(exercise, exercise.visible());
         Report right = Grader.grade(exercise, Answers.right(exercise.id()), exercise.visible());
         assertEquals(Verdict.PASS, right.verdict(), right::text);
         List<String> properties = right.findings().stream().map(Finding::key).toList();
@@ -71,8 +71,8 @@ public abstract class GradersTest {
                 .append(" | points |\n|---|---|").append("---|".repeat(properties.size() + 1)).append('\n');
         var killing = new TreeSet<String>();
         var wrong = new ArrayList<Runnable>();
-        for (Wrong mutant : Answers.wrong(exercise)) {
-            Report visible = Grader.grade(exercise, mutant.code(), exercise.visible());
+        for (Wrong mutant : reports.keySet()) {
+            Report visible = reports.get(mutant);
             table.append("| ").append(mutant).append(" | ").append(mutant.mistake()).append(" |");
             for (Finding f : visible.findings()) {
                 boolean intended = f.key().equals(mutant.fails());
