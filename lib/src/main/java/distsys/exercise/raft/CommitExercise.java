@@ -59,6 +59,8 @@ public final class CommitExercise implements Exercise {
         judge(trials, new Breach() {
             @Override public Violation of(Leader now, int next) {
                 if (next <= now.commitIndex() || next > now.lastIndex() || now.termAt(next) == now.currentTerm()) return null;
+                // §5.4.2 mentions this exception: if every server has the entry, so has every future leader.
+                if (Commits.holders(now, next) > now.matchIndex().size()) return null;
                 return broken("An entry of an earlier term was committed by counting.", words(now, next))
                         .expected("an entry of term " + now.currentTerm(),
                                 "one of term " + now.termAt(next));

@@ -50,8 +50,10 @@ public final class VoteExercise implements Exercise {
                 return before.equals(after) ? null
                         : broken("A vote was taken back.", v.words()).expected("the vote for " + before + " stands", got);
             }
+            String allowed = v.asked().term() < v.mine().term() ? "no vote"
+                    : "a vote for " + v.asked().candidate() + " in term " + v.asked().term() + ", or none";
             return after == null || v.isGranted() ? null : broken("A vote for a candidate that does not ask in that term.", v.words())
-                    .expected("a vote for " + v.asked().candidate() + " in term " + v.asked().term() + ", or none", got);
+                    .expected(allowed, got);
         });
     }
 
@@ -64,7 +66,7 @@ public final class VoteExercise implements Exercise {
         judge(trials, v -> {
             int later = Math.max(v.mine().term(), v.asked().term());
             if (v.next().term() == later) return null;
-            return broken(v.next().term() < later ? "A later term was ignored." : "The term is wrong.", v.words())
+            return broken(v.next().term() < later ? "The server is not in the later term." : "The term is wrong.", v.words())
                     .expected("term " + later, "term " + v.next().term());
         });
     }

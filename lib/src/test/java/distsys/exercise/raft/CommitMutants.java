@@ -133,6 +133,28 @@ final class CommitMutants {
         }
     }
 
+    @Mutant(value = "counts only the servers whose log ends exactly at the entry", fails = "atOnce", hints = {
+            "Count the servers that have stored the entry that was expected. Which of them does your rule leave out?",
+            "A server whose matchIndex is greater than an index has that entry, too."})
+    static final class CountsExactly extends Base {
+        @Override public int leader(Leader now) {
+            for (int index = now.lastIndex(); index > now.commitIndex(); index--) {
+                int holders = 1 + Collections.frequency(now.matchIndex(), index);
+                if (2 * holders > now.matchIndex().size() + 1 && isSafe(now, index)) return index;
+            }
+            return now.commitIndex();
+        }
+    }
+
+    @Mutant(value = "a follower commits nothing until it has all that the leader has committed", fails = "atOnce", hints = {
+            "The follower lacks some of the committed entries. What about those that it has?",
+            "A follower commits up to the smaller of leaderCommit() and lastNewEntry()."})
+    static final class AllOrNothing extends Base {
+        @Override public int follower(Follower now) {
+            return now.leaderCommit() <= now.lastNewEntry() ? super.follower(now) : now.commitIndex();
+        }
+    }
+
     @Mutant(value = "compares terms as objects", fails = "atOnce", hints = {
             "Your rule works in early terms, and not in late ones. How does it compare two terms?",
             "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})

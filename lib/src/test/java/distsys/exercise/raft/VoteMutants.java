@@ -131,7 +131,7 @@ final class VoteMutants {
     }
 
     @Mutant(value = "takes the longer log for the more up-to-date one", fails = "upToDate", hints = {
-            "The candidate's log is long enough. But in which terms were the two last entries written?",
+            "Compare where the two logs end. In which terms were the two last entries written?",
             "Compare the terms of the last entries first. The length counts only if they are equal."})
     static final class LengthOnly extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
@@ -140,7 +140,7 @@ final class VoteMutants {
     }
 
     @Mutant(value = "makes one number of term and length, in which a long log outweighs a later term", fails = "upToDate", hints = {
-            "The candidate's log is long enough. But in which terms were the two last entries written?",
+            "Compare where the two logs end. In which terms were the two last entries written?",
             "Compare the terms of the last entries first. The length counts only if they are equal."})
     static final class OneNumber extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
