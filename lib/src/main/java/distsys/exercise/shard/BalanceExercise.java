@@ -35,9 +35,9 @@ public final class BalanceExercise implements Exercise {
 
     private static final int GROUPS = 6;
     /** How many shards there are, in most runs as many as in the store of part B. */
-    private static final int[] SHARDS = {Config.SHARDS, Config.SHARDS, 5, 40};
+    private static final int[] SHARDS = {Config.SHARDS, Config.SHARDS, 5, 40, 2};
     /** Groups are numbered 1, 2, 3, …, or in larger steps: then numbers that are equal need not be the same object, and hashes collide. */
-    private static final int[] STEPS = {1, 1, 16, 1_000};
+    private static final int[] STEPS = {1, 1, 16, 1_000, -1};
 
     /** A question to the learner's class: who has what, and who is there. */
     private record Question(List<Integer> owner, Set<Integer> groups) {}
@@ -45,7 +45,8 @@ public final class BalanceExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Each shard is assigned to an existing group", mutant = "KeepsGone"),
-            @Rule(value = "If there is no group, every entry is 0", mutant = "KeepsLast")})
+            @Rule(value = "If there is no group, every entry is 0", mutant = "KeepsLast"),
+            @Rule(value = "The number of a group can be any positive int", mutant = "SmallNumbers")})
     @DisplayName("Each shard is assigned to an existing group")
     void covers(Trials<Balance> trials) {
         ask(trials, (question, answer) -> {
@@ -103,7 +104,8 @@ public final class BalanceExercise implements Exercise {
                 List<Integer> one = answer(first, question),
                         other = answer(second, new Question(question.owner(), new LinkedHashSet<>(turned)));
                 if (turned.size() > 1) trial.saw("another order");
-                if (!one.equals(other)) throw wrong("The same arguments have two results.", question, one, other);
+                if (one.equals(other)) continue;
+                throw wrong("A second object, given the groups in reverse order, has a different result.", question, one, other);
             }
             // A new object, too: the controller's servers may have been started at different times.
             Question last = questions(trial).getLast();
@@ -130,12 +132,12 @@ public final class BalanceExercise implements Exercise {
         List<Integer> owner = Collections.nCopies(shards, 0);
         var there = new TreeSet<Integer>();
         for (int i = 0; i < trial.length(); i++) {
-            int group = step * (1 + draws.nextInt(GROUPS));
+            int group = number(step, 1 + draws.nextInt(GROUPS));
             if (!there.remove(group)) there.add(group);
-            if (draws.nextInt(3) == 0) there.add(step * (1 + draws.nextInt(GROUPS)));
+            if (draws.nextInt(3) == 0) there.add(number(step, 1 + draws.nextInt(GROUPS)));
             var order = new ArrayList<>(there);
             if (draws.nextInt(2) == 0) Collections.rotate(order, 1);
-            if (draws.nextInt(5) == 0) owner = owner.stream().map(_ -> step * draws.nextInt(GROUPS + 1)).toList();
+            if (draws.nextInt(5) == 0) owner = owner.stream().map(_ -> number(step, draws.nextInt(GROUPS + 1))).toList();
             var question = new Question(owner, Collections.unmodifiableSet(new LinkedHashSet<>(order)));
             questions.add(question);
             owner = right(question);
@@ -143,10 +145,15 @@ public final class BalanceExercise implements Exercise {
         return questions;
     }
 
+    /** The number of the nth group; 0 for none. A negative step counts down from the greatest int. */
+    private static int number(int step, int nth) {
+        return step > 0 || nth == 0 ? step * nth : Integer.MAX_VALUE + step * (nth - 1);
+    }
+
     private static List<Integer> answer(Balance balance, Question question) {
         List<Integer> answer = balance.assign(question.owner(), question.groups());
         if (answer == null || answer.size() != question.owner().size() || answer.stream().anyMatch(group -> group == null)) {
-            throw wrong("That is no assignment.", question, "a list of " + question.owner().size() + " groups", answer);
+            throw wrong("The result is not an assignment.", question, "a list of " + question.owner().size() + " groups", answer);
         }
         return List.copyOf(answer);
     }

@@ -83,8 +83,8 @@ final class Requests {
             tell(request, time == 0 ? "" : " again");
             Answer answer = shards.request(request.client(), request.number(), request.what());
             if (Objects.equals(answer, expected)) continue;
-            throw broken("That is not the answer.", told.toString()).expected(here ? Canon.text(expected) : "null: the shard is not here",
-                    Canon.text(answer));
+            throw broken("The last request gets the wrong answer.", told.toString())
+                    .expected(here ? Canon.text(expected) : "null: the shard is not here", Canon.text(answer));
         }
         if (here) done.add(request);
         if (here && times > 1) trial.saw("a request that came twice");

@@ -203,4 +203,14 @@ final class BalanceMutants {
             return super.assign(owner, groups);
         }
     }
+
+    @Mutant(value = "has room for groups with small numbers only", fails = "covers", hints = {
+            "Look at the numbers of the groups in this run. What does your program assume about them?",
+            "A group's number can be any positive int. Count the shards in a TreeMap, not in an array."})
+    static final class SmallNumbers extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            var small = new TreeSet<>(groups).headSet(100_000);
+            return super.assign(owner, small);
+        }
+    }
 }

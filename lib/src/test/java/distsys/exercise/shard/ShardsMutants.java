@@ -323,4 +323,16 @@ final class ShardsMutants {
             if (data.containsKey(shard)) super.leave(shard, will, number);
         }
     }
+
+    @Mutant(value = "carries out every copy of a Put", fails = "serves", hints = {
+            "An old request arrived once more, after other writes to its key. What did your group do?",
+            "A late copy of a Put overwrites what was written since. Skip repeats of a Put as you do those of an Append."})
+    static final class RepeatsPuts extends Base {
+        RepeatsPuts(int me) { super(me); }
+
+        @Override public Answer request(NodeId client, int number, Call what) {
+            Answer answer = super.request(client, number, what);
+            return answer != null && what instanceof Put put ? carryOut(data.get(Config.shard(put.key())), put) : answer;
+        }
+    }
 }
