@@ -10,9 +10,10 @@ from jupyter_client.manager import KernelManager
 START_SECONDS, CELL_SECONDS, EXIT_SECONDS = 90, 90, 90  # upper bounds, for slow and busy machines
 
 
-def main(cells: Path) -> int:
+def main(cells: Path, flags: list[str]) -> int:
     notebook = jupytext.reads(cells.read_text(encoding="utf-8"), fmt="java:percent")
     manager = KernelManager(kernel_name="distsys", shutdown_wait_time=EXIT_SECONDS)
+    manager.kernel_spec.argv[1:1] = flags  # for this kernel only: a learner's may start meanwhile
     try:
         manager.start_kernel()
         client = manager.client()
@@ -36,4 +37,4 @@ if __name__ == "__main__":
     from course.environment import isolate
     isolate()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    sys.exit(main(Path(sys.argv[1])))
+    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

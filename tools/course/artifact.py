@@ -4,6 +4,7 @@ The files are put where Maven looks for them (https://maven.apache.org/repositor
 """
 
 import hashlib
+import json
 import os
 import pwd
 import re
@@ -14,7 +15,7 @@ from pathlib import Path
 
 from . import library
 from .failure import Failure
-from .paths import LIBRARY, shown
+from .paths import INSTALLED, LIBRARY, shown
 from .steps import Step, digest, write_atomically
 
 POM = "{http://maven.apache.org/POM/4.0.0}"
@@ -23,6 +24,8 @@ KINDS = (".pom", ".jar", "-sources.jar")
 # Maven's note of where a file was fetched from; with it Maven wants that repository again, also offline. JJava's %maven leaves one here.
 # https://maven.apache.org/resolver/maven-resolver-impl/apidocs/org/eclipse/aether/internal/impl/EnhancedLocalRepositoryManagerFactory.html
 FETCHED = "_remote.repositories"
+# What `dependencies` found where the package was built: where it is installed, Maven may never have run.
+COORDINATES = LIBRARY / "target" / "coordinates.json"
 EPOCH = (2025, 1, 1, 0, 0, 0)  # equal sources give an equal archive
 
 
@@ -60,6 +63,8 @@ def file(kind: str) -> Path:
 
 def dependencies() -> list[tuple[str, str, str]]:
     """Group, name and version of what the library was built with. A project that finds them out anew may want some that nobody fetched."""
+    if INSTALLED and COORDINATES.exists():
+        return [(group, name, number) for group, name, number in json.loads(COORDINATES.read_text(encoding="utf-8"))]
     wanted = {jar.name for jar in library.JARS.glob("*.jar") if not jar.name.startswith(NAME)}
     found = {}
     for place, _, files in os.walk(repository(), followlinks=True):

@@ -3,10 +3,9 @@
 import argparse
 import subprocess
 
-from . import jdk, library
+from . import jdk, library, setup
 from .cli_parser import Parser
 from .process import without_java_options
-from .steps import ensure
 
 
 def parser() -> argparse.ArgumentParser:
@@ -25,7 +24,7 @@ def parser() -> argparse.ArgumentParser:
 
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
-    ensure([library.STEP])
+    setup.library_only()
     command = [jdk.find().java, "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-cp", str(library.JAR),
                "distsys.judge.histories.CheckFiles", *options.files, "--model", options.model]
     for name in ("data", "format"):

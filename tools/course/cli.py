@@ -37,6 +37,7 @@ VERBS = {
     "new-lesson": ("new_lesson", "start a lesson: ./course new-lesson 16-snapshots", False),
     "new-exercise": ("new_exercise", "start a graded exercise: ./course new-exercise 16-snapshot", False),
     "doctor": ("doctor", "check this machine and say what to do", False),
+    "uninstall": ("uninstall", "remove all that set-up has installed; your work stays", False),
     "jshell": ("jshell", "a plain JShell with the course's library", False),
 }
 NOT_WRITABLE = (errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOSPC, errno.EDQUOT, errno.ENOTDIR, errno.EEXIST)
@@ -53,6 +54,7 @@ def help_text() -> str:
     lines = ["Distributed Systems, Live", "", f"  {COMMAND + ' lab':<20}is all you need to begin", ""]
     lines += [f"  {verb:<12} {what}" for verb, (_, what, _) in VERBS.items()]
     lines += ["  help         this text", "  --version    the course's version", "", f"{COMMAND} VERB --help lists a verb's options.",
+              *[f"The pages named above are in {ROOT / 'docs'}."] * INSTALLED,
               "Exit codes: 0 yes, 1 no, 2 cannot tell, 64 wrong use, 70 our fault, 130 stopped by Ctrl-C."]
     return "\n".join(lines)
 
@@ -83,7 +85,7 @@ def dispatch(arguments: list[str]) -> int:
         from . import setup
         module = check_arguments(module_name, rest)
         needs_library = getattr(module, "needs_library", None)
-        setup.everything(with_library=needs_library is None or needs_library(rest))
+        setup.everything(with_library=needs_library is None or needs_library(rest), with_cache=verb != "lab")
         for variable in JAVA_OPTION_VARIABLES:  # they would change what kernels print
             os.environ.pop(variable, None)
         os.environ[INSIDE] = environment.python().as_posix()

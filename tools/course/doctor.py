@@ -16,7 +16,7 @@ from .lab import FIRST_PORT, is_free
 from .lessons import all_lessons, notebook_of
 from .paths import COMMAND, ELSEWHERE, ROOT, STATE, shown
 from .say import result
-from .steps import due
+from .steps import due, stamped
 
 DISK_GB, MEMORY_GB = 2, 1
 SETUP = f"{COMMAND} setup"
@@ -28,6 +28,10 @@ class Finding:
     ok: bool
     found: str
     remedy: str = ""
+    pending: bool = False  # nothing is wrong: set-up has not been run yet
+
+    def sign(self) -> str:
+        return "todo" if self.pending else "ok  " if self.ok else "FAIL"
 
 
 def python() -> Finding:
@@ -59,13 +63,14 @@ def steps() -> Iterator[Finding]:
             ready = not due(step)
         except (OSError, Failure):  # an earlier step is missing
             ready = False
-        yield Finding(names[step.name], ready, "up to date" if ready else "missing or older than its sources", SETUP)
+        state = "up to date" if ready else "will be brought up to date" if stamped(step.name) else "not set up yet"
+        yield Finding(names[step.name], True, state if ready else f"{state}: {COMMAND} lab or {SETUP} does it", SETUP, not ready)
 
 
 def kernel_answers() -> Finding:
     """A JVM flag or a missing font library shows only when the kernel's Java really starts."""
     if not kernel.present():
-        return Finding("start", False, "no kernel", SETUP)
+        return Finding("start", True, "no kernel to start yet", SETUP, pending=True)
     arguments = json.loads(kernel.specification_file().read_text())["argv"]
     flags = arguments[: arguments.index("-jar")]
     try:
@@ -124,7 +129,7 @@ def main(arguments: list[str]) -> int:
         result(json.dumps([asdict(finding) for finding in found]))
     else:
         for finding in found:
-            result(f"{'ok  ' if finding.ok else 'FAIL'}  {finding.what:<12} {finding.found}")
+            result(f"{finding.sign()}  {finding.what:<12} {finding.found}")
             if not finding.ok:
                 result(f"      {'':<12} -> {finding.remedy}")
     return YES if all(finding.ok for finding in found) else NO

@@ -5,9 +5,9 @@ import os
 import sys
 from pathlib import Path
 
-from .failure import Failure
+from . import packages
 from .paths import ROOT, STATE, VENV
-from .process import must
+from .process import logged
 from .steps import Step, digest, write_atomically
 
 REQUIREMENTS = ROOT / "requirements.txt"
@@ -42,22 +42,10 @@ def isolate() -> None:
         os.environ.pop(name, None)
 
 
-def make_venv() -> None:
-    base = getattr(sys, "_base_executable", sys.executable) if sys.prefix == str(VENV) else sys.executable
-    try:
-        must([base, "-m", "venv", "--clear", VENV], "venv", f"Python's private environment could not be made in {VENV}",
-             telling=("ensurepip", "Error"))
-    except Failure as failure:
-        if "ensurepip" in str(failure):
-            raise Failure(f"{base} cannot make a private environment because its venv module is incomplete; "
-                          "install it (Debian and WSL: apt install python3-venv) and run this again.") from None
-        raise
-
-
 def install_packages() -> None:
-    must([python(), "-m", "pip", "install", "--no-input", "--disable-pip-version-check", "--require-hashes",
-          "-r", REQUIREMENTS],
-         "pip", "the Python packages of requirements.txt could not be installed (is the network there?)", telling=("ERROR",))
+    packages.install(VENV, REQUIREMENTS, "packages")
+    # Python compiles a module when it is first imported: better now, while the library is being built, than when the learner waits.
+    logged([python(), "-c", "import jupyterlab.labapp, nbformat.sign"], "packages", append=True)
 
 
 def packages_present() -> bool:
@@ -68,8 +56,8 @@ def steps() -> list[Step]:
     if in_place():
         return []  # the container's own tools installed requirements.txt
     return [
-        Step("venv", "making a private Python environment in .course/venv", lambda: digest(str(ROOT)),
-             lambda: python().exists(), make_venv),
-        Step("packages", "installing JupyterLab and the Java kernel into it", lambda: digest(str(ROOT), REQUIREMENTS),
-             packages_present, install_packages),
+        Step("venv", "creating a private Python environment in .course/venv", lambda: digest(str(ROOT)),
+             lambda: python().exists(), lambda: packages.create(VENV, "venv", "--without-pip")),
+        Step("packages", "installing JupyterLab and the Java kernel", lambda: digest(str(ROOT), REQUIREMENTS),
+             packages_present, install_packages, 30),
     ]

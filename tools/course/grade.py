@@ -5,12 +5,11 @@ import argparse
 import subprocess
 from pathlib import Path
 
-from . import jdk, kernel, library
+from . import jdk, kernel, library, setup
 from .cli_parser import Parser
 from .failure import WRONG_USE, Failure
 from .paths import DESK
 from .process import with_any_file_name, without_java_options
-from .steps import ensure
 
 CHECKED = (".java", ".ipynb")
 FOLDER_ONLY = ("out", "cohort", "parallel", "layout", "students", "due", "late_days", "late", "share", "per_student")
@@ -58,7 +57,7 @@ def main(arguments: list[str]) -> int:
     single = is_answer(place)
     if single and (named := next((name for name in FOLDER_ONLY if getattr(options, name) is not None), None)):
         raise Failure(f"grade: --{named.replace('_', '-')} is for a folder of submissions, and {place} is one answer.", WRONG_USE)
-    ensure([library.STEP])
+    setup.library_only()
     words = [options.place]
     for name in (*FOLDER_ONLY, "exercise"):
         given = getattr(options, name)

@@ -1,7 +1,8 @@
 """Installs the kernel `distsys`: our own specification, so that no launcher JVM and no environment variable is needed.
 
 The jars go to a folder named by the digest of their contents; kernel.json, written last, points there. The folder of a kernel
-that still runs stays: it also opens its jars by name. An AOT cache, trained in a short session, halves the start-up time.
+that still runs stays: it also opens its jars by name. An AOT cache, trained in a short session, halves the start-up time; the
+kernel works without it, so a learner need not wait for the training.
 """
 
 import contextlib
@@ -12,7 +13,7 @@ from pathlib import Path
 
 from . import environment, jdk, library
 from .failure import Failure
-from .paths import LOGS, TOOLS, shown
+from .paths import STAMPS, TOOLS, shown
 from .process import logged, without_java_options
 from .say import progress
 from .steps import Step, digest, write_atomically
@@ -34,6 +35,7 @@ FLAGS = (
 # The first: exceptions call variables by name. The second: lambdas can be sent to another JVM, as a sweep on Spark does.
 COMPILER_OPTIONS = ("-g", "-XDforceSerializable")
 ENVIRONMENT = {"LC_ALL": "C.UTF-8", "TZ": "UTC", "JJAVA_COMPILER_OPTS": " ".join(COMPILER_OPTIONS)}
+NICE = ("nice",) if shutil.which("nice") else ()  # the training may run beside the learner's first cells
 CHART_CELL = 'chart("first").x("x").y("y").line("line", new double[] {1, 2, 3}, new double[] {1, 4, 9})'
 
 
@@ -111,21 +113,26 @@ def copy_jars(home: Path) -> Path:
     return home / library.JAR.name
 
 
-def train(java: Path, jar: Path) -> Path | None:
-    """Records a session with tools/training.java and makes the AOT cache from it."""
+def train() -> None:
+    """Records a session with tools/training.java, makes the AOT cache from it, and lets kernels start with that from now on."""
+    java, jar = jdk.find().java, installed_jar()
     recording, cache = jar.with_name("kernel.aotconf"), jar.with_name("kernel.aot")
-    write_specification(java, jar, (*FLAGS, "-XX:AOTMode=record", f"-XX:AOTConfiguration={recording}"))
-    trained, log = logged([environment.python(), TOOLS / "train.py", TRAINING], "training", environment=without_java_options())
+    write_specification(java, jar, FLAGS)
+    trained, log = logged([*NICE, environment.python(), TOOLS / "train.py", TRAINING, "-XX:AOTMode=record",
+                           f"-XX:AOTConfiguration={recording}"], "training", environment=without_java_options())
     for line in log.read_text(errors="replace").splitlines():
         if line.startswith(TRAINING.name):
             progress(f"  note: {line}; the start-up cache knows less than it could")
-    made = recording.exists() and logged(
-        [java, *FLAGS, "-XX:AOTMode=create", f"-XX:AOTConfiguration={recording}", f"-XX:AOTCache={cache}", "-cp", jar],
+    made = trained == 0 and recording.exists() and logged(
+        [*NICE, java, *FLAGS, "-XX:AOTMode=create", f"-XX:AOTConfiguration={recording}", f"-XX:AOTCache={cache}", "-cp", jar],
         "training", environment=without_java_options() | ENVIRONMENT, append=True)[0] == 0
     recording.unlink(missing_ok=True)
     if trained != 0:
         raise Failure(f"the kernel does not start or answer; the reason is at the end of {shown(log)}")
-    return cache if made and cache.exists() else None
+    if made and cache.exists():
+        write_specification(java, jar, (*FLAGS, f"-XX:AOTCache={cache}"))
+    else:
+        progress(f"  note: no start-up cache (see {shown(log)}); the kernel starts a little slower")
 
 
 def commands() -> str:
@@ -156,14 +163,8 @@ def install() -> None:
     home = homes() / inputs()
     jar = copy_jars(home)
     configure_jupyter()
-    try:
-        cache = train(java, jar)
-    except BaseException:
-        specification_file().unlink(missing_ok=True)  # never leave the training flags behind
-        raise
-    if cache is None:
-        progress(f"  note: no start-up cache (see {shown(LOGS / 'training.log')}); the kernel starts a little slower")
-    write_specification(java, jar, (*FLAGS, f"-XX:AOTCache={cache}") if cache else FLAGS)
+    (STAMPS / CACHE.name).unlink(missing_ok=True)
+    write_specification(java, jar, FLAGS)
     remove_unused(home)
 
 
@@ -180,4 +181,5 @@ def present() -> bool:
         return False
 
 
-STEP = Step("kernel", "installing the Java kernel and training its start-up cache", inputs, present, install)
+STEP = Step("kernel", "installing the library into the kernel", inputs, present, install, 1)
+CACHE = Step("cache", "training the kernel's start-up cache", inputs, present, train, 30)

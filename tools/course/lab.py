@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote
 
-from . import environment
+from . import environment, setup
 from .cli_parser import Parser
 from .failure import OUR_FAULT, WRONG_USE, YES, Failure
 from .paths import DESK, LOGS, NOTEBOOKS, ROOT, WELCOME, shown
@@ -196,7 +196,8 @@ def main(arguments: list[str]) -> int:
         progress("JupyterLab is running; Ctrl-C ends it.")
         address.show(page, options.json, not options.no_browser)
         try:
-            child.wait()
+            with setup.cache_meanwhile():
+                child.wait()
         except KeyboardInterrupt:
             progress("\nending JupyterLab and its kernels …")
             return YES

@@ -32,10 +32,17 @@ def changed_since(built: Path) -> set[str]:
     return {file for file in then.keys() | now.keys() if then.get(file) != now.get(file)}
 
 
+def is_current() -> bool:
+    """Whether the jars were built from today's sources. They may have come with the package, before anything was set up here."""
+    return present() and not changed_since(SOURCES)
+
+
 def build() -> None:
+    if is_current():
+        return
     before = json.dumps(source_digests())
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)
 
 
-STEP = Step("library", "building the library", lambda: digest(sources()), present, build)
+STEP = Step("library", "building the library", lambda: digest(sources()), present, build, 50)

@@ -6,6 +6,7 @@ ruff and mypy read Python, javac's own lints and Checkstyle read Java. The older
 import json
 import os
 import re
+import shutil
 import subprocess
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Iterator
@@ -13,11 +14,11 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from . import environment, jdk, library, maven, wording
+from . import environment, jdk, library, maven, packages, wording
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
 from .paths import LIBRARY, ROOT, STATE, TOOLS
-from .process import must, without_java_options
+from .process import without_java_options
 from .say import fault, progress, result
 from .steps import Step, digest, ensure, write_atomically
 
@@ -46,9 +47,8 @@ class Finding:
 
 
 def install() -> None:
-    must([environment.python(), "-m", "venv", "--clear", HOME], "lint", "the linters' environment could not be made", telling=("Error",))
-    must([COMMANDS / "python", "-m", "pip", "install", "--no-input", "--disable-pip-version-check", "--require-hashes", "-r", REQUIREMENTS],
-         "lint", "the Python packages of requirements-lint.txt could not be installed (is the network there?)")
+    shutil.rmtree(HOME, ignore_errors=True)
+    packages.install(HOME, REQUIREMENTS, "lint")
 
 
 def fetch() -> None:

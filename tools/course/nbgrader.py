@@ -2,12 +2,13 @@
 
 import contextlib
 import os
+import shutil
 import sqlite3
 import subprocess
 
-from . import environment, kernel
+from . import kernel, packages
 from .paths import ROOT, SOLUTIONS, STATE
-from .process import must, without_java_options
+from .process import without_java_options
 from .steps import Step, digest, ensure
 
 HOME = STATE / "nbgrader"
@@ -18,9 +19,8 @@ REQUIREMENTS = ROOT / "requirements-nbgrader.txt"
 
 
 def install() -> None:
-    must([environment.python(), "-m", "venv", "--clear", HOME], "nbgrader", "nbgrader's environment could not be made", telling=("Error",))
-    must([PYTHON, "-m", "pip", "install", "--no-input", "--disable-pip-version-check", "--require-hashes", "-r", REQUIREMENTS],
-         "nbgrader", "the Python packages of requirements-nbgrader.txt could not be installed (is the network there?)")
+    shutil.rmtree(HOME, ignore_errors=True)
+    packages.install(HOME, REQUIREMENTS, "nbgrader")
     kernels = HOME / "share" / "jupyter" / "kernels"
     kernels.mkdir(parents=True, exist_ok=True)
     (kernels / kernel.NAME).symlink_to(kernel.specification_file().parent)

@@ -11,13 +11,13 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import jdk, library
+from . import jdk, library, setup
 from .cli_parser import Parser
 from .failure import NO, Failure
 from .paths import COMMAND, STATE, TOOLS
 from .process import with_any_file_name, without_java_options
 from .say import progress, result
-from .steps import digest, ensure, exclusively, write_atomically
+from .steps import digest, exclusively, write_atomically
 
 HOMES = STATE / "nodes"
 KEPT = 30  # start-up caches are some 15 MB each
@@ -70,8 +70,8 @@ def main(arguments: list[str]) -> int:
 
 def build(source: str, class_name: str = "") -> Node:
     """Compiles the node, unless that was done before."""
-    with exclusively():
-        ensure([library.STEP])
+    setup.library_only()
+    with exclusively("nodes-lock"):
         java = jdk.find()
         file = Path(source)
         is_file = source.endswith((".java", ".ipynb"))

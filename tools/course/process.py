@@ -13,6 +13,8 @@ from .paths import COMMAND, LOGS, ROOT, shown
 # A stray option in one of these changes what the kernel prints, or is announced on its stderr.
 JAVA_OPTION_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 
+_running: set[subprocess.Popen[bytes]] = set()
+
 
 def without_java_options(environment: dict[str, str] | None = None) -> dict[str, str]:
     source = os.environ if environment is None else environment
@@ -39,6 +41,12 @@ def stop(child: subprocess.Popen[bytes], patience: float = 5) -> None:
     child.wait()
 
 
+def stop_all() -> None:
+    """Ends the commands that other threads are waiting for: Ctrl-C reaches only the main thread."""
+    for child in list(_running):
+        stop(child)
+
+
 def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[str, str] | None = None,
            append: bool = False) -> tuple[int, Path]:
     """Runs a command with its output in a log file; an exception here (Ctrl-C) ends the command."""
@@ -50,11 +58,14 @@ def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[st
                                      stderr=subprocess.STDOUT, cwd=ROOT, env=environment, start_new_session=True)
         except OSError as problem:
             raise Failure(f"{command[0]} cannot be started: {problem.strerror}; {COMMAND} doctor says what is missing.") from None
+        _running.add(child)
         try:
             return child.wait(), log
         except BaseException:
             stop(child)
             raise
+        finally:
+            _running.discard(child)
 
 
 def must(command: Sequence[str | Path], log_name: str, what: str, *, environment: dict[str, str] | None = None,

@@ -6,7 +6,9 @@ wrong: list[str] = []  # what went wrong so far, for who reads only the end
 
 
 def progress(line: str) -> None:
-    print(line, file=sys.stderr, flush=True)
+    clear()
+    sys.stderr.write(f"{line}\n")  # in one piece: two threads may speak at the same time
+    sys.stderr.flush()
 
 
 def fault(line: str) -> None:

@@ -2,24 +2,65 @@
 
 import argparse
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from threading import Thread
 
 from . import artifact, desk, environment, jdk, kernel, library, temurin
 from .cli_parser import Parser
-from .failure import YES
+from .failure import YES, Failure
 from .paths import COMMAND
-from .say import result
-from .steps import ensure, exclusively
+from .process import stop_all
+from .say import progress, result
+from .steps import due, ensure, exclusively, stamp
+from .together import ensure_together
 
 
-def everything(with_library: bool = True) -> None:
-    """`with_library=False` leaves an installed kernel as it is, also if the library has changed since."""
+def everything(with_library: bool = True, with_cache: bool = True) -> None:
+    """`with_library=False` leaves an installed kernel as it is, also if the library has changed since. `with_cache=False` leaves the
+    kernel's start-up cache to `cache_meanwhile`."""
+    jdk.find()  # before the long steps: without a JDK they are in vain
+    first, last = [], []
+    if with_library or not kernel.present():
+        first = [library.STEP]
+        # Projects that use the library get the new one, too.
+        last = [kernel.STEP, *[kernel.CACHE] * with_cache, *[artifact.STEP] * artifact.present()]
+    if not any(map(due, (*environment.steps(), *first, *last))):
+        return  # without the lock: another terminal may hold it for the cache
     with exclusively():
-        jdk.find()  # before the long steps: without a JDK they are in vain
-        ensure(environment.steps())
-        if with_library or not kernel.present():
-            ensure([library.STEP, kernel.STEP])
-            if artifact.present():  # projects that use it get the new one, too
-                ensure([artifact.STEP])
+        if not kernel.present():
+            progress("Setting up the course. This happens only once; after that, it needs no network.")
+        ensure_together(environment.steps(), first)
+        ensure_together(last)
+
+
+def library_only() -> None:
+    """For the commands that need no notebook."""
+    if not due(library.STEP):
+        return
+    with exclusively():
+        if not library.present():
+            progress("Building the course's library. This happens only once.")
+        ensure_together([library.STEP])
+
+
+@contextmanager
+def cache_meanwhile() -> Iterator[None]:
+    """Trains the kernel's start-up cache in the background, without a word. If that is cut short, the next start tries again."""
+    def train() -> None:
+        with suppress(Failure), exclusively():
+            if due(kernel.CACHE):
+                key = kernel.CACHE.inputs()
+                kernel.CACHE.work()
+                stamp(kernel.CACHE.name, key)
+
+    training = Thread(target=train, daemon=True)
+    if due(kernel.CACHE):
+        training.start()
+    try:
+        yield
+    finally:
+        stop_all()
 
 
 def main(arguments: list[str]) -> int:

@@ -24,6 +24,7 @@ class Step:
     inputs: Callable[[], str]
     present: Callable[[], bool]
     work: Callable[[], None]
+    seconds: int = 0  # what it usually takes the first time, on two cores
 
 
 def digest(*parts: str | Path | Iterable[Path]) -> str:
@@ -75,15 +76,15 @@ def ensure(steps: Iterable[Step]) -> None:
         start = time.monotonic()
         step.work()
         stamp(step.name, key)
-        progress(f"  done in {time.monotonic() - start:.0f} s")
+        progress(f"  {step.name}: done in {time.monotonic() - start:.0f} s")
 
 
 @contextmanager
-def exclusively() -> Iterator[None]:
+def exclusively(name: str = "lock") -> Iterator[None]:
     """Two terminals may call ./course at once: one sets up, the other waits for it."""
     try:
         STATE.mkdir(exist_ok=True)
-        lock = (STATE / "lock").open("w")
+        lock = (STATE / name).open("w")
     except OSError as problem:
         raise Failure(f"{STATE} cannot be written ({problem.strerror}); "
                       f"{ELSEWHERE} and run the course from there.") from None

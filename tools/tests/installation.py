@@ -29,6 +29,7 @@ for line in sys.stdin:
     body = asked | {"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
 """
+CHECK = ("distsys", "check", "history.edn", "--model", "linearizable")
 OFFLINE = ("unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh")  # Linux; loopback stays
 NOWHERE = {name: "http://127.0.0.1:9" for name in ("http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY")} | {"no_proxy": "127.0.0.1"}
 
@@ -77,6 +78,8 @@ def install(machine: Machine, from_git: bool) -> None:
         package = str(next((machine.home / "dist").glob("*.whl")))
         print(f"          {Path(package).name}: {Path(package).stat().st_size / 1e6:.1f} MB")
     machine.does(f"pipx install {package}", pipx, "-m", "pipx", "install", "--python", sys.executable, package)
+    (machine.home / "work" / "history.edn").write_text(HISTORY)
+    machine.does("distsys check, before any set-up", *CHECK, expected='"pass"')
     machine.does("distsys setup", "distsys", "setup")
 
 
@@ -84,7 +87,6 @@ def use(machine: Machine) -> None:
     work = machine.home / "work"
     (work / "echo.py").write_text(ECHO)
     (work / "echo.py").chmod(0o755)
-    (work / "history.edn").write_text(HISTORY)
     course = machine.data / "distsys"
     python = course / ".course" / "venv" / "bin" / "python"
     machine.does("distsys lab, and all cells of its first lesson", python, Path(__file__), "--lesson", folder="learn")
@@ -92,11 +94,14 @@ def use(machine: Machine) -> None:
     machine.does("distsys progress", "distsys", "progress", folder="learn", expected="Next: ")
     test = ("distsys", "maelstrom", "test", "-w", "echo", "--time-limit", "5", "--bin")
     machine.does("distsys maelstrom test", *test, "echo.py", expected="✓ valid")
-    machine.does("distsys check", "distsys", "check", "history.edn", "--model", "linearizable", expected='"pass"')
+    machine.does("distsys check", *CHECK, expected='"pass"')
     machine.does("distsys node", "distsys", "node", "distsys.algo.glomers.Echoer", "-o", "echoer")
     machine.does("distsys maelstrom test, on that node", *test, "echoer", expected="✓ valid")
     print(f"          {megabytes(course)} MB in {course.name}/, {megabytes(machine.home / 'pipx')} MB in pipx/, "
           f"{megabytes(machine.home / '.m2')} MB fetched by Maven, {megabytes(machine.home / 'learn')} MB on the desk")
+    machine.does("distsys uninstall", "distsys", "uninstall", folder="learn", expected="Removed")
+    if course.exists() or not any((machine.home / "learn").glob("*/*.ipynb")):
+        sys.exit("uninstall has left the course, or removed the desk")
 
 
 def run_lesson() -> None:

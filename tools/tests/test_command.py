@@ -28,6 +28,9 @@ class WrongUse(unittest.TestCase):
     def test_an_unknown_verb(self) -> None:
         self.assert_sentence(course("frobnicate"), 64, "frobnicate", "lab")
 
+    def test_a_mistyped_verb(self) -> None:
+        self.assertIn("did you mean maelstrom?", course("maelstorm")[2])
+
     def test_an_unknown_option(self) -> None:
         self.assert_sentence(course("run", "--frobnicate"), 64, "--frobnicate", "--help")
 
@@ -71,6 +74,9 @@ class WrongUse(unittest.TestCase):
 
 
 class Help(unittest.TestCase):
+    def test_the_version(self) -> None:
+        self.assertRegex(course("--version")[1], r"^course \d+\.\d+\.\d+\n$")
+
     def test_it_names_every_verb_on_stdout(self) -> None:
         code, out, err = course("help")
         self.assertEqual((code, err), (0, ""))

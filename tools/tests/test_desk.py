@@ -107,6 +107,16 @@ class DeskTest(unittest.TestCase):
         self.assertEqual(sources[-1], "1 + 1")
         self.assertEqual(self.git("status", "--porcelain"), "")
 
+    def test_pictures_that_were_live_stay_so_after_an_update(self) -> None:
+        code = ("from course import desk, environment; environment.isolate(); "
+                f"mine = desk.read(desk.DESK / {PLACE!r}); print(desk.is_trusted(mine)); desk.trust(mine)")
+        self.update()
+        self.assertEqual(self.python(code), "False\n")
+        self.publish([*LESSON, cell("markdown", "More.")])
+        self.python("from course import environment; environment.isolate()\n" + UPDATE)
+        self.assertIn("More.", self.sources())
+        self.assertEqual(self.python(code), "True\n")
+
     def test_a_lesson_with_another_name_takes_the_copy_along(self) -> None:
         self.update()
         self.work(self.desk, "throw null", "return 1")

@@ -1,0 +1,64 @@
+"""Python environments with locked packages: the course's own, nbgrader's and the linters'."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+from .failure import Failure
+from .paths import STATE, TOOLS, VENV, shown
+from .process import logged, must
+
+# uv installs in seconds what takes pip half a minute. It gets an environment of its own, whose pip is the fallback.
+INSTALLER = STATE / "installer"
+UV = TOOLS / "requirements-uv.txt"
+# uv reads none of pip's settings (https://docs.astral.sh/uv/pip/compatibility/, "Configuration files and environment variables"),
+# so with one of these it would look for packages where the user does not want it to.
+OWN_SOURCES = re.compile(r"^\S+\.(?:index-url|extra-index-url|no-index|proxy|client-cert)=", re.M)
+PIP = ("--no-input", "--disable-pip-version-check", "--require-hashes", "--no-deps")
+
+
+def base_python() -> str:
+    return str(getattr(sys, "_base_executable", sys.executable)) if sys.prefix == str(VENV) else sys.executable
+
+
+def create(home: Path, log_name: str, *options: str) -> None:
+    """An empty environment; what was in `home` is gone."""
+    try:
+        must([base_python(), "-m", "venv", "--clear", *options, home], log_name, f"a Python environment could not be created in {home}",
+             telling=("ensurepip", "Error"))
+    except Failure as failure:
+        if "ensurepip" in str(failure):
+            raise Failure(f"{base_python()} cannot create an environment because its venv module is incomplete; "
+                          "install it (Debian and WSL: apt install python3-venv) and run this again.") from None
+        raise
+
+
+def pip() -> list[str | Path]:
+    if not (INSTALLER / "bin" / "pip").exists() or not (INSTALLER / "bin" / "python").exists():
+        create(INSTALLER, "installer")
+    return [INSTALLER / "bin" / "python", "-m", "pip"]
+
+
+def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
+    """Whether uv has installed them. It is not tried if pip is set up to use a mirror or a proxy."""
+    if OWN_SOURCES.search(subprocess.run([*pip(), "config", "list"], capture_output=True, text=True).stdout):
+        return False
+    uv = INSTALLER / "bin" / "uv"
+    if not uv.exists() and logged([*pip(), "install", *PIP, "--only-binary", ":all:", "-r", UV], log_name)[0]:
+        return False
+    command: list[str | Path] = [uv, "pip", "install", "--no-config", "--no-cache", "--system-certs", "--python", python,
+                                 "--require-hashes", "--no-deps", "-r", requirements]
+    return logged(command, log_name, environment={name: value for name, value in os.environ.items() if name[:3] != "UV_"})[0] == 0
+
+
+def install(home: Path, requirements: Path, log_name: str) -> None:
+    """Makes `home` an environment with the packages of this lock file, each checked against its hash."""
+    python = home / "bin" / "python"
+    if not python.exists():
+        create(home, log_name, "--without-pip")
+    if not with_uv(python, requirements, log_name):
+        # --python exists since pip 22.3, which Python 3.11.0 brings: https://pip.pypa.io/en/stable/topics/python-option/
+        must([*pip(), "--python", python, "install", *PIP, "-r", requirements], log_name,
+             f"the Python packages of {shown(requirements)} could not be installed (is the network there?)")

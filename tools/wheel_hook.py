@@ -1,0 +1,26 @@
+"""Puts the built library into the wheel, so that its users need not wait for Maven.
+
+See https://hatch.pypa.io/latest/plugins/build-hook/custom/.
+"""
+
+import json
+import sys
+from pathlib import Path
+from typing import Any
+
+from hatchling.builders.hooks.plugin.interface import BuildHookInterface  # type: ignore[import-not-found]  # only a build has it
+
+
+class Library(BuildHookInterface):  # type: ignore[misc]  # see the import
+    def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        sys.path.insert(0, str(Path(self.root, "tools")))
+        from course import artifact, library
+        from course.failure import Failure
+        try:
+            library.build()
+            artifact.COORDINATES.write_text(json.dumps(artifact.dependencies()), encoding="utf-8")
+        except Failure as failure:  # such as no JDK 25 yet: the first command will offer to download one
+            self.app.display_warning(f"The package is built without the library, which its first command will build: {failure}")
+            return
+        for file in (library.JAR, library.SOURCES, artifact.COORDINATES, *sorted(library.JARS.glob("*.jar"))):
+            build_data["force_include"][str(file)] = str(file.relative_to(Path(self.root).resolve()))
