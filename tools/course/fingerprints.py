@@ -20,6 +20,7 @@ from .steps import digest, write_atomically
 
 FOLDER = ROOT / ".ci" / "fingerprints"
 MISTAKES = ".mistakes"  # what the tests of an exercise write beside its class
+TOOLS_PART, WILD_PART = "part-tools", "part-wild"
 SHARE = 8
 REMEDY = "delete it, and ./course test makes it anew"
 SOURCE = re.compile(r"^(?:lib|wild)/src/main/java/|\.java$")  # what a class's file has more than its name
@@ -84,14 +85,17 @@ def ran(log: Path) -> set[str]:
     return {name.replace(".", "/") for name in INITIALISED.findall(text)}
 
 
+def resources() -> list[Path]:
+    return [f for f in (LIBRARY / "src/main/resources").rglob("*") if f.is_file() and f.suffix != MISTAKES]
+
+
 def surroundings() -> str:
     """What else shapes a notebook: the JDK, the kernel, its jars, and the tools that write notebooks down."""
     release = (jdk.find().home / "release").read_text(errors="replace")
     build = re.search(r'^JAVA_RUNTIME_VERSION="([^"]*)"', release, re.M)
     jjava = re.search(r"^jjava==.*", (ROOT / "requirements.in").read_text(encoding="utf-8"), re.M)
-    resources = [f for f in (LIBRARY / "src/main/resources").rglob("*") if f.is_file() and f.suffix != MISTAKES]
     shaping = [TOOLS / "course" / name for name in ("execute.py", "lessons.py", "normalise.py")]
-    return digest(build[1] if build else "", " ".join(kernel.FLAGS), jjava[0] if jjava else "", LIBRARY / "pom.xml", resources, shaping)
+    return digest(build[1] if build else "", " ".join(kernel.FLAGS), jjava[0] if jjava else "", LIBRARY / "pom.xml", resources(), shaping)
 
 
 def named(text: str, names: Iterable[str]) -> set[str]:
@@ -144,6 +148,6 @@ def of_topic(word: str) -> Proof:
 def strays() -> list[str]:
     """Fingerprints of what no longer exists."""
     code = reach.classes(reach.MAIN, reach.TESTS)
-    known = {f"lesson-{lesson.stem}" for lesson in lessons.all_lessons()}
+    known = {TOOLS_PART, WILD_PART} | {f"lesson-{lesson.stem}" for lesson in lessons.all_lessons()}
     known |= {f"topic-{reach.topic(name)}" for name in code if reach.topic(name)}
     return [shown(f) for f in sorted(FOLDER.glob("*.txt")) if f.stem not in known]

@@ -1,19 +1,21 @@
 """The library's tests: compiled once, chosen by what they lean on, run in two JVMs."""
 
 import json
+import re
 import xml.etree.ElementTree as ElementTree
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 from . import fingerprints, library, maven, reach
 from .failure import Failure
 from .paths import LIBRARY, STATE, WILD
 from .say import fault
-from .steps import write_atomically
+from .steps import digest, write_atomically
 
 REPORTS = LIBRARY / "target" / "surefire-reports"
 CHOSEN = STATE / "tests.txt"
-PASSED = STATE / "passed.json"  # by test class: what it leaned on when it passed here
+PASSED = fingerprints.FOLDER / "tests.json"  # by test class: what it depended on when it last passed
 
 
 @dataclass
@@ -52,7 +54,9 @@ def plan(everything: bool) -> Plan:
             thorough.add(word)
         if proven is None or proven != now:
             due.add(word)
-    chosen = [name for name in test_classes() if reach.topic(name) in due | {""} and (everything or not has_passed(name))]
+    # A class's digest does not cover its topic's files, such as reference answers: those count as the topic's own.
+    chosen = [name for name in test_classes()
+              if reach.topic(name) in thorough or reach.topic(name) in due | {""} and (everything or not has_passed(name))]
     return Plan(chosen, len(test_classes()) - len(chosen), thorough)
 
 
@@ -74,7 +78,13 @@ def plan_topic(word: str) -> Plan:
 def lean(name: str) -> str:
     """What a test class leans on, as a digest."""
     code = reach.classes(reach.MAIN, reach.TESTS)
-    return reach.fingerprint(code, reach.closure(code, [name]))
+    return reach.fingerprint(code, reach.closure(code, [name]), resources())
+
+
+@cache
+def resources() -> str:
+    """The library's scripts, style sheets and texts: the compiled code does not show which tests read them."""
+    return digest(fingerprints.resources())
 
 
 def has_passed(name: str) -> bool:
@@ -133,6 +143,12 @@ def run_wild() -> tuple[int, int, int]:
     return read(WILD / REPORTS.relative_to(LIBRARY))[:3]
 
 
+def versions() -> list[str]:
+    """The real systems that the last tests of wild/ ran, as VersionsTest prints them."""
+    reports = (WILD / REPORTS.relative_to(LIBRARY)).glob("TEST-*.VersionsTest.xml")
+    return sorted({name for report in reports for name in re.findall(r"passed with (\w+ [\d.]+)", report.read_text(errors="replace"))})
+
+
 def read(reports: Path) -> tuple[int, int, int, set[str]]:
     """How many tests passed, failed and were skipped, and in which classes some failed; each failure is told in a line."""
     passed = failed = skipped = 0
@@ -156,7 +172,7 @@ def remember(plan: Plan, broken: set[str]) -> None:
     good = {name: lean(name) for name in plan.classes if not any(one == name or one.startswith(f"{name}$") for one in broken)}
     known = set(test_classes())
     before = {name: one for name, one in remembered().items() if name in known.difference(plan.classes)}
-    write_atomically(PASSED, json.dumps(dict(sorted((before | good).items())), indent=0))
+    write_atomically(PASSED, json.dumps(dict(sorted((before | good).items())), indent=0) + "\n")
     for word in {reach.topic(name) for name in set(plan.classes).difference(good)} - {""}:
         fingerprints.forget(f"topic-{word}")
     for word in topics():

@@ -17,6 +17,8 @@ from .process import without_java_options
 from .say import fault, progress, result, wrong
 from .steps import digest, ensure, stamp, stamped
 
+GENERATED = {"node_modules", "__pycache__", "target"}
+
 
 @dataclass
 class Tally:
@@ -49,8 +51,10 @@ def run_library_tests(tally: Tally, plan: library_tests.Plan) -> None:
 
 
 def tool_tests(tally: Tally, everything: bool) -> None:
-    sources = digest([f for f in TOOLS.rglob("*") if f.is_file() and "node_modules" not in f.parts and f.suffix != ".pyc"], library.sources())
-    if not everything and stamped("tool-tests") == sources:
+    sources = digest([f for f in TOOLS.rglob("*") if f.is_file() and not GENERATED.intersection(f.relative_to(TOOLS).parts)],
+                     library.sources())
+    proof = fingerprints.Proof(sources, sources)
+    if not everything and fingerprints.load(fingerprints.TOOLS_PART) == proof:
         tally.add("tools", 0, 0, 0, ", unchanged")
         return
     progress("tool tests …")
@@ -69,22 +73,26 @@ def tool_tests(tally: Tally, everything: bool) -> None:
         for line in re.findall(r"^(?:FAIL|ERROR|UNEXPECTED SUCCESS): .*", text, re.M):
             fault(line)
         progress(f"  see {shown(log)}")
+        fingerprints.forget(fingerprints.TOOLS_PART)
     else:
-        stamp("tool-tests", sources)
+        fingerprints.save(fingerprints.TOOLS_PART, proof)
     tally.add("tools", int(ran[1]) - bad - skipped if ran else 0, bad, skipped)
 
 
 def wild_tests(tally: Tally, everything: bool) -> None:
     """Those of wild/, which is compiled with the library. A test with a real system runs only where that is installed."""
     sources = digest(WILD / "pom.xml", [f for f in (WILD / "src").rglob("*") if f.is_file()])
-    if not everything and stamped("wild-tests") == sources:
+    proof = fingerprints.Proof(sources, sources)
+    if not everything and fingerprints.load(fingerprints.WILD_PART) == proof:
         tally.add("wild", 0, 0, 0, ", unchanged")
         return
     progress("wild/: tests …")
     passed, failed, skipped = library_tests.run_wild()
-    if not failed:
-        stamp("wild-tests", sources)
-    tally.add("wild", passed, failed, skipped)
+    if failed:
+        fingerprints.forget(fingerprints.WILD_PART)
+    else:
+        fingerprints.save(fingerprints.WILD_PART, proof)
+    tally.add("wild", passed, failed, skipped, "".join(f", {version}" for version in library_tests.versions()))
 
 
 def lesson_tests(tally: Tally, due: dict[Path, bool]) -> None:
@@ -239,7 +247,11 @@ def of_everything(tally: Tally, everything: bool, fresh: bool) -> None:
         ensure([nbgrader.STEP])
     tool_tests(tally, everything)
     wild_tests(tally, everything)
-    lesson_tests(tally, due)
+    # Fingerprints tell what passed elsewhere. The first lesson shows that kernel, engines, pictures and grader work here, too.
+    first = {} if stamped("tested") else {lessons.all_lessons()[0]: False}
+    lesson_tests(tally, first | due)
+    if not tally.failed:
+        stamp("tested", "once")
     assignment_tests(tally, everything)
     reference_tests(tally, plan.topics())
     if everything:

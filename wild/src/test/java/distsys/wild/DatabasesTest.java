@@ -61,25 +61,6 @@ class DatabasesTest {
         narayana.stop();
     }
 
-    @Test @DisplayName("Redis loses a confirmed write when the replica that lacks it is promoted")
-    void redis() throws InterruptedException {
-        var store = new Store(folder, System.getenv());
-        assumeTrue(store.onThePath("redis-server") != null, "Redis is not installed here");
-        var redis = Redis.of(2);
-        assertEquals("Redis does not run", redis.get("n1", "x"));
-        Wild wild = Wild.start(store, List.of(redis));
-        try {
-            assertEquals("OK", redis.set("n1", "x", "1"), wild.text());
-            for (int tries = 0; !redis.get("n2", "x").equals("1"); tries++) assertTrue(tries < 1_000, "the replica does not follow");
-            wild.cut("n2");
-            assertEquals("OK", redis.set("n1", "x", "2"));
-            assertEquals("OK", redis.promote("n2"));
-            assertEquals("1", redis.get("n2", "x"));
-        } finally {
-            wild.stop();
-        }
-    }
-
     @Test @DisplayName("ZooKeeper answers from an old copy while a server hears the others late, and not after a sync")
     void zookeeper() {
         var zoo = ZooKeeper.of(3);

@@ -112,29 +112,4 @@ class WildTest {
             wild.stop();
         }
     }
-
-    @Test @DisplayName("of etcd elects another leader, and a member without a majority answers only from its own copy")
-    void etcd() {
-        var store = new Store(folder, System.getenv());
-        assumeTrue(store.onThePath("etcd") != null, "etcd is not installed here");
-        Etcd etcd = Etcd.of(3);
-        assertEquals("etcd does not run", etcd.put("n1", "x", "1"));
-        Wild wild = Wild.start(store, List.of(etcd));
-        try {
-            String first = etcd.leader();
-            assertEquals("done", etcd.put(first, "x", "1"));
-            wild.kill(first);
-            String other = first.equals("n1") ? "n2" : "n1";
-            int tries = 1;
-            while (!etcd.put(other, "x", "2").equals("done")) assertTrue(tries++ < 60, wild.text());     // each waits for a leader
-            String second = etcd.leader();
-            assertEquals("2", etcd.get(second, "x"), wild.text());
-            wild.cut(second);
-            assertEquals("no answer within 2 s", etcd.get(second, "x"));
-            assertEquals("2", etcd.getSerializable(second, "x"));
-        } finally {
-            wild.stop();
-        }
-        assertEquals("nobody", etcd.leader());
-    }
 }
