@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from . import jdk, library, maven, similar_pages
+from . import jdk, library, maven, setup, similar_pages
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
 from .paths import EXERCISES, LESSONS, LIBRARY, STATE, TOOLS, shown
@@ -112,9 +112,12 @@ def read(work: Path, identity: str, known: dict[str, dict[str, str]]) -> Exercis
     pairs = [Pair(text(pair["first"]), text(pair["second"]), pair["similarity"], pair["ofFirst"], pair["ofSecond"],
                   [((a[0], a[1]), (b[0], b[1])) for a, b in pair["matches"]], not pair["second"].startswith("class/"), pair["shown"])
              for pair in found["public"] + found["pairs"]]
-    own = {place: tokens for place, tokens in found["own"].items() if place.startswith("class/")}
-    return Exercise(identity, [pair for pair in pairs if pair.first.name != pair.second.name], found["usual"], found["compared"],
-                    sorted(known[place]["student"] for place, tokens in own.items() if tokens < found["shortest"]),
+    own: dict[str, int] = {}  # by student: the longest of their answers
+    for place, tokens in found["own"].items():
+        if place.startswith("class/"):
+            own[known[place]["student"]] = max(tokens, own.get(known[place]["student"], 0))
+    return Exercise(identity, pairs, found["usual"], found["compared"],
+                    sorted(student for student, tokens in own.items() if tokens < found["shortest"]),
                     sorted(tokens for tokens in own.values() if tokens >= found["shortest"]),
                     [known[place]["place"] for place in found["skipped"]])
 
@@ -129,6 +132,9 @@ def compare(folder: Path, options: Sequence[str], work: Path) -> tuple[list[Exer
     progress(f"similar: {counted(len(students), 'student')}, {counted(len(known), 'exercise')}; read as {index['layout']}")
     if known:
         lay_out(work / "library")
+        for identity, texts in known.items():
+            authors = {place: text["student"] for place, text in texts.items() if "student" in text}
+            (work / identity / "authors.json").write_text(json.dumps(authors), encoding="utf-8")
         java("JPlag could not compare the answers", "-cp", JARS / "*", HERE / "Compare.java", work / "library", str(LEAST), str(MOST),
              *(work / identity for identity in known))
     exercises = [read(work, identity, texts) for identity, texts in known.items()]
@@ -144,8 +150,9 @@ def main(arguments: list[str]) -> int:
     out = Path(options.out) if options.out else folder.absolute().with_name(f"{folder.absolute().name}-similar")
     if out.exists() and not out.is_dir():
         raise Failure(f"similar: {out} is a file; name a folder for the pages with --out.", WRONG_USE)
+    setup.library_only()
     with exclusively():
-        ensure([library.STEP, STEP])
+        ensure([STEP])
     words = [word for exercise in options.exercise for word in ("--exercise", exercise)]
     with tempfile.TemporaryDirectory(prefix="distsys-similar-") as work:
         exercises, unread, incomplete = compare(folder, words + (["--layout", options.layout] if options.layout else []), Path(work))

@@ -25,7 +25,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Has JPlag compare the answers to exercises, and writes what it finds as JSON: {@code java -cp JPLAG'S-JARS Compare.java LIBRARY LEAST MOST FOLDER…}.
- * A folder is one exercise's, as distsys.judge.submissions.Texts writes it, and gets a file {@code result.json}.
+ * A folder is one exercise's, as distsys.judge.submissions.Texts writes it, and gets a file {@code result.json}. Its {@code authors.json}
+ * names the student of each answer: JPlag compares files, and of two students' files only the most similar pair counts.
  *
  * <p>JPlag is under the GPL 3. This file is the only one that uses its classes, and it runs in a process of its own. It does what JPlag's command line
  * does, which Maven Central does not have: see "Using JPlag programmatically" in docs/1.-How-to-Use-JPlag.md of github.com/jplag/JPlag, tag v6.0.0.
@@ -36,17 +37,20 @@ final class Compare {
 
     private final double least;
     private final int most;
+    private final Map<?, ?> authors;
 
-    private Compare(double least, int most) {
+    private Compare(double least, int most, Map<?, ?> authors) {
+        this.authors = authors;
         this.least = least;
         this.most = most;
     }
 
     /** LIBRARY has a Java file for each public class; LEAST is the similarity from 0 to 1 from which on a pair is told, MOST how many of an exercise are. */
     public static void main(String[] args) throws Exception {
-        var compare = new Compare(Double.parseDouble(args[1]), Integer.parseInt(args[2]));
         var library = new File(args[0]);
         for (int i = 3; i < args.length; i++) {
+            Map<?, ?> authors = new ObjectMapper().readValue(new File(args[i], "authors.json"), Map.class);
+            var compare = new Compare(Double.parseDouble(args[1]), Integer.parseInt(args[2]), authors);
             new ObjectMapper().writeValue(new File(args[i], "result.json"), compare.found(run(library, new File(args[i])), library.getName() + File.separator));
             System.out.println(args[i]);
         }
@@ -87,13 +91,18 @@ final class Compare {
             given.put(s.getName(), given(s));
         }
         int shortest = result.getOptions().minimumTokenMatch();
-        List<JPlagComparison> among = new ArrayList<>();
+        var ofStudents = new HashMap<Set<String>, JPlagComparison>();
         var nearest = new TreeMap<String, JPlagComparison>();
-        for (JPlagComparison c : result.getAllComparisons()) {
+        for (JPlagComparison c : result.getAllComparisons().stream().sorted(Comparator.comparing(Object::toString)).toList()) {
             if (own(c.firstSubmission()) < shortest || own(c.secondSubmission()) < shortest) continue;
-            if (c.firstSubmission().isNew() && c.secondSubmission().isNew()) among.add(c);
-            else nearest.merge(student(c).getName(), c, (a, b) -> share(b) > share(a) ? b : a);
+            String first = author(c.firstSubmission()), second = author(c.secondSubmission());
+            if (!c.firstSubmission().isNew() || !c.secondSubmission().isNew()) {
+                nearest.merge(author(student(c)), c, (a, b) -> share(b) > share(a) ? b : a);
+            } else if (!first.equals(second)) {
+                ofStudents.merge(Set.of(first, second), c, (a, b) -> b.similarity() > a.similarity() ? b : a);
+            }
         }
+        var among = new ArrayList<>(ofStudents.values());
         among.sort(Comparator.comparingDouble(JPlagComparison::similarity).reversed());
         return Map.of("skipped", skipped, "own", own, "given", given, "shortest", shortest, "compared", among.size(),
                 // nine of ten pairs are less similar, or as much
@@ -104,6 +113,11 @@ final class Compare {
     /** The tokens that it does not have from what was given: as Submission.getSimilarityDivisor counts them, which is not public. */
     private static int own(Submission s) {
         return s.getNumberOfTokens() - s.getFiles().size() - (s.hasBaseCodeMatches() ? s.getBaseCodeComparison().getNumberOfMatchedTokens() : 0);
+    }
+
+    /** The student; for a public text, its own name. */
+    private String author(Submission s) {
+        return s.isNew() ? (String) authors.get(s.getName()) : s.getName();
     }
 
     private static Submission student(JPlagComparison c) {
@@ -124,7 +138,7 @@ final class Compare {
         var seen = new HashSet<String>();
         for (JPlagComparison c : comparisons.stream().filter(c -> similarity.applyAsDouble(c) >= least)
                 .sorted(Comparator.comparingDouble(similarity).reversed().thenComparing(JPlagComparison::toString)).toList()) {
-            boolean first = seen.add(c.firstSubmission().getName()) | seen.add(c.secondSubmission().getName());
+            boolean first = seen.add(author(c.firstSubmission())) | seen.add(author(c.secondSubmission()));
             if (first || told.size() < most) told.add(told(c, similarity.applyAsDouble(c), first));
         }
         return told;

@@ -24,13 +24,14 @@ ANN = """class LamportClock implements LogicalClock {
     }
 }"""
 TEXTS = {"class/0001": ANN, "class/0002": ANN.replace("next", "n"), "class/0003": "class LamportClock {", "class/0004": ANN,
-         "class/0005": ANN, "public/lesson": ANN, "given": "class LamportClock implements LogicalClock {\n    long time = 0;\n}"}
+         "class/0005": ANN, "class/0006": ANN, "public/lesson": ANN, "given": "class LamportClock implements LogicalClock {\n    long time = 0;\n}"}
 INDEX = {"layout": "STUDENT/ASSIGNMENT", "unread": {"eve.pdf": "it is no notebook"}, "incomplete": False,
          "exercises": {ID: {"class/0001": {"student": "ann", "place": "ann/a.ipynb"},
                             "class/0002": {"student": "<b>Zoë", "place": "zoe/a.ipynb"},
                             "class/0003": {"student": "cid", "place": "cid/a.ipynb"},
                             "class/0004": {"student": "ann", "place": "ann/b.ipynb"},
                             "class/0005": {"student": "dan", "place": "dan/a.ipynb"},
+                            "class/0006": {"student": "eva", "place": "eva/a.ipynb"},
                             "public/lesson": {"place": "15-time-and-clocks.java"}}}}
 
 
@@ -41,9 +42,10 @@ def pair(first: str, second: str, similarity: float = 1.0, shown: bool = True) -
 
 RESULT = {"given": {"class/0001": [], "class/0002": [[1, 1]]}, "shortest": 9, "compared": 3, "usual": 0.4,
           "skipped": {"class/0003": "CANNOT_PARSE"},
-          "own": {"class/0001": 16, "class/0002": 16, "class/0004": 16, "class/0005": 0, "public/lesson": 13},
-          "pairs": [pair("class/0001", "class/0002"), pair("class/0001", "class/0004"), pair("class/0002", "class/0004", 0.9, False)],
+          "own": {"class/0001": 16, "class/0002": 16, "class/0004": 0, "class/0005": 0, "class/0006": 16, "public/lesson": 13},
+          "pairs": [pair("class/0001", "class/0002"), pair("class/0002", "class/0006", 0.9, False)],
           "public": [pair("class/0001", "public/lesson", 0.75)]}
+AUTHORS: dict[str, str] = {}
 
 
 def java(what: str, *words: str | Path) -> None:
@@ -55,6 +57,7 @@ def java(what: str, *words: str | Path) -> None:
             (work / ID / place).mkdir(parents=True)
             (work / ID / place / "Answer.java").write_text(text, encoding="utf-8")
     else:
+        AUTHORS.update(json.loads((Path(words[-1]) / "authors.json").read_text(encoding="utf-8")))
         (Path(words[-1]) / "result.json").write_text(json.dumps(RESULT), encoding="utf-8")
 
 
@@ -63,6 +66,7 @@ class Similar(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.enterContext(mock.patch.object(similar, "java", java))
         self.enterContext(mock.patch.object(similar, "ensure"))
+        self.enterContext(mock.patch.object(similar.setup, "library_only"))
         (self.folder / "class").mkdir()
 
     def run_it(self, *options: str) -> tuple[int, list[dict[str, object]], str]:
@@ -77,13 +81,14 @@ class Similar(unittest.TestCase):
         _, rows, _ = self.run_it("--json")
         self.assertEqual([(row["first"], row["second"], row["public"], row["similarity"]) for row in rows],
                          [("ann", "the reference answer, lesson 15-time-and-clocks", True, 0.75), ("ann", "<b>Zoë", False, 1.0),
-                          ("<b>Zoë", "ann", False, 0.9)])
+                          ("<b>Zoë", "eva", False, 0.9)])
         # "public long tick() {" and no line with the other name: what was given does not count
         self.assertEqual([(row["same_lines"], row["own_lines"]) for row in rows], [(4, 4), (1, 4), (1, 4)])
 
-    def test_nobody_resembles_themselves(self) -> None:
-        _, rows, _ = self.run_it("--json")
-        self.assertFalse([row for row in rows if row["first"] == row["second"]])
+    def test_two_files_of_one_student_are_one_students(self) -> None:
+        self.run_it()
+        self.assertEqual((AUTHORS["class/0001"], AUTHORS["class/0004"]), ("ann", "ann"))
+        self.assertIn("<p>dan</p>", self.page(f"{ID}.html"), "Ann has written something, though not in her second file")
 
     def test_nobody_is_left_out_in_silence(self) -> None:
         code, _, told = self.run_it()

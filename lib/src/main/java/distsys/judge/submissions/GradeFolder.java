@@ -165,7 +165,7 @@ public final class GradeFolder {
     }
 
     private Gradebook book(Marks marks) {
-        return new Gradebook(order.out(), store, marks).withProblems(handIns.problems())
+        return new Gradebook(order.out(), store, marks).withProblems(handIns.problems()).withNames(order.roster())
                 .with("Not graded", handIns.ungraded().entrySet().stream().map(e -> e.getKey() + ": " + e.getValue()).toList())
                 .with("Nothing handed in", absent).with("Not in the list of students", strangers);
     }

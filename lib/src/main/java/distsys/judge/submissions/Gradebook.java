@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,6 +38,8 @@ final class Gradebook {
     private final Marks marks;
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private Map<String, List<String>> problems = Map.of();
+    /** Null if nobody said who is in the class. */
+    private Roster roster;
 
     Gradebook(Path out, Store store, Marks marks) {
         this.out = out;
@@ -48,6 +51,23 @@ final class Gradebook {
     Gradebook withProblems(Map<String, List<String>> byStudent) {
         problems = byStudent;
         return this;
+    }
+
+    /** With a list of the class, every student goes by the name in that list. @param students null if there is none */
+    Gradebook withNames(Roster students) {
+        roster = students;
+        return this;
+    }
+
+    private String name(String student) {
+        Roster.Row row = roster == null ? null : roster.row(student);
+        return row == null ? student : roster.name(row);
+    }
+
+    private List<String> byName(Collection<String> students) {
+        if (roster == null) return List.copyOf(students);
+        return students.stream().map(student -> Map.entry(name(student), student))
+                .sorted(Map.Entry.comparingByKey(Collator.getInstance(Locale.ROOT))).map(Map.Entry::getValue).toList();
     }
 
     /** A list for the end of the class's page; an empty one is left out. */
@@ -84,11 +104,13 @@ final class Gradebook {
         var titles = new ArrayList<>(List.of("student"));
         titles.addAll(marks.exercises());
         titles.add("total");
+        if (roster != null) titles.add("handed in as");
         table.add(titles);
-        for (String student : marks.students()) {
-            var line = new ArrayList<>(List.of(Platforms.text(student)));
+        for (String student : byName(marks.students())) {
+            var line = new ArrayList<>(List.of(Platforms.text(name(student))));
             for (String id : marks.exercises()) line.add(marks.of(student).containsKey(id) ? marks.of(student).get(id).text() : "");
             line.add(marks.total(student));
+            if (roster != null) line.add(marks.isAbsent(student) ? "" : Platforms.text(student));
             table.add(line);
         }
         return Platforms.csv(table);
@@ -141,9 +163,10 @@ final class Gradebook {
                 .append(" of ").append(graded.getFirst().result().outOf()).append("</div>");
         failures(out, graded);
         out.append("<table><tr><th>student</th><th class='n'>points</th><th>why</th><th>notes for staff</th></tr>");
-        all.forEach((student, mark) -> {
+        byName(all.keySet()).forEach(student -> {
+            Mark mark = all.get(student);
             if (mark.result() == null) return;
-            out.append("<tr><td><a href='students/").append(escape(Store.safe(student))).append(".html'>").append(escape(student))
+            out.append("<tr><td><a href='students/").append(escape(Store.safe(student))).append(".html'>").append(escape(name(student)))
                     .append("</a></td><td class='n'>")
                     .append(mark.state().isEmpty() ? mark.text() + " / " + mark.result().outOf() : mark.state())
                     .append("</td><td>").append(escape(mark.result().why()))

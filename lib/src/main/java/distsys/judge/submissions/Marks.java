@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ final class Marks {
     private final Deadlines deadlines;
     private final SortedMap<String, SortedMap<String, Mark>> students = new TreeMap<>();
     private final SortedSet<String> exercises = new TreeSet<>();
+    private final Set<String> absent;
 
     /**
      * @param missing by student, the exercises that were handed in and could not be read
@@ -53,6 +55,7 @@ final class Marks {
      */
     Marks(List<Graded> all, Map<String, ? extends Collection<String>> missing, Collection<String> others, Deadlines deadlines) {
         this.deadlines = deadlines;
+        absent = Set.copyOf(others);
         for (String student : others) students.put(student, new TreeMap<>());
         missing.forEach((student, ids) -> {
             var own = students.computeIfAbsent(student, _ -> new TreeMap<>());
@@ -100,6 +103,11 @@ final class Marks {
 
     Collection<String> students() {
         return students.keySet();
+    }
+
+    /** Whether this student is in the class and has handed in nothing. */
+    boolean isAbsent(String student) {
+        return absent.contains(student);
     }
 
     SortedSet<String> exercises() {

@@ -44,7 +44,7 @@ final class Platforms {
         if (roster == null) return;
         for (String student : marks.students()) {
             Row row = roster.row(student);
-            if (row != null) students.putIfAbsent(row, student);
+            if (row != null && !marks.isAbsent(student)) students.putIfAbsent(row, student);
         }
     }
 
@@ -71,7 +71,8 @@ final class Platforms {
      * that its title names, with its number in brackets, and offers to make one where there is none: parse_assignments in
      * lib/gradebook_importer.rb of instructure/canvas-lms. It compares each cell with the grade it has and takes over what differs
      * (no_change_to_value? there), an empty cell, too: that deletes a grade, or an excuse. So where there is no mark, the cell of the
-     * export stands.
+     * export stands. A group's files bear the number of one member (zip_assignment in lib/content_zipper.rb), and Canvas gives that
+     * member's new grade to the whole group (grade_student in app/models/abstract_assignment.rb): the others' cells stand, too.
      */
     private List<List<String>> canvas() {
         int first = roster.column("Section") + 1;

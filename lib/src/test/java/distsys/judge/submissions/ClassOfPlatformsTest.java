@@ -51,14 +51,16 @@ class ClassOfPlatformsTest {
 
             Path out = place.resolve(platform + "-graded");
             var marks = new TreeMap<String, String>();
+            var names = new ArrayList<String>();
             for (String line : Files.readString(out.resolve("gradebook.csv")).lines().skip(1).toList()) {
                 String[] cells = line.split(",", -1);
-                String number = cells[0].replaceAll("\\D", "");
-                if (number.isEmpty()) {
-                    number = CLASS.stream().filter(c -> c.name().equals(cells[0])).map(c -> "" + c.number()).findFirst().orElse("17");
-                }
-                marks.put(number, cells[1]);
+                names.add(cells[0]);
+                marks.put(CLASS.stream().filter(c -> cells[3].startsWith(c.name())).map(c -> "" + c.number()).findFirst().orElse("17"),
+                        cells[1]);
             }
+            String surname = platform.equals("nbgrader") ? "" : " Doe";
+            assertEquals(List.of("ann", "bob", "cid", "dan", "eve", "fay", "gus").stream().map(name -> name + surname).toList(), names,
+                    "one order and one kind of name, for present and absent students");
             assertEquals("", marks.remove("17"), platform + ": gus has handed in nothing, and has a line");
             assertEquals(new TreeMap<>(expected), marks, platform);
             String page = Files.readString(out.resolve("class.html"));

@@ -84,6 +84,22 @@ class PlatformsTest {
         assertEquals(List.of("Doe, Jane"), Roster.of("LastName,FirstName,ID,Section\nDoe,Jane,11,Lab 1\n").absent(List.of()));
     }
 
+    @Test @DisplayName("Canvas: a group's mark goes to the member whose number its file bears, and no other member's cell changes")
+    void canvasGroups() {
+        with("teama_12", CLOCK, true);
+        String export = "Student,ID,Section,15-lamport-clock (7)\nPoints Possible,,,10\nAnn,11,Lab 1,4.00\nBob,12,Lab 1,4.00\n";
+        assertEquals(export.replace("Bob,12,Lab 1,4.00", "Bob,12,Lab 1,10"), table(export, Sender.CANVAS));
+    }
+
+    @Test @DisplayName("Canvas: an absent student does not take the row of a namesake")
+    void namesakes() {
+        with("doejane_11", CLOCK, true);
+        String export = "Student,ID,Section,15-lamport-clock (7)\nPoints Possible,,,10\nJane Doe,11,Lab 1,\nJane Doe,12,Lab 1,\n";
+        Roster roster = Roster.of(export);
+        var marks = new Marks(graded, unread, roster.absent(List.of("doejane_11")), Deadlines.NONE);
+        assertEquals(export.replace("11,Lab 1,", "11,Lab 1,10"), new Platforms(marks, roster).tables(Sender.CANVAS).get("canvas.csv"));
+    }
+
     @Test @DisplayName("Canvas, without its export: nobody is in the table whose grade an empty cell would delete")
     void canvasFromNames() {
         with("doejane_11", CLOCK, true).with("doejane_11", VOTE, true).with("roebob_12", CLOCK, true);
