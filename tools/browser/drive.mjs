@@ -166,6 +166,16 @@ async function learner(page, server) {
   });
 }
 
+/** A beginner's first diagram. */
+async function simple(page, output) {
+  await check('the first diagram has a slider, and no filters or legend', async () => {
+    await output.locator('input[type=range]').fill('12');
+    await page.screenshot({ path: join(screens, 'first-diagram.png') });
+    await page.locator('.jp-Notebook .jp-Cell.jp-mod-active').focus();
+    demand((await output.locator('select, .ds-key, .ds-zoom').count()) === 0, 'it has more than a slider');
+  });
+}
+
 /** The first lesson is folded after its first guess. Whoever only presses Shift-Enter sees all of it, and each picture that a cell draws. */
 async function read(page, server) {
   const path = `${desk}/0-start-here/00-start-here.ipynb`;
@@ -187,6 +197,7 @@ async function read(page, server) {
       await page.waitForTimeout(300);
       const picture = page.locator(`[data-windowed-list-index="${index}"] .jp-OutputArea-output`).last();
       const place = (await picture.count()) ? await picture.boundingBox() : null;
+      if (cell.source.includes('.simple()')) await simple(page, picture);
       if (place && (place.y + Math.min(place.height, 300) < 150 || place.y > 850)) gone.push(index);
     }
     demand(seen.size === cells.length, `${cells.length - seen.size} of ${cells.length} cells were never shown, such as ${cells.findIndex((_, i) => !seen.has(i))}`);

@@ -4,8 +4,9 @@ import difflib
 import json
 import re
 from pathlib import Path
+from xml.sax.saxutils import escape
 
-from . import artifact, library, maven
+from . import artifact, jdk, maven, setup
 from .cli_parser import Parser
 from .contents import GRADED
 from .failure import WRONG_USE, YES, Failure
@@ -56,10 +57,10 @@ def find(name: str) -> tuple[str, list[Cell]]:
     raise Failure(f"there is no exercise {name}; did you mean {near[0]}? {COMMAND} answer lists all.", WRONG_USE)
 
 
-def imports(setup: str) -> list[str]:
+def imports(first_cell: str) -> list[str]:
     """What a cell has without saying so, and what the lesson imports. A module's names give way to those of packages."""
     ours = [line for line in IMPORTS.read_text(encoding="utf-8").splitlines() if re.match(r"import (static distsys\.Lab|distsys\.)", line)]
-    lessons = [line.strip() for line in setup.splitlines() if line.startswith("import ")]
+    lessons = [line.strip() for line in first_cell.splitlines() if line.startswith("import ")]
     return ["import module java.base;", *dict.fromkeys(ours + lessons)]
 
 
@@ -74,9 +75,9 @@ def comment(cells: list[Cell]) -> list[str]:
 
 def source(cells: list[Cell], answer: str) -> str:
     by_role = {cell["id"]: cell for cell in cells}
-    setup = next((cell["source"] for name, cell in by_role.items() if name.endswith("-setup")), "")
+    first_cell = next((cell["source"] for name, cell in by_role.items() if name.endswith("-setup")), "")
     task = [cell for name, cell in by_role.items() if re.search(r"-(task|part-\d+)$", name)]
-    return "\n".join([*imports(setup), "", *comment(task), answer.strip(), ""])
+    return "\n".join([*imports(first_cell), "", *comment(task), answer.strip(), ""])
 
 
 def own(name: str, stub: str, lesson: str) -> str:
@@ -100,6 +101,10 @@ def plugins() -> str:
     return "\n".join(f"      {plugin}" for plugin in PLUGIN.findall((ROOT / "pom.xml").read_text(encoding="utf-8")))
 
 
+def pom_marks(name: str) -> dict[str, str]:
+    return {"@ID@": name, "@VERSION@": artifact.version(), "@PLUGINS@": plugins(), "@JDK@": escape(str(jdk.find().home))}
+
+
 def fill(template: str, marks: dict[str, str]) -> str:
     text = (TEMPLATES / template).read_text(encoding="utf-8")
     for mark, value in marks.items():
@@ -111,7 +116,7 @@ def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
     """The project's folder, and what became of the answer. No file that exists is written again, but for the library's version."""
     folder = ANSWERS / name
     answer = next(found[2] for cell in cells if (found := GRADED.fullmatch(cell["source"])))
-    marks = {"@ID@": name, "@CLASS@": answer, "@VERSION@": artifact.version(), "@PLUGINS@": plugins()}
+    marks = pom_marks(name) | {"@CLASS@": answer}
     said = "what you wrote there is as it was"
     if not any((folder / SOURCES).rglob("*.java")):
         stub = next(cell["source"] for cell in cells if cell["id"] == f"{name}-answer")
@@ -133,8 +138,7 @@ def fetch_test_runner() -> None:
     if any((artifact.repository() / TEST_RUNNER).glob("*/*.jar")):
         return
     trial = STATE / "trial"
-    marks = {"@ID@": "trial", "@VERSION@": artifact.version(), "@PLUGINS@": plugins()}
-    write_atomically(trial / "pom.xml", fill("pom.xml", marks))
+    write_atomically(trial / "pom.xml", fill("pom.xml", pom_marks("trial")))
     write_atomically(trial / TESTS / "TrialTest.java", "class TrialTest { @org.junit.jupiter.api.Test void runs() {} }\n")
     progress("fetching what Maven needs to run tests …")
     try:
@@ -151,7 +155,8 @@ def main(arguments: list[str]) -> int:
                    else f"{name:<22}{shown(ANSWERS / name) if (ANSWERS / name).exists() else ''}".rstrip())
         return YES
     name, cells = find(options.exercise)
-    ensure([library.STEP, artifact.STEP])
+    setup.library_only()
+    ensure([artifact.STEP])
     fetch_test_runner()
     folder, said = write(name, cells)
     if options.json:

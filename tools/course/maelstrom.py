@@ -8,18 +8,19 @@ import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 
-from . import executable, jdk, library, node
+from . import executable, jdk, library, node, setup
 from .cli_parser import Parser
 from .failure import WRONG_USE, Failure
 from .paths import COMMAND, INSTALLED, ROOT, STATE
 from .process import with_any_file_name, without_java_options
 from .say import progress
-from .steps import ensure, exclusively, write_atomically
+from .steps import write_atomically
 
 STORE = Path("store") if INSTALLED else ROOT / "store"  # as Maelstrom, in the folder where the command is typed
 HEAP = ("-Xmx2g", "-Xmn32m", "-XX:+UseSerialGC")  # many short collections: a pause of the bench is a delay of every message
 PATIENCE = 20  # seconds for the bench to end its nodes, once it was told to stop
 WORKLOADS = ("broadcast", "echo", "g-counter", "g-set", "kafka", "lin-kv", "pn-counter", "txn-list-append", "txn-rw-register", "unique-ids")
+DEFAULT_WORKLOAD = "lin-kv"  # as in Maelstrom: src/maelstrom/core.clj, test-opt-spec
 GLOMERS = ("Echoer", "IdMaker", "Flood", "Hub", "BatchingHub", "StoredCounter", "LocalLog", "StoredLog", "OwnedLog", "LocalTransactions", "ReplicatedTransactions")
 # name, value, help; the value's meaning is checked by the library
 PASSED_ON = (
@@ -88,7 +89,7 @@ def parser() -> argparse.ArgumentParser:
         verb.add_argument("--node", "-n", action="append", default=[], metavar="SOURCE",
                           help="the node: a notebook, a .java file, or a class of the library")
         verb.add_argument("--class", dest="class_name", default="", metavar="NAME", help="which node, if the source holds several")
-        verb.add_argument("-w", "--workload", default="lin-kv", metavar="NAME", help=", ".join(WORKLOADS) + " (lin-kv)")
+        verb.add_argument("-w", "--workload", metavar="NAME", help=f"{', '.join(WORKLOADS)} ({DEFAULT_WORKLOAD})")
         verb.add_argument("arguments", nargs="*", help="after --: what the program of --bin is given")
         for name, value, text in PASSED_ON:
             verb.add_argument(f"--{name}", metavar=value, help=text)
@@ -114,12 +115,14 @@ def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     if options.verb != "glomers":
         name_nodes(options)
+        chosen, options.workload = options.workload, options.workload or DEFAULT_WORKLOAD
         check(options)
+        if chosen is None:
+            progress(f"  note: the workload is {DEFAULT_WORKLOAD}, as in Maelstrom; choose another with -w, for example -w echo")
         for name, instead in INSTEAD.items():
             if getattr(options, name.replace("-", "_")):
                 progress(f"  note: --{name} does nothing here; {instead}")
-    with exclusively():
-        ensure([library.STEP])
+    setup.library_only()
     words, command, class_path = [options.verb, "--store", str(Path(options.store).expanduser())], [], [str(library.JAR)]
     if options.json:
         words += ["--json", "yes"]

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from course import answer, artifact
+from course import answer, artifact, jdk
 from course.failure import Failure
 from course.java_text import declarations
 
@@ -38,6 +38,14 @@ class Project(unittest.TestCase):
         self.assertEqual(["AnswerTest.java"], [file.name for file in (folder / "src/test").rglob("*.java")])
         self.assertIn(f"<distsys.version>{artifact.version()}<", (folder / "pom.xml").read_text(encoding="utf-8"))
         self.assertNotRegex("".join(file.read_text(encoding="utf-8") for file in folder.rglob("*.*") if file.is_file()), "@[A-Z]{2,}@")
+
+    def test_no_task_speaks_of_what_only_the_notebook_has(self) -> None:
+        for name, cells in answer.exercises().items():
+            task = [line for line in answer.source(cells, "").splitlines() if line.startswith("///")]
+            self.assertNotRegex("\n".join(task), r"(?i)\b(run the cell|cell (above|below)|Plausible`)", name)
+
+    def test_maven_on_an_older_java_is_told_where_the_jdk_is(self) -> None:
+        self.assertIn(f"<jvm>{jdk.find().home}/bin/java</jvm>", (self.written()[0] / "pom.xml").read_text(encoding="utf-8"))
 
     def test_stays_as_the_learner_left_it_but_uses_the_library_of_now(self) -> None:
         folder, *_ = self.written()

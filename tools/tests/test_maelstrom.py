@@ -3,10 +3,12 @@
 import argparse
 import contextlib
 import io
+import sys
 import tempfile
 import unittest
 from collections.abc import Callable
 from pathlib import Path
+from unittest import mock
 
 from course import executable, maelstrom
 from course.failure import WRONG_USE, Failure
@@ -44,6 +46,14 @@ class Options(unittest.TestCase):
             names.flush()
             self.assertEqual(parsed("--nodes-file", names.name).nodes, "a,b")
         self.assertIn("--node-count 5", refusal(lambda: parsed("--nodes", "5")))
+
+    def test_a_workload_that_nobody_chose_is_named(self) -> None:
+        with (mock.patch.object(maelstrom, "run"), mock.patch.object(maelstrom.setup, "library_only"),
+              contextlib.redirect_stderr(io.StringIO()) as said):
+            maelstrom.main(["test", "--bin", sys.executable, "-w", "echo"])
+            self.assertEqual(said.getvalue(), "")
+            maelstrom.main(["test", "--bin", sys.executable])
+        self.assertIn("the workload is lin-kv", said.getvalue())
 
     def test_node_still_names_the_source(self) -> None:
         options = parsed("--node", "my.ipynb")

@@ -24,9 +24,19 @@
   </build>
 
   <profiles>
+    <!-- Maven runs on an older Java: compile and test with the course's JDK. -->
+    <profile>
+      <id>course-jdk</id>
+      <activation><jdk>(,25)</jdk><file><exists>@JDK@/bin/javac</exists></file></activation>
+      <properties>
+        <maven.compiler.fork>true</maven.compiler.fork>
+        <maven.compiler.executable>@JDK@/bin/javac</maven.compiler.executable>
+        <jvm>@JDK@/bin/java</jvm>
+      </properties>
+    </profile>
     <profile>
       <id>older-java</id>
-      <activation><jdk>(,25)</jdk></activation>
+      <activation><jdk>(,25)</jdk><file><missing>@JDK@/bin/javac</missing></file></activation>
       <!-- The compiler puts this into its sentence. -->
       <properties><maven.compiler.release>25 (a JDK 25 is needed: set JAVA_HOME to one; this is Java ${java.version})</maven.compiler.release></properties>
     </profile>

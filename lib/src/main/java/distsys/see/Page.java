@@ -129,6 +129,7 @@ final class Page {
     private String options(Excerpt excerpt, boolean linked) {
         var out = new StringBuilder("{\"selected\":").append(of.selected() == null ? -1 : of.selected().seq()).append(",\"from\":")
                 .append(of.window().from()).append(",\"to\":").append(of.window().to()).append(",\"linked\":").append(linked)
+                .append(of.isSimple() ? ",\"simple\":true" : "")
                 .append(",\"unseen\":").append(Lines.of(of.trace()).unseen().toString().replace(" ", "")).append(",\"notes\":[");
         for (int i = 0; i < of.notes().size(); i++) {
             SpaceTime.Note note = of.notes().get(i);

@@ -27,8 +27,11 @@ public final class SpaceTime implements Shown {
     private final List<Note> notes;
     private final Window window;
     private final Why reason;
+    private final boolean simple;
 
-    private SpaceTime(Trace trace, String title, String subtitle, Event selected, List<Note> notes, Window window, Why reason) {
+    private SpaceTime(Trace trace, String title, String subtitle, Event selected, List<Note> notes, Window window, Why reason,
+            boolean simple) {
+        this.simple = simple;
         this.trace = trace;
         this.title = title;
         this.subtitle = subtitle;
@@ -40,22 +43,32 @@ public final class SpaceTime implements Shown {
 
     /** The whole run, or as much of it as one picture holds. */
     public static SpaceTime of(Trace trace) {
-        return new SpaceTime(trace, Words.counts(trace), Words.settings(trace), null, List.of(), Window.of(trace, 0, Long.MAX_VALUE), null);
+        return new SpaceTime(trace, Words.counts(trace), Words.settings(trace), null, List.of(), Window.of(trace, 0, Long.MAX_VALUE), null,
+                false);
     }
 
     /** The finding: what the reader should see. */
     public SpaceTime title(String finding) {
-        return new SpaceTime(trace, finding, subtitle, selected, notes, window, reason);
+        return new SpaceTime(trace, finding, subtitle, selected, notes, window, reason, simple);
     }
 
     /** What was run; without it the trace's settings. */
     public SpaceTime subtitle(String whatWasRun) {
-        return new SpaceTime(trace, title, whatWasRun, selected, notes, window, reason);
+        return new SpaceTime(trace, title, whatWasRun, selected, notes, window, reason, simple);
+    }
+
+    /** For a reader's first diagram: it can be stepped through, and has no filters, no zoom and no shades for causality. */
+    public SpaceTime simple() {
+        return new SpaceTime(trace, title, subtitle, selected, notes, window, reason, true);
+    }
+
+    boolean isSimple() {
+        return simple;
     }
 
     /** Shades the past and the future of this event. */
     public SpaceTime select(long seq) {
-        return new SpaceTime(trace, title, subtitle, trace.event(seq), notes, window, reason).near(seq);
+        return new SpaceTime(trace, title, subtitle, trace.event(seq), notes, window, reason, simple).near(seq);
     }
 
     /** Points at an event with a word. */
@@ -91,7 +104,7 @@ public final class SpaceTime implements Shown {
     private SpaceTime with(List<Event> events) {
         var other = new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), trace.total());
         Event same = selected != null && other.has(selected.seq()) ? other.event(selected.seq()) : null;
-        return new SpaceTime(other, title, subtitle, same, notes, Window.of(other, window.from(), window.to()), reason);
+        return new SpaceTime(other, title, subtitle, same, notes, Window.of(other, window.from(), window.to()), reason, simple);
     }
 
     /** Only what happened between two times of the run. */
@@ -103,24 +116,24 @@ public final class SpaceTime implements Shown {
     public SpaceTime between(long fromNanos, long toNanos) {
         if (fromNanos >= toNanos) throw new IllegalArgumentException("between " + Times.text(fromNanos) + " and " + Times.text(toNanos)
                 + " nothing can happen: the first must be less");
-        return new SpaceTime(trace, title, subtitle, selected, notes, Window.of(trace, fromNanos, toNanos), reason);
+        return new SpaceTime(trace, title, subtitle, selected, notes, Window.of(trace, fromNanos, toNanos), reason, simple);
     }
 
     private SpaceTime noted(Note note) {
         var all = new ArrayList<>(notes);
         all.add(note);
-        return new SpaceTime(trace, title, subtitle, selected, List.copyOf(all), window, reason).near(note.seq());
+        return new SpaceTime(trace, title, subtitle, selected, List.copyOf(all), window, reason, simple).near(note.seq());
     }
 
     /** Of a run too long to be drawn whole, the part around this event; a run that is drawn whole, or a part that was asked for, stays as it is. */
     public SpaceTime near(long seq) {
         if (!isPart() || window.events().contains(trace.event(seq))) return this;
-        return new SpaceTime(trace, title, subtitle, selected, notes, Window.around(trace, seq), reason);
+        return new SpaceTime(trace, title, subtitle, selected, notes, Window.around(trace, seq), reason, simple);
     }
 
     /** What is around this event, even if the whole run could be drawn. */
     SpaceTime only(long seq) {
-        return trace.events().size() <= Window.PART ? this : new SpaceTime(trace, title, subtitle, selected, notes, Window.around(trace, seq), reason);
+        return trace.events().size() <= Window.PART ? this : new SpaceTime(trace, title, subtitle, selected, notes, Window.around(trace, seq), reason, simple);
     }
 
     /** True if the run is too long to be drawn, and nobody said which part should be. */
@@ -130,7 +143,7 @@ public final class SpaceTime implements Shown {
 
     /** Points out the line of causes behind a field's value, and says it in words. */
     public SpaceTime why(Why why) {
-        var picture = new SpaceTime(trace, title, subtitle, selected, notes, window, why);
+        var picture = new SpaceTime(trace, title, subtitle, selected, notes, window, why, simple);
         return why.path().isEmpty() ? picture : picture.near(why.path().getFirst().seq());
     }
 
@@ -208,7 +221,8 @@ public final class SpaceTime implements Shown {
     private String hash() {
         boolean large = trace.characters(LARGE) > LARGE;
         String run = large ? "events " + trace.total() + ", digest " + trace.digest() : trace.toText();
-        return Hash.of(run, title, subtitle, window.note(), notes.toString() + (reason == null ? "" : reason), selected == null ? "" : selected.toString());
+        return Hash.of(run, title, subtitle, window.note(), notes.toString() + (reason == null ? "" : reason) + (simple ? "simple" : ""),
+                selected == null ? "" : selected.toString());
     }
 
     /** Null if the output holds a long run already: the page has the same picture. */

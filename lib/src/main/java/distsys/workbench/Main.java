@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -86,13 +87,16 @@ public final class Main {
         if (program.isEmpty()) throw new IllegalArgumentException("name the program of the nodes with --bin, or its class with --node");
         RunFolder folder = RunFolder.create(store, o.workload());
         var whole = new boolean[1];
+        var soFar = new AtomicReference<>("no node is ready");
         var broken = new Thread(() -> {
-            if (!whole[0]) folder.delete();                                     // Ctrl-C: nothing half-done is left
+            if (whole[0]) return;
+            folder.delete();                                                    // Ctrl-C: nothing half-done is left
+            System.err.println("\n" + o.workload() + ": stopped, so there is no verdict. Until then: " + soFar.get() + ".");
         });
         Runtime.getRuntime().addShutdownHook(broken);
         try {
             Consumer<String> stderr = options.containsKey("log-stderr") ? System.err::println : null;
-            Examination run = OnProcesses.run(o, program, folder.logs(), progress(o), stderr);
+            Examination run = OnProcesses.run(o, program, folder.logs(), progress(o).andThen(soFar::set), stderr);
             whole[0] = true;
             folder.write(run, String.join(" ", program));
             then.accept(run, folder);

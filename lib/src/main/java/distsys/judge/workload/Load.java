@@ -6,6 +6,7 @@ import distsys.run.maelstrom.Plan;
 import distsys.run.maelstrom.Topologies;
 import distsys.trace.History;
 import distsys.trace.Operation;
+import distsys.trace.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class Load {
     private final List<Stray> strays = new ArrayList<>();
     private final Draws draws;
     private final Duration quiet;
-    private int settingUp;
+    private int settingUp, succeeded, failed;
     private long began, nextSlot, ended = Long.MAX_VALUE;
 
     public Load(Options options) {
@@ -145,6 +146,15 @@ public final class Load {
 
     void complete(String process, Operation.Outcome outcome, Object output, long now) {
         recorder.ends(process, outcome, output, now);
+        if (outcome == Operation.Outcome.OK) succeeded++;
+        else failed++;
+    }
+
+    /** What the clients have seen up to now, to follow the time in a status line; takes constant time. Empty before the first request. */
+    String soFar() {
+        if (details.isEmpty()) return "";
+        return ", " + Plural.of(details.size(), "request") + ", " + succeeded + " ok, " + failed + " failed or timed out"
+                + (strays.isEmpty() ? "" : ", " + Plural.of(strays.size(), "invalid response"));
     }
 
     void stray(Stray stray) {

@@ -22,6 +22,6 @@ public final class OnProcesses {
      */
     public static Examination run(Options options, List<String> command, Path logs, Consumer<String> progress, Consumer<String> stderr) throws IOException, InterruptedException {
         var load = new Load(options);
-        return Examination.of(load, Bench.run(InTheSimulator.plan(load), command, logs, progress, stderr));
+        return Examination.of(load, Bench.run(InTheSimulator.plan(load), command, logs, line -> progress.accept(line + load.soFar()), stderr));
     }
 }

@@ -262,7 +262,7 @@ function enliven(root, story, options) {
     // Asked before anything is written: afterwards the answer would cost a layout of the page.
     const voice = !timer && document.activeElement && document.activeElement.tagName === "BUTTON";
     at = i;
-    tone = story.tones(i);
+    tone = options.simple ? story.seq.map((_, j) => j === i ? "s" : "n") : story.tones(i);
     const text = "#" + seq(i) + " · " + sentence(i);
     slider.value = i;
     slider.setAttribute("aria-valuetext", "#" + seq(i) + ", " + sentence(i));
@@ -398,7 +398,7 @@ function enliven(root, story, options) {
   box.style.overflowX = "visible";
   if (img) img.replaceWith(svg); else box.replaceChildren(svg);
   // What a step changes comes first, so that it is seen beside the picture; how to look at it comes after.
-  box.after(strip, bar, says, live, network, reasons, tools, hidden, key);
+  box.after(strip, bar, says, live, network, reasons, ...options.simple ? [] : [tools, hidden, key]);
   const states = story.fields.some(Boolean) || Object.keys(story.clocks).length || story.troubles.some(o => o.node >= 0);
   if (old) old.remove();
   if (states) reasons.after(table);
