@@ -455,6 +455,20 @@ class Shown(KernelCase):
         self.assertEqual(sorted(output.shown[0]), ["image/png", "image/svg+xml", "text/plain"])
         self.assertEqual(output.metadata[0], {"image/png": {"width": 20, "height": 10}})
 
+    def test_no_result_has_more_than_200_kb(self) -> None:
+        self.cell("""
+            class Talker extends Node<Integer> {
+                int heard;
+                @Override protected void start() { broadcast(0); }
+                @Override protected void receive(NodeId from, Integer n) { heard++; send(from, n + 1); }
+            }
+            var big = cluster(2, Talker::new).events(100_000).run();""")
+        for call in ("big.listing()", "big.events()", "big.trace()", "big.asCell()", 'show(big.listing())', '"é\\t".repeat(200_000)',
+                     'big.why("n0", "heard")'):
+            shown = self.cell(call).shown[0]
+            self.assertLessEqual(len(json.dumps(shown, ensure_ascii=False).encode()), 200_000, call)
+            self.assertTrue("text/html" in shown if "why" in call else "too large for a notebook" in shown["text/plain"], call)
+
     def test_charts_and_tables(self) -> None:
         chart = self.cell("""var chart = new org.knowm.xchart.XYChartBuilder().title("lines").build();
             chart.addSeries("line", new double[] {1, 2}, new double[] {1, 4});

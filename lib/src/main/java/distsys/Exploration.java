@@ -195,7 +195,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
         return scope(program.scope().withNoOps(true));
     }
 
-    /** How many states to find at most before giving up; {@value Scope#STATES} if not set. */
+    /** After so many states no deeper level is begun. If not set: {@value Scope#STATES}, or fewer if the heap has less than 1.2 GB. */
     public Exploration<N> budget(long states) {
         return scope(program.scope().withStates(states));
     }

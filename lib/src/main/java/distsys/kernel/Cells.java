@@ -31,7 +31,7 @@ public final class Cells {
 
         static void show(Object value) {
             BaseKernel kernel = BaseKernel.notebookKernel();
-            kernel.display(kernel.getRenderer().render(value));
+            kernel.display(CappedResult.of(kernel.getRenderer().render(value)));
         }
     }
 }

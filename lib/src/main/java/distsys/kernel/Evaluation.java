@@ -168,7 +168,7 @@ public final class Evaluation {
     private static Object rendered(Object value) {
         if (value == null || value instanceof DisplayData) return value;
         Watch.order(value, "this cell");
-        return BaseKernel.notebookKernel().getRenderer().render(value);
+        return CappedResult.of(BaseKernel.notebookKernel().getRenderer().render(value));
     }
 
     private static void listen(Object evaluator, JShell jshell) {

@@ -62,8 +62,8 @@ public final class Watch {
         private static final long serialVersionUID = 1;
 
         ExitRefused(int status) {
-            super("System.exit(" + status + ") would end the notebook's kernel and everything computed so far, so it was not done;"
-                    + " to leave a cell early, return from a method or throw an exception");
+            super("System.exit(" + status + ") would end the JVM and lose everything computed so far, so it was not done;"
+                    + " to stop early, return from the method or throw an exception");
         }
     }
 

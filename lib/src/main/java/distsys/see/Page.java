@@ -14,6 +14,8 @@ final class Page {
 
     /** What an output may hold is bounded; the trace takes this much of it at most. */
     private static final int TRACE_IN_OUTPUT = 22_000;
+    /** A line of causes is highlighted this far back: an output does not carry more events than that. */
+    private static final int CAUSES = 2_000;
     /** Of two that share an output. */
     static final int HALF = 12_000;
 
@@ -137,7 +139,8 @@ final class Page {
             Escape.json(out, note.label());
             out.append(',').append(note.violation()).append(']');
         }
-        out.append("],\"path\":").append(of.reason() == null ? "[]" : of.reason().path().stream().map(Event::seq).toList().toString().replace(" ", "")).append(",\"reason\":");
+        out.append("],\"path\":").append(of.reason() == null ? "[]" : of.reason().path().stream().limit(CAUSES).map(Event::seq)
+                .toList().toString().replace(" ", "")).append(",\"reason\":");
         Escape.json(out, of.reason() == null ? "" : Words.because(of.trace(), of.reason()));
         out.append(",\"before\":[");
         for (int i = 0; i < excerpt.before().size(); i++) {

@@ -273,6 +273,6 @@ class InstrumenterTest {
     @ValueSource(strings = {"System.exit(3);", "Runtime.getRuntime().exit(3);", "Runtime.getRuntime().halt(3);"})
     @DisplayName("cannot end the JVM")
     void exit(String call) {
-        assertTrue(thrownBy("public static void run() { " + call + " }").getMessage().startsWith("System.exit(3) would end the notebook's kernel"));
+        assertTrue(thrownBy("public static void run() { " + call + " }").getMessage().startsWith("System.exit(3) would end the JVM"));
     }
 }

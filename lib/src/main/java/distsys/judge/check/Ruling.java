@@ -1,6 +1,7 @@
 package distsys.judge.check;
 
 import distsys.trace.Operation;
+import distsys.trace.Shortened;
 import distsys.trace.type.DataType;
 import java.util.List;
 
@@ -14,12 +15,13 @@ import java.util.List;
 public record Ruling(Verdict verdict, List<String> anomalies, String why, DataType type, List<Operation> part, Operation culprit) implements Judgement {
 
     public Ruling {
+        why = Shortened.of(why, 8_000);                 // whichever checker has quoted a huge value
         part = List.copyOf(part);
     }
 
     /** One of the operations as a line: of whom, when, what. */
     public String line(Operation o) {
-        return Sentences.who(o) + ": " + type.say(o);
+        return Shortened.of(Sentences.who(o) + ": " + type.say(o), 2_000);
     }
 
     static Ruling pass(String why, DataType type) {

@@ -60,7 +60,8 @@ public final class Sequential implements Checker {
         return switch (search.run(new Budget(states))) {
             case PASS -> Ruling.pass(String.format(Locale.ROOT, "Sequential: one order of %,d operations of %,d processes explains them all.", history.size(), history.byProcess().size()), type);
             case FAIL -> explained(kept);
-            case UNKNOWN -> Ruling.unknown(String.format(Locale.ROOT, "Not known: the search gave up after %,d states; raise the budget, or check a shorter history.", states), type);
+            case UNKNOWN -> Ruling.unknown(String.format(Locale.ROOT, "Not known: the search gave up after %,d states; check a shorter "
+                    + "history, or one with fewer clients.", states), type);
         };
     }
 

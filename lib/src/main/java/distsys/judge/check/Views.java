@@ -55,13 +55,16 @@ public final class Views implements Checker {
     @Override public Ruling check(History history) {
         Accesses all = Accesses.of(history, type);
         if (all.fromNowhere != null) return nobodyWroteIt(all.fromNowhere, history, model(), type);
-        if (all.size() > MOST) return Ruling.unknown(String.format(Locale.ROOT, "Not known: %,d operations are more than the %,d whose order is kept; check a shorter history.", all.size(), MOST), type);
+        if (all.size() > MOST) return Ruling.unknown(String.format(Locale.ROOT, "Not known: %,d operations are more than the %,d whose order is kept; "
+                + "check a shorter history, of about 3,000.", all.size(), MOST), type);
         var budget = new Budget(BUDGET);
         for (int p = 0; p < all.sessions.size(); p++) {
             var view = new View(all, p, budget);
             Ruling broken = view.broken();
             if (broken != null) return broken;
-            if (view.tired) return Ruling.unknown("Not known: the check gave up after its budget of steps; check a shorter history.", type);
+            if (!view.tired) continue;
+            return Ruling.unknown(String.format(Locale.ROOT, "Not known: the check of %,d operations gave up after %,d steps, which are "
+                    + "enough for about 3,000; check a shorter history.", all.size(), BUDGET), type);
         }
         return Ruling.pass(String.format(Locale.ROOT, "%s: each of %,d processes has a view of the %,d operations.", causal ? "Causal" : "PRAM", all.sessions.size(), all.size()), type);
     }

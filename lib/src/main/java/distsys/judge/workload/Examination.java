@@ -27,6 +27,8 @@ public final class Examination {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
     private static final int SHOWN = 8;
+    /** Milliseconds: if the bench holds up half of all messages this long, a missing answer or value proves nothing about the nodes. */
+    private static final double LATE = 250;
 
     private final Load load;
     private final Account account;
@@ -53,14 +55,17 @@ public final class Examination {
         if (!account.failure().isEmpty()) trouble(Verdict.FAIL, account.failure());
         exceptions();                                   // first: what follows may be due to an answer that was refused
         Findings findings = load.workload.check(load);
-        if (findings.verdict() == Verdict.FAIL) trouble(Verdict.FAIL, load.workload.name() + ": " + findings.why());
+        // Last reads, and echoes, must come in time; what the other workloads find wrong is so however late it came.
+        boolean timed = load.workload.hasLast() || load.workload instanceof Echo;
+        if (findings.verdict() == Verdict.FAIL && timed) missed(load.workload.name() + ": " + findings.why());
+        else if (findings.verdict() == Verdict.FAIL) trouble(Verdict.FAIL, load.workload.name() + ": " + findings.why());
         praise = findings.why() + calm();
         stats();
         availability();
         if (findings.verdict() == Verdict.UNKNOWN) trouble(Verdict.UNKNOWN, load.workload.name() + ": " + findings.why());
         net();
         var workload = new LinkedHashMap<String, Object>();
-        workload.put("valid?", valid(findings.verdict()));
+        workload.put("valid?", valid(findings.verdict() == Verdict.FAIL && timed && delay() >= LATE ? Verdict.UNKNOWN : findings.verdict()));
         workload.putAll(findings.fields());
         results.put("workload", workload);
         results.put("valid?", valid(verdict));
@@ -79,6 +84,18 @@ public final class Examination {
     private void trouble(Verdict v, String why) {
         verdict = verdict.worse(v);
         troubles.add(why);
+    }
+
+    /** Something did not happen in time: the nodes' fault, unless the bench was late itself. */
+    private void missed(String why) {
+        if (delay() < LATE) trouble(Verdict.FAIL, why);
+        else trouble(Verdict.UNKNOWN, String.format(Locale.ROOT, "the workbench was late itself: it held up half of the messages for "
+                + "%,.0f ms or more. Lower --rate or --node-count, or use --virtual. With that delay, it found: %s", delay(), why));
+    }
+
+    /** The median of the bench's own delay in milliseconds; 0 in virtual time. */
+    private double delay() {
+        return account.delays().length == 0 ? 0 : (double) benchDelay().get("0.5");
     }
 
     /** Answers that the protocol or the schema does not allow. */
@@ -109,7 +126,7 @@ public final class Examination {
             parts.put(f, counts(counts));
             if (counts[0] > 0) return;
             Operation o = why.get(f);
-            trouble(Verdict.FAIL, "not one of " + (counts[1] + counts[2]) + " " + f + " requests succeeded; the first, " + load.tell(o) + ": " + load.error(o));
+            missed("not one of " + (counts[1] + counts[2]) + " " + f + " requests succeeded; the first, " + load.tell(o) + ": " + load.error(o));
         });
         stats.put("by-f", parts);
         results.put("stats", stats);
@@ -150,7 +167,7 @@ public final class Examination {
         results.put("availability", availability);
         if (enough) return;
         Operation first = history.operations().stream().filter(o -> !o.isOk()).findFirst().orElseThrow();
-        trouble(Verdict.FAIL, String.format(Locale.ROOT, "%.2f %% of the requests succeeded, %.2f %% were asked for; the first that did not, %s: %s", 100 * fraction,
+        missed(String.format(Locale.ROOT, "%.2f %% of the requests succeeded, %.2f %% were asked for; the first that did not, %s: %s", 100 * fraction,
                 100 * load.options.availability(), load.tell(first), load.error(first)));
     }
 

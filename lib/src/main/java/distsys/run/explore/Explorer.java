@@ -108,6 +108,13 @@ public final class Explorer<N extends Node<?>> {
             }
             explorer.stopped = "it could not go on";
             explorer.refused = new Failure(refused.getMessage());
+        } catch (OutOfMemoryError full) {
+            long states = explorer == null ? 0 : explorer.search.table.size();
+            explorer = null;                                        // lets go of the states
+            String advice = String.format(Locale.ROOT, "the memory was full after %,d states; explore fewer with .budget(%d)", states,
+                    Math.max(1, states / 4));
+            return new Explored<>(states, states, 0, words(program), Coverage.BOUNDED, "it could not go on", List.of(), new Failure(advice),
+                    null, null);
         }
         return explorer.result();
     }
@@ -183,6 +190,12 @@ public final class Explorer<N extends Node<?>> {
         return program.scope().words() + (program.within() == null ? "" : "; runs inside within(…)");
     }
 
+    /** The budget is looked at between levels, so the count of states can be well above it. */
+    private String usedUp() {
+        return String.format(Locale.ROOT, "its budget of %,d states was used up", scope.states())
+                + (search.table.size() > scope.states() * 3 / 2 ? " within a level, which it finished" : "");
+    }
+
     /** Decides before each level whether to go on. */
     private final class Watch implements Search.Progress {
 
@@ -194,7 +207,7 @@ public final class Explorer<N extends Node<?>> {
 
         @Override public boolean next(int level, long frontier) {
             if (anyBroken) stopped = "it stopped at the first violation";
-            else if (search.table.size() > scope.states()) stopped = String.format(Locale.ROOT, "its budget of %,d states was used up", scope.states());
+            else if (search.table.size() > scope.states()) stopped = usedUp();
             if (!stopped.isEmpty()) return false;
             depth = level;
             listener.level(level, search.states(), frontier);
@@ -314,7 +327,7 @@ public final class Explorer<N extends Node<?>> {
     private Explored<N> result() {
         var counts = new Explored.Counts(model.localCount(), model.envelopeCount(), model.placeCount(), model.calls, model.memoryCount(), search.table.bytes());
         StateSpace<N> space = space();
-        if (search.overflown()) stopped = String.format(Locale.ROOT, "its budget of %,d states was used up", scope.states());
+        if (search.overflown()) stopped = String.format(Locale.ROOT, "the next level would go far beyond its budget of %,d states", scope.states());
         Failure failure = refused != null ? refused : failure();
         if (stopped.isEmpty() && (failure != null || !brokenHandlers.isEmpty())) stopped = "it stopped at the first violation";
         boolean levels = search.complete() && stopped.isEmpty() && !isDepthReached();

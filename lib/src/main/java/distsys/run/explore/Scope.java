@@ -10,8 +10,11 @@ public final class Scope implements Cloneable {
     /** No limit, or for the clock: none. */
     public static final int ANY = -1;
 
-    /** Some hundred megabytes, and a few seconds. */
+    /** The default budget where the heap has 1.2 GB or more: some hundred megabytes, and a few seconds. */
     public static final long STATES = 3_000_000;
+
+    /** Bytes of heap per state of the budget: a state takes up to 100, a level may triple their number, and the notebook needs room. */
+    private static final long BYTES = 400;
 
     /** A network that loses and doubles nothing, and nodes that do not crash. */
     public static final Scope DEFAULT = new Scope();
@@ -23,11 +26,16 @@ public final class Scope implements Cloneable {
     private int cuts = ANY;
     private int clock = ANY;
     private int depth = ANY;
-    private long states = STATES;
+    private long states = fitting(Runtime.getRuntime().maxMemory());
     private int threads = Math.max(1, Math.min(2, Runtime.getRuntime().availableProcessors()));
     private int samples;
 
     private Scope() {}
+
+    /** The default budget for a heap of so many bytes, as a round number. */
+    static long fitting(long heap) {
+        return Math.clamp(heap / BYTES / 100_000 * 100_000, 100_000, STATES);
+    }
 
     private Scope copy() {
         try {

@@ -2,6 +2,7 @@ package distsys.trace.type;
 
 import distsys.trace.Canon;
 import distsys.trace.Operation;
+import distsys.trace.Shortened;
 import java.util.Objects;
 
 /**
@@ -59,8 +60,8 @@ public interface DataType {
         return !onlyLooks(o) && (o.output() == null || o.output().equals(o.input())) ? call : call + " → " + text(o.output());
     }
 
-    /** A value as a person would say it; what is absent is nil. */
+    /** A value as a person would say it; what is absent is nil, and the middle of a long one is left out. */
     static String text(Object value) {
-        return value == null ? "nil" : value instanceof String s && !s.isEmpty() ? s : Canon.text(value);
+        return Shortened.of(value == null ? "nil" : value instanceof String s && !s.isEmpty() ? s : Canon.text(value), 400);
     }
 }

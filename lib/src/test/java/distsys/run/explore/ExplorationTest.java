@@ -82,6 +82,12 @@ class ExplorationTest {
         assertEquals("after 2 steps: n0 receives Read from n2; 16 of 37", "after " + point.after() + " steps: " + point.step() + "; " + point.lost() + " of " + lost.states());
     }
 
+    @Test @DisplayName("has a default budget that fits the heap")
+    void fits() {
+        assertEquals(500_000, Scope.fitting(205L << 20));
+        assertEquals(Scope.STATES, Scope.fitting(Long.MAX_VALUE));
+    }
+
     @Test @DisplayName("that cannot see every state makes random runs, and says so")
     void sampled() {
         var adders = explore(1, Store::new).with(3, () -> new Adder(3)).always("nine in the end", s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() == 9).budget(1_000);
