@@ -12,7 +12,7 @@ from .paths import DESK
 from .process import with_any_file_name, without_java_options
 
 CHECKED = (".java", ".ipynb")
-FOLDER_ONLY = ("out", "cohort", "parallel", "layout", "students", "due", "late_days", "late", "share", "per_student")
+FOLDER_ONLY = ("out", "cohort", "parallel", "budget", "layout", "students", "due", "late_days", "late", "share", "per_student")
 PACKAGE = "distsys.judge.submissions"
 
 
@@ -30,6 +30,7 @@ def parser() -> argparse.ArgumentParser:
     group.add_argument("--out", help="where gradebook.csv, class.html and students/ go; without it FOLDER-graded")
     group.add_argument("--cohort", help="any words: they make the seeds that only you know")
     group.add_argument("--parallel", type=int, help="submissions at a time (2)")
+    group.add_argument("--budget", metavar="SECONDS", help="the time that one submission has for all of its checks (600)")
     group.add_argument("--layout", choices=("student", "assignment"), help="whose folders come first, where that cannot be told")
     group.add_argument("--students", metavar="FILE", help="who is in the class: a list, or the table that Canvas or Moodle gives out, which "
                                                           "comes back with the marks in it")

@@ -1,8 +1,8 @@
 """./course test: what a change can reach; --all adds the browser, and proves what was proven again in turn."""
 
 import json
-import os
 import re
+import shutil
 import subprocess
 import tempfile
 from dataclasses import dataclass, field
@@ -153,7 +153,7 @@ def reference_tests(tally: Tally, topics: set[str]) -> None:
         place = Path(folder) / "submitted"
         for identity in exercises:
             (place / identity).mkdir(parents=True)
-            os.symlink(SOLUTIONS / identity / f"{identity}.ipynb", place / identity / f"{identity}.ipynb")
+            shutil.copyfile(SOLUTIONS / identity / f"{identity}.ipynb", place / identity / f"{identity}.ipynb")
         graded = subprocess.run([jdk.find().java, "-Xmx1g", "-cp", library.JAR, "distsys.judge.submissions.GradeFolder", place, "--json"],
                                 capture_output=True, text=True, env=without_java_options())
     rows = {row["student"]: row for row in map(json.loads, filter(None, graded.stdout.splitlines()))}

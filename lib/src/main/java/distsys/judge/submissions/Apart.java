@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,11 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A process for one submission: its heap is capped, its output goes nowhere, and where the system allows it (Linux name spaces) it has
- * no network, sees no other process, and finds every file read-only. It ends with the grader or before.
+ * A process for one submission: its heap is capped, its output goes nowhere, and where the system allows it, it runs inside {@link Walls}.
+ * It ends with the grader or before.
  */
 final class Apart implements AutoCloseable {
 
@@ -29,22 +31,28 @@ final class Apart implements AutoCloseable {
      *
      * @param busy processor time: the JDK's own code, which nothing else bounds
      * @param idle looks, a second apart, at which it had done next to nothing since the last one: it waits
+     * @param whole for all calls of a submission together; the only one that is measured by the clock, so it is generous
      */
-    record Patience(Duration busy, int idle) {
-        static final Patience DEFAULT = new Patience(Duration.ofSeconds(30), 60);
+    record Patience(Duration busy, int idle, Duration whole) {
+        static final Patience DEFAULT = new Patience(Duration.ofSeconds(30), 60, Duration.ofMinutes(10));
         /** For the cells of a whole notebook, which bound themselves: see {@link Here}. */
-        static final Patience DEFINING = new Patience(Duration.ofSeconds(180), 180);
+        static final Patience DEFINING = new Patience(Duration.ofSeconds(180), 180, DEFAULT.whole);
+
+        Patience withWhole(Duration all) {
+            return new Patience(busy, idle, all);
+        }
+
+        /** After a call was ended: the same call will most likely come again for the next property. */
+        Patience worn() {
+            return new Patience(Duration.ofSeconds(Math.max(2, busy.toSeconds() / 10)), Math.max(2, idle / 10), whole);
+        }
     }
 
     private static final Duration LOOK = Duration.ofSeconds(1), NEXT_TO_NOTHING = Duration.ofMillis(20);
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    private static final List<String> WALLS = List.of("unshare", "--user", "--map-root-user", "--mount", "--net", "--pid", "--ipc",
-            "--fork", "--kill-child", "--mount-proc",
-            "sh", "-c", "for m in $(awk '{print $5}' /proc/self/mountinfo); do mount -o remount,bind,ro \"$m\" 2>/dev/null; done; "
-            + "if touch \"$0\" 2>/dev/null; then exit 71; fi; exec \"$@\"");
-
-    private static Path agent, witness;
-    private static Boolean walled;
+    private static Path agent;
+    private static Walls walls;
 
     private final Process process;
     private final Wire wire;
@@ -54,18 +62,28 @@ final class Apart implements AutoCloseable {
     /** Which wait this is. */
     private volatile int waits;
     private volatile String cut = "";
+    /** Of the submission that it works for now; null if none. */
+    private volatile Allowance allowance;
+    /** Nanoseconds of the waits that are over, and when the current one began. */
+    private volatile long waited, since;
 
     private Apart(Process process) {
         this.process = process;
         var said = new FilterInputStream(process.getInputStream()) {
             @Override public int read(byte[] into, int from, int most) throws IOException {
                 waits++;
+                since = System.nanoTime();
                 waiting = true;
+                int count;
                 try {
-                    return super.read(into, from, most);
+                    count = super.read(into, from, most);
                 } finally {
                     waiting = false;
+                    waited += System.nanoTime() - since;
                 }
+                Allowance charged = allowance;
+                if (charged != null) charged.received(Math.max(0, count));
+                return isSpent(charged) ? -1 : count;
             }
         };
         wire = Wire.ofGrader(new DataInputStream(new BufferedInputStream(said, 1 << 14)),
@@ -82,8 +100,14 @@ final class Apart implements AutoCloseable {
     private void watch() throws InterruptedException {
         int wait = -1, idle = 0;
         Duration atFirst = Duration.ZERO, before = Duration.ZERO;
-        while (true) {
+        for (long counted = 0; ; ) {
             Thread.sleep(LOOK);
+            long all = waited + (waiting ? System.nanoTime() - since : 0);
+            Allowance charged = allowance;
+            // No more than a look's time: a laptop may have slept in between.
+            if (charged != null) charged.waited(Math.clamp(all - counted, 0, LOOK.toNanos()));
+            counted = all;
+            if (isSpent(charged)) return;
             Duration now = worked();
             if (!waiting || wait != waits) {
                 wait = waits;
@@ -103,6 +127,14 @@ final class Apart implements AutoCloseable {
         }
     }
 
+    /** Ends the process if its submission is past a limit. */
+    private boolean isSpent(Allowance charged) {
+        if (charged == null || charged.spent().isEmpty()) return false;
+        cut = "was ended: the submission " + charged.spent() + ".";
+        process.destroyForcibly();
+        return true;
+    }
+
     /** The processor time it has had. */
     private Duration worked() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
@@ -111,11 +143,7 @@ final class Apart implements AutoCloseable {
 
     /** @param main what runs in it: {@link Child} or {@link Compiler} */
     static Apart start(Class<?> main) throws IOException {
-        var command = new ArrayList<String>();
-        if (hasWalls()) {
-            command.addAll(WALLS);
-            command.add(witness().toString());
-        }
+        var command = new ArrayList<>(walls().prefix());
         command.addAll(java());
         command.add(main.getName());
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -128,44 +156,25 @@ final class Apart implements AutoCloseable {
             // told below
         }
         apart.close();
-        throw new IOException("the process for a submission did not start: " + String.join(" ", command.subList(0, command.size() - 2)));
+        throw new IOException("the process for a submission did not start: " + String.join(" ", java()));
     }
 
     private static List<String> java() throws IOException {
-        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-Xss2m", "-XX:+UseSerialGC",
+        return List.of(JAVA.toString(), "-Xmx256m", "-Xss2m", "-XX:+UseSerialGC",
                 "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xshare:auto", "-Djava.awt.headless=true",
                 "-Duser.language=en", "-Duser.timezone=UTC", "-Dfile.encoding=UTF-8", "-ea:distsys...", "-ea:REPL...",
-                "-javaagent:" + agent(), "-cp", System.getProperty("java.class.path"));
+                "-javaagent:" + agent(), "-cp",
+                Walls.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
     }
 
     /** Whether this system can wall a process in. */
-    static synchronized boolean hasWalls() {
-        if (walled == null) walled = works();
-        return walled;
+    static boolean hasWalls() throws IOException {
+        return walls().exist();
     }
 
-    private static boolean works() {
-        try {
-            var command = new ArrayList<>(WALLS);
-            command.add(witness().toString());
-            command.add("true");
-            Process p = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-            return p.waitFor(20, TimeUnit.SECONDS) && p.exitValue() == 0;
-        } catch (IOException unavailable) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** A file that must not be writable from inside. */
-    private static synchronized Path witness() throws IOException {
-        if (witness == null) {
-            witness = Files.createTempFile("distsys-witness", "");
-            witness.toFile().deleteOnExit();
-        }
-        return witness;
+    private static synchronized Walls walls() throws IOException {
+        if (walls == null) walls = Walls.around(JAVA, agent());
+        return walls;
     }
 
     /** The jar that names the agent which counts steps: the library's own, or a stand-in where the library is a folder of classes. */
@@ -191,9 +200,24 @@ final class Apart implements AutoCloseable {
         this.patience = patience;
     }
 
+    /** Whose limits count from now on; null for nobody's. */
+    void charge(Allowance submission) {
+        allowance = submission;
+    }
+
     /** What the call did that the watchdog ended, and the process with it; empty if it ended none. */
     String cut() {
         return cut;
+    }
+
+    /** The same, also if its {@link Sentry} has ended it. To be called when the line was closed. */
+    String whyEnded() {
+        try {
+            return cut.isEmpty() && process.waitFor(10, TimeUnit.SECONDS) ? Sentry.reason(process.exitValue()) : cut;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return cut;
+        }
     }
 
     @Override public void close() {

@@ -26,8 +26,6 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;
@@ -90,25 +88,27 @@ public final class Child {
         var out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 14));
         var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 14));
         // What a submission prints is nobody's business here: a number on stdout is no mark.
-        System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        Silence silence = Silence.install();
         System.setIn(java.io.InputStream.nullInputStream());
-        new Child(Wire.ofLearner(in, out)).serve();
+        new Child(Wire.ofLearner(in, out)).serve(silence);
         Runtime.getRuntime().halt(0);               // whatever threads a submission left running
     }
 
-    private void serve() throws IOException {
+    private void serve(Silence silence) throws IOException {
         wire.out().writeInt(READY);
         wire.flush();
         Steps.Meter meter = Steps.meter();
         meter.stayAwake(true);
         if (!define()) return;
+        Sentry sentry = Sentry.post();
         boolean begun = false;
         Method[] methods = methods(exercise.type());
         while (true) {
             wire.flush();
             int call = wire.in().read();
             if (call < 0) return;
+            sentry.call();
+            silence.call();
             switch (call) {
                 case PROPERTY -> {
                     if (begun) meter.end();
@@ -270,7 +270,7 @@ public final class Child {
         try {
             Object value = code.run();
             if (subject != null && defined && threads.getTotalStartedThreadCount() > started) {
-                throw LearnersFault.startsThread(call, "");
+                throw LearnersFault.startsThread(call, " or a process");
             }
             defined = subject != null;
             doing = LocalSubject.reading(call);

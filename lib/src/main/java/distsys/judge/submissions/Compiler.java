@@ -10,8 +10,6 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +43,10 @@ final class Compiler {
      * @param submission where what is compiled is loaded and run
      * @throws LearnersFault if there is no class that can be used
      */
-    static Compiled compile(String exercise, String name, Work work, There.Line submission) throws IOException {
+    static Compiled compile(String exercise, String name, Work work, There.Line submission, Allowance allowance) throws IOException {
         Compiler waiting = WAITING.pollLast(), compiler = waiting == null ? new Compiler(Apart.start(Compiler.class)) : waiting;
         boolean good = false;
+        compiler.process.charge(allowance);
         try {
             Compiled compiled = compiler.ask(exercise, name, work, submission);
             good = true;
@@ -56,7 +55,8 @@ final class Compiler {
             good = fault.reason() == LearnersFault.Reason.UNUSABLE;
             throw fault;
         } finally {
-            if (good && ++compiler.served < MOST) WAITING.addLast(compiler); else compiler.process.close();
+            compiler.process.charge(null);
+            if (good && allowance.spent().isEmpty() && ++compiler.served < MOST) WAITING.addLast(compiler); else compiler.process.close();
         }
     }
 
@@ -118,8 +118,7 @@ final class Compiler {
     public static void main(String[] args) throws IOException {
         var out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 14));
         var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 14));
-        System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        Silence.install();
         Wire wire = Wire.ofGrader(in, out);
         out.writeInt(Child.READY);
         for (wire.flush(); ; wire.flush()) {
@@ -144,7 +143,9 @@ final class Compiler {
             for (String note : notes) wire.string(note);
             tell(wire, definitions.sources().origins());
         } catch (RuntimeException | Error thrown) {
-            LearnersFault fault = LearnersFault.of("the class", thrown);
+            // None of the learner's code runs here, so it is the compiler that has overflowed its stack.
+            LearnersFault fault = thrown instanceof StackOverflowError
+                    ? LearnersFault.told(LearnersFault.Reason.ENDLESS, Definitions.TOO_DEEP) : LearnersFault.of("the class", thrown);
             wire.out().writeByte(FAULT);
             wire.out().writeByte(fault.reason().ordinal());
             wire.string(fault.getMessage());

@@ -32,6 +32,8 @@ import jdk.jshell.TypeDeclSnippet;
  */
 final class Definitions implements AutoCloseable {
 
+    static final String TOO_DEEP = "The compiler gave up on the code: is an expression nested thousands deep, or a constant huge?";
+
     /** A line for the kernel. What begins with a percent sign and a number goes on with the line before: it is Java. */
     private static final Pattern MAGIC = Pattern.compile("(?m)^[ \\t]*%{1,2}[A-Za-z_].*$");
     /** Checks and questions are no part of an answer, and others are made of it now. */
@@ -52,6 +54,8 @@ final class Definitions implements AutoCloseable {
     /** Whether these are files, not the cells of a notebook. */
     private final boolean files;
     private String leftover = "";
+    /** Whether the compiler has crashed on some piece. */
+    private boolean gaveUp;
 
     private Definitions(Engine engine, boolean files) {
         this.engine = engine;
@@ -216,6 +220,7 @@ final class Definitions implements AutoCloseable {
                         || event.status() == Snippet.Status.RECOVERABLE_NOT_DEFINED) return State.WAITS;
             }
         } catch (RuntimeException | LinkageError | StackOverflowError | InternalError e) {       // the last one: javac has given up
+            gaveUp = true;
             notes.add("a cell could not be defined (" + e.getClass().getSimpleName() + "): “" + head(source) + "”");
         }
         return State.DONE;
@@ -268,6 +273,7 @@ final class Definitions implements AutoCloseable {
         String name = outer(path);
         if (!files) replay(path, name);
         Snippet last = last(name);
+        if (last == null && gaveUp) throw LearnersFault.unusable(TOO_DEEP);
         if (last == null) {
             throw LearnersFault.unusable(files ? "There is no class " + name + ": was it renamed, or its file left out?"
                     : "The notebook has no class " + name + ": was its cell deleted, or the class renamed?");

@@ -11,14 +11,17 @@ import distsys.judge.submissions.Roster.Row;
 import distsys.trace.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -32,6 +35,8 @@ public final class GradeFolder {
     private static final int NOT_ALL = 1, WRONG_USE = 64, OUR_FAULT = 70;
     /** Writing the pages that follow the run takes one part of the time in so many. */
     private static final int PARTS = 20;
+    /** How often the terminal and the class page say who is still running. */
+    private static final Duration REMINDER = Duration.ofSeconds(30);
 
     private final GradeOrder order;
     private final Store store;
@@ -41,6 +46,9 @@ public final class GradeFolder {
     private final List<String> absent, strangers;
     /** What is known without looking into the folder again. */
     private final Map<Task, Result> results = new ConcurrentHashMap<>();
+    /** When each hand-in began that is being graded now, by {@link System#nanoTime()}. */
+    private final Map<Task, Long> running = new ConcurrentHashMap<>();
+    private final boolean walled = Apart.hasWalls();
     private List<String> notes = List.of();
     private int done;
     private long pagesDue = System.nanoTime();
@@ -54,7 +62,12 @@ public final class GradeFolder {
         Roster roster = order.roster();
         absent = roster == null ? List.of() : roster.absent(handIns.students());
         strangers = roster == null ? List.of() : roster.strangers(handIns.students());
-        System.err.println("grade: " + handIns.students().size() + " students; read as " + inbox.told());
+        say("grade: " + Plural.of(handIns.students().size(), "student") + "; read as " + inbox.told());
+    }
+
+    /** One line, whatever students have called their folders. */
+    private static void say(String line) {
+        System.err.println(line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?"));
     }
 
     /** Takes the words of {@link GradeOrder#of}. Ends with 1 if something was not graded, with 70 if a grader failed. */
@@ -82,18 +95,18 @@ public final class GradeFolder {
     }
 
     private List<Graded> run() throws IOException, InterruptedException {
-        if (!Apart.hasWalls()) {
-            System.err.println("grade: this system has no name spaces for us: submissions can reach the network and write files. Use a "
-                    + "container.");
-        }
-        handIns.ungraded().forEach((place, why) -> System.err.println("grade: not graded: " + place + ": " + why));
-        for (String student : strangers) System.err.println("grade: not in the list of students: " + student);
+        if (!walled) say("grade: " + Walls.MISSING);
+        handIns.ungraded().forEach((place, why) -> say("grade: not graded: " + place + ": " + why));
+        for (String student : strangers) say("grade: not in the list of students: " + student);
         List<Task> asked = handIns.tasks().stream().filter(handIns::isAsked).toList();
         List<Task> own = IntStream.range(0, asked.size()).filter(order.share()::has).mapToObj(asked::get).toList();
-        try (var pool = Executors.newFixedThreadPool(order.parallel())) {
+        try (var clock = Executors.newSingleThreadScheduledExecutor(); var pool = Executors.newFixedThreadPool(order.parallel())) {
+            clock.scheduleWithFixedDelay(() -> remind(own.size()), REMINDER.toSeconds(), REMINDER.toSeconds(), TimeUnit.SECONDS);
             var waiting = new ArrayList<Future<?>>();
             for (Task task : own) waiting.add(pool.submit(() -> {
+                running.put(task, System.nanoTime());
                 Result result = once(task);
+                running.remove(task);
                 tell(task, result, own.size());
                 return null;
             }));
@@ -107,7 +120,8 @@ public final class GradeFolder {
                 if (g.result() != null && handIns.isAsked(g.task())) System.out.println(JSON.writeValueAsString(g.result().row()));
             }
         }
-        for (String note : notes) System.err.println("grade: " + note);
+        for (String note : notes) say("grade: " + note);
+        if (!ended().isEmpty()) say("grade: " + Plural.of(ended().size(), "submission") + " had to be ended; class.html says which and why");
         long missing = handIns.ungraded().values().stream().filter(why -> !why.equals(HandIns.WRITTEN)).count();
         System.err.println("grade: " + (missing == 0 ? "" : Plural.of(missing, "file") + " could not be graded; ") + "open "
                 + order.out().resolve("class.html") + " for the class, " + order.out().resolve("gradebook.csv") + " for the marks");
@@ -116,12 +130,43 @@ public final class GradeFolder {
 
     private synchronized void tell(Task task, Result result, int all) throws IOException {
         results.put(task, result.brief());
-        System.err.println(++done + "/" + all + "  " + result.student() + "  " + result.exercise() + "  "
-                + (result.verdict() == Verdict.FAULT ? "grader fault" : result.points() + "/" + result.outOf()));
+        say(++done + "/" + all + "  " + result.student() + "  " + result.exercise() + "  "
+                + (result.verdict() == Verdict.FAULT ? "grader fault" : result.points() + "/" + result.outOf())
+                + (result.ended().isEmpty() ? "" : "  " + Allowance.ENDED + result.ended()));
+        follow(all);
+    }
+
+    private synchronized void remind(int all) {
+        for (String line : slow()) say("grade: still running: " + line);
+        try {
+            follow(all);
+        } catch (IOException unwritable) {
+            // the next result writes the same files, and fails in its place
+        }
+    }
+
+    /** The hand-ins that have been running for longer than most do. */
+    private List<String> slow() {
+        var lines = new TreeSet<String>();
+        running.forEach((task, began) -> {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
+            if (seconds >= REMINDER.toSeconds() / 2) lines.add(task.student() + ", " + task.exercise().id() + ", for " + seconds + " s");
+        });
+        return List.copyOf(lines);
+    }
+
+    private List<String> ended() {
+        return results.values().stream().filter(result -> !result.ended().isEmpty())
+                .map(result -> result.student() + ", " + result.exercise() + ": it " + result.ended()).sorted().toList();
+    }
+
+    /** Brings the gradebook and the class page up to date, unless that was done a moment ago. */
+    private void follow(int all) throws IOException {
         long now = System.nanoTime();
         // Those who share the work would write each other's pages.
         if (done == all || !order.share().equals(Share.ALL) || now < pagesDue) return;
-        book(marks(look(false))).follow(done + " of " + all + " hand-ins are graded.");
+        book(marks(look(false))).follow(done + " of " + all + " hand-ins are graded."
+                + (slow().isEmpty() ? "" : " Still running: " + String.join("; ", slow()) + "."));
         pagesDue = System.nanoTime() + PARTS * (System.nanoTime() - now);
     }
 
@@ -151,7 +196,7 @@ public final class GradeFolder {
             Result result = results.get(task);
             if (result == null && (again || !isAsked)) {
                 Result kept = store.read(task);
-                boolean stands = kept != null && (isAsked ? Store.isGood(kept, key(task))
+                boolean stands = kept != null && (isAsked ? isGood(kept, key(task))
                         : kept.work() == null || kept.work().equals(Store.work(task)));
                 if (stands) results.put(task, result = kept.brief());
             }
@@ -166,6 +211,7 @@ public final class GradeFolder {
 
     private Gradebook book(Marks marks) {
         return new Gradebook(order.out(), store, marks).withProblems(handIns.problems()).withNames(order.roster())
+                .withWarning(walled ? "" : Walls.MISSING).with("Ended by the grader", ended())
                 .with("Not graded", handIns.ungraded().entrySet().stream().map(e -> e.getKey() + ": " + e.getValue()).toList())
                 .with("Nothing handed in", absent).with("Not in the list of students", strangers);
     }
@@ -173,10 +219,21 @@ public final class GradeFolder {
     private Result once(Task task) throws IOException {
         String key = key(task);
         Result kept = store.read(task);
-        if (Store.isGood(kept, key)) return kept;
-        Result result = graded(task, key);
+        if (isGood(kept, key)) return kept;
+        Result result;
+        try {
+            result = graded(task, key);
+        } catch (RuntimeException | Error ours) {
+            result = Result.fault(key, task, ours);                 // the others are graded all the same
+        }
         store.write(task, result);
         return result;
+    }
+
+    /** A submission that ran out of time is graded again if the budget is another one now. */
+    private boolean isGood(Result kept, String key) {
+        return Store.isGood(kept, key)
+                && (!kept.ended().contains("budget") || kept.ended().equals(Allowance.overdue(order.patience().whole())));
     }
 
     private String key(Task task) throws IOException {

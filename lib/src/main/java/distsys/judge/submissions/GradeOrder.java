@@ -4,6 +4,7 @@ import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Scope;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +63,7 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
         Share share = Share.ALL;
         Roster roster = null;
         Instant common = null;
+        Apart.Patience patience = Apart.Patience.DEFAULT;
         var single = new HashMap<String, Instant>();
         var asked = new ArrayList<String>();
         for (int i = 0; i < words.length; i++) {
@@ -85,6 +87,7 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
                 case "--out" -> out = Path.of(value);
                 case "--cohort" -> cohort = value;
                 case "--parallel" -> parallel = Math.clamp(number(word, value), 1, 16);
+                case "--budget" -> patience = patience.withWhole(Duration.ofSeconds(Math.max(1, number(word, value))));
                 case "--exercise" -> asked.add(Exercises.named(value).id());
                 case "--layout" -> layout = layout(value);
                 case "--share" -> share = Share.of(value);
@@ -109,7 +112,7 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
         }
         var deadlines = new Deadlines(Map.copyOf(single), common, free, percent);
         return new GradeOrder(folder, out, cohort == null ? Scope.OPEN_COHORT : cohort(cohort), perStudent, parallel, json,
-                List.copyOf(asked), layout, share, roster, deadlines, Apart.Patience.DEFAULT, Integer.MAX_VALUE);
+                List.copyOf(asked), layout, share, roster, deadlines, patience, Integer.MAX_VALUE);
     }
 
     private static int number(String option, String value) {

@@ -10,6 +10,8 @@ import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,15 +38,24 @@ final class Gradebook {
     private final Path out;
     private final Store store;
     private final Marks marks;
+    /** By student, the name of their files in {@code students/}. */
+    private final Map<String, String> files = new HashMap<>();
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private Map<String, List<String>> problems = Map.of();
     /** Null if nobody said who is in the class. */
     private Roster roster;
+    private String warning = "";
 
     Gradebook(Path out, Store store, Marks marks) {
         this.out = out;
         this.store = store;
         this.marks = marks;
+        var taken = new HashSet<String>();
+        for (String student : marks.students()) {
+            // On the disks of macOS and Windows, Kim.html and kim.html are one file, which would go back to the wrong student.
+            String file = Store.safe(student);
+            files.put(student, taken.add(file.toLowerCase(Locale.ROOT)) ? file : file + "-" + Store.digest(student).substring(0, 8));
+        }
     }
 
     /** What of a student's was not graded, and why: it stands on the student's page. */
@@ -56,6 +67,12 @@ final class Gradebook {
     /** With a list of the class, every student goes by the name in that list. @param students null if there is none */
     Gradebook withNames(Roster students) {
         roster = students;
+        return this;
+    }
+
+    /** For the top of the class's page; empty for none. */
+    Gradebook withWarning(String text) {
+        warning = text;
         return this;
     }
 
@@ -89,8 +106,8 @@ final class Gradebook {
         Files.createDirectories(out.resolve("students"));
         for (String student : marks.students()) {
             SortedMap<String, Mark> own = marks.of(student);
-            whole("students/" + Store.safe(student) + ".html", page(student, own));
-            if (!own.isEmpty()) whole("students/" + Store.safe(student) + ".json", Platforms.gradescope(own.values()));
+            whole("students/" + files.get(student) + ".html", page(student, own));
+            if (!own.isEmpty()) whole("students/" + files.get(student) + ".json", Platforms.gradescope(own.values()));
         }
         follow("");
     }
@@ -109,7 +126,7 @@ final class Gradebook {
         for (String student : byName(marks.students())) {
             var line = new ArrayList<>(List.of(Platforms.text(name(student))));
             for (String id : marks.exercises()) line.add(marks.of(student).containsKey(id) ? marks.of(student).get(id).text() : "");
-            line.add(marks.total(student));
+            line.add(marks.of(student).isEmpty() && problems.containsKey(student) ? Marks.UNREAD : marks.total(student));
             if (roster != null) line.add(marks.isAbsent(student) ? "" : Platforms.text(student));
             table.add(line);
         }
@@ -142,6 +159,7 @@ final class Gradebook {
 
     private String classPage(String progress) {
         var out = new StringBuilder(HEAD.formatted(progress.isEmpty() ? "" : AGAIN, "The class", "The class"));
+        if (!warning.isEmpty()) out.append("<p class='card' role='alert'><b>Warning.</b> ").append(escape(warning)).append("</p>");
         if (!progress.isEmpty()) out.append("<p>").append(escape(progress)).append("</p>");
         for (String id : marks.exercises()) exercise(out, marks.forExercise(id));
         lists.forEach((title, lines) -> {
@@ -166,7 +184,7 @@ final class Gradebook {
         byName(all.keySet()).forEach(student -> {
             Mark mark = all.get(student);
             if (mark.result() == null) return;
-            out.append("<tr><td><a href='students/").append(escape(Store.safe(student))).append(".html'>").append(escape(name(student)))
+            out.append("<tr><td><a href='students/").append(escape(files.get(student))).append(".html'>").append(escape(name(student)))
                     .append("</a></td><td class='n'>")
                     .append(mark.state().isEmpty() ? mark.text() + " / " + mark.result().outOf() : mark.state())
                     .append("</td><td>").append(escape(mark.result().why()))

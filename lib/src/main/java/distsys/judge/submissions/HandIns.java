@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +37,13 @@ final class HandIns {
         }
         var files = new HashSet<String>();
         for (Submission s : inbox.submissions()) take(s, usual, files);
+        Set<String> read = Set.copyOf(students());
+        for (Inbox.Refusal refusal : inbox.refusals()) {
+            problems.computeIfAbsent(refusal.student(), _ -> new ArrayList<>()).add(refusal.place() + ": " + ungraded.get(refusal.place()));
+            Set<String> ids = missing.computeIfAbsent(refusal.student(), _ -> new TreeSet<>());
+            if (!refusal.assignment().isEmpty()) ids.add(refusal.assignment());
+            else if (usual.size() == 1 && !read.contains(refusal.student())) ids.addAll(usual.keySet());
+        }
     }
 
     private void take(Submission s, Map<String, Map<String, Integer>> usual, Set<String> files) {
@@ -55,7 +63,7 @@ final class HandIns {
                     .orElse(Exercises.named(id).answer());
             String file = Store.safe(s.student() + "--" + s.assignment()) + "--" + id;
             tasks.add(new Task(s, Exercises.named(id), work.answers().getOrDefault(id, common),
-                    files.add(file) ? file : file + "-" + Store.digest(s.place()).substring(0, 8)));
+                    files.add(file.toLowerCase(Locale.ROOT)) ? file : file + "-" + Store.digest(s.place()).substring(0, 8)));
         }
     }
 

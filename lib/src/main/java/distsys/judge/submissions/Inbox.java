@@ -1,11 +1,13 @@
 package distsys.judge.submissions;
 
+import distsys.trace.Plural;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -40,11 +42,20 @@ final class Inbox {
     /** nbgrader puts it beside what a student has handed in. */
     private static final String TIME = "timestamp.txt";
 
+    /** So many of one student's files that are refused for the same reason are named. */
+    private static final int NAMED = 3;
+
+    /** Something of a student's that is no submission. @param assignment the exercise that its place names; empty if it names none */
+    record Refusal(String student, String assignment, String place) {}
+
     private record Project(String student, String assignment, String place, Instant at, JavaFiles files) {}
 
     private final Path folder;
     private final List<Found> found = new ArrayList<>();
     private final Map<String, String> refused = new TreeMap<>();
+    /** What {@link #refused} holds, with what its place tells. */
+    private final List<Found> unread = new ArrayList<>();
+    private final List<Refusal> refusals = new ArrayList<>();
     private final List<Submission> submissions = new ArrayList<>();
     private Layout layout;
 
@@ -58,10 +69,11 @@ final class Inbox {
 
     /** @param layout null if it is to be found out @throws IllegalArgumentException if it cannot be */
     static Inbox read(Path folder, Layout layout) throws IOException {
-        var inbox = new Inbox(folder);
-        inbox.take(folder, List.of());
+        var inbox = new Inbox(folder.toRealPath());                 // the instructor's own link is followed
+        inbox.take(inbox.folder, List.of());
         inbox.layout = layout == null ? Layout.of(inbox.found) : layout;
         inbox.sort();
+        inbox.attribute();
         return inbox;
     }
 
@@ -72,6 +84,11 @@ final class Inbox {
     /** What is no submission, by its place, and why. */
     Map<String, String> refused() {
         return refused;
+    }
+
+    /** Those of {@link #refused()} whose student is known. */
+    List<Refusal> refusals() {
+        return refusals;
     }
 
     /** How the folder was read, in one line. */
@@ -95,6 +112,33 @@ final class Inbox {
             submissions.add(new Submission(p.student(), p.assignment(), p.place(), p.at(), p.files().read(p.assignment())));
         }
         submissions.sort(Comparator.comparing(Submission::place));
+    }
+
+    /** Finds out whose each refused file is. Of ten thousand data files a few are named, and the others are counted. */
+    private void attribute() {
+        var alike = new LinkedHashMap<List<String>, List<Refusal>>();
+        for (Found f : unread) {
+            if (!layout.knowsStudent(f)) continue;
+            var refusal = new Refusal(layout.student(f), f.assignment(), f.place());
+            alike.computeIfAbsent(List.of(refusal.student(), f.assignment(), refused.get(f.place())), _ -> new ArrayList<>()).add(refusal);
+        }
+        for (List<Refusal> all : alike.values()) {
+            refusals.addAll(all.subList(0, Math.min(NAMED, all.size())));
+            if (all.size() <= NAMED) continue;
+            all.subList(NAMED, all.size()).forEach(more -> refused.remove(more.place()));
+            refused.merge(all.get(NAMED - 1).place(), "; the same goes for " + Plural.of(all.size() - NAMED, "more file"), String::concat);
+        }
+    }
+
+    private void refuse(List<String> parts, String place, String why) {
+        if (refused.put(place, why) == null) unread.add(Found.at(parts, place, Instant.MIN, null, null));
+    }
+
+    /** The folders on the way to it, and its own name. */
+    private static List<String> parts(Path file, Path root, List<String> above) {
+        var parts = new ArrayList<>(above);
+        root.relativize(file).forEach(part -> parts.add(Normalizer.normalize(part.toString().replace("/", ""), Normalizer.Form.NFC)));
+        return parts;
     }
 
     /** Canvas knows better than the file, which is as old as the archive it came in. */
@@ -131,12 +175,13 @@ final class Inbox {
             }
 
             @Override public FileVisitResult visitFileFailed(Path file, IOException why) {
-                refused.put(named(file, above), why instanceof AccessDeniedException ? "it may not be read" : "it cannot be read");
+                refuse(parts(file, root, above), named(file, above),
+                        why instanceof AccessDeniedException ? "it may not be read" : "it cannot be read");
                 return FileVisitResult.CONTINUE;
             }
 
             @Override public FileVisitResult postVisitDirectory(Path dir, IOException why) {
-                if (isStudents(dir) && files.size() == before) refused.put(named(dir, above), "the folder is empty");
+                if (isStudents(dir) && files.size() == before) refuse(parts(dir, root, above), named(dir, above), "the folder is empty");
                 return FileVisitResult.CONTINUE;
             }
 
@@ -149,35 +194,36 @@ final class Inbox {
     }
 
     private void take(Path file, Path root, List<String> above) throws IOException {
-        var parts = new ArrayList<>(above);
-        root.relativize(file).forEach(part -> parts.add(Normalizer.normalize(part.toString().replace("/", ""), Normalizer.Form.NFC)));
+        List<String> parts = parts(file, root, above);
         String last = parts.removeLast(), place = named(file, above);
         boolean isSavedByABrowser = last.matches("(?i).*\\.ipynb\\.(txt|json)");
         if (isSavedByABrowser) last = last.substring(0, last.lastIndexOf('.'));
         String kind = last.contains(".") ? last.substring(last.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT) : "";
         parts.add(kind.isEmpty() ? last : last.substring(0, last.length() - kind.length() - 1));
-        if (!Files.isRegularFile(file)) {
-            refused.put(place, "it is a link that leads nowhere, or no file");
+        if (Files.isSymbolicLink(file)) {
+            refuse(parts, place, "it is a link, and links are not followed");
+        } else if (!Files.isRegularFile(file)) {
+            refuse(parts, place, "it is not a regular file");
         } else if (!Files.isReadable(file)) {
-            refused.put(place, "it may not be read");
+            refuse(parts, place, "it may not be read");
         } else if (kind.equals("zip") || kind.equals("ipynb") && isArchive(file)) {
             archive(file, parts, place, above);
         } else if (kind.equals("ipynb")) {
             found.add(Found.at(parts, place, handedIn(file), Notebook.read(file), null));
         } else if (kind.equals("java")) {
-            if (Files.size(file) > Work.MOST) refused.put(place, Work.TOO_LARGE);
+            if (Files.size(file) > Work.MOST_CODE) refuse(parts, place, Work.TOO_MUCH_CODE);
             else if (JavaFiles.holdsClasses(file)) {
                 found.add(Found.at(parts, place, handedIn(file), null, JavaFiles.text(Files.readAllBytes(file))));
             }
         } else if (!COMPANIONS.contains(kind) && !name(file).equals(TIME)) {
-            refused.put(place, "it is no notebook, no Java file and no .zip");
+            refuse(parts, place, "it is no notebook, no Java file and no .zip");
         }
     }
 
     /** As nbgrader has noted it, else when the file was last changed. */
     private static Instant handedIn(Path file) throws IOException {
         Path beside = file.resolveSibling(TIME);
-        if (Files.isRegularFile(beside)) {
+        if (Files.isRegularFile(beside, LinkOption.NOFOLLOW_LINKS) && Files.size(beside) < Work.MOST_CODE) {
             try {
                 return Deadlines.time(Files.readString(beside));
             } catch (IOException | IllegalArgumentException unreadable) {
@@ -208,13 +254,16 @@ final class Inbox {
 
     private void archive(Path file, List<String> parts, String place, List<String> above) {
         if (above.size() > DEEPEST) {
-            refused.put(place, "it lies in archives within archives");
+            refuse(parts, place, "it lies in archives within archives");
             return;
         }
         try (FileSystem zip = FileSystems.newFileSystem(file, Map.of())) {
             take(zip.getPath("/"), parts);
         } catch (IOException | RuntimeException unreadable) {
-            refused.put(place, "the archive cannot be read: was the upload cut off?");
+            // The JDK's words for such a name: initCEN in jdk/nio/zipfs/ZipFileSystem.java.
+            boolean escapes = String.valueOf(unreadable.getMessage()).contains("'..' element");
+            refuse(parts, place, escapes ? "a name in the archive has “.” or “..” in its path, so it could lead outside of the archive"
+                    : "the archive cannot be read: was the upload cut off?");
         }
     }
 

@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -74,12 +75,14 @@ final class JavaFiles {
     Work read(String assignment) {
         if (!problem.isEmpty()) return Work.broken(problem, true);
         if (sources.stream().allMatch(String::isBlank)) return Work.broken(Work.EMPTY, true);
-        var task = (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(null, null, _ -> { }, List.of(), null,
+        if (sources.stream().mapToLong(String::length).sum() > Work.MOST_CODE) return Work.broken(Work.TOO_MUCH_CODE, true);
+        // Without a writer, javac prints a stack trace on the instructor's terminal when it gives up.
+        var task = (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(Writer.nullWriter(), null, _ -> { }, List.of(), null,
                 sources.stream().map(Source::new).toList());
         var units = new ArrayList<CompilationUnitTree>();
         try {
             task.parse().forEach(units::add);
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException | StackOverflowError unreadable) {
             return new Work(sources, Work.handedIn(sources), "", true);         // JShell will say what is wrong with it
         }
         var types = new ArrayList<Type>();

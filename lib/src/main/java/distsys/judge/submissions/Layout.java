@@ -35,6 +35,11 @@ record Layout(int wrappers, boolean assignment) {
         return file.student().isEmpty() ? file.parts().get(Math.min(at(), file.parts().size() - 1)) : file.student();
     }
 
+    /** Whether it is deep enough to be a student's, and not an assignment's folder or a file beside those. */
+    boolean knowsStudent(Found file) {
+        return !file.student().isEmpty() || file.parts().size() > at() && Found.exercise(student(file)).isEmpty();
+    }
+
     private int at() {
         return wrappers + (assignment ? 1 : 0);
     }

@@ -234,9 +234,9 @@ final class Platforms {
         return out.toString();
     }
 
-    /** A name that begins like a formula, made safe for a spreadsheet. */
+    /** A name that begins like a formula, made safe for a spreadsheet: https://owasp.org/www-community/attacks/CSV_Injection. */
     static String text(String text) {
-        return text.matches("(?s)^[=+@-].+") ? "'" + text : text;
+        return text.matches("(?s)^[=+@\t\r-].+") ? "'" + text : text;
     }
 
     private static String quoted(String text) {

@@ -38,8 +38,11 @@ final class RemoteSubject<T> implements Subject<T> {
     private final Method[] methods;
     private final String name;
     private final Work work;
-    private final Apart.Patience patience;
+    private final Allowance allowance;
+    private Apart.Patience patience;
     private final List<String> notes = new ArrayList<>();
+    /** Why a call was first ended from outside; empty if none was. */
+    private String cut = "";
     private Apart apart;
     private Wire wire;
     /** The lists that methods of the answer returned: what the learner's code changes there is changed here. */
@@ -53,6 +56,7 @@ final class RemoteSubject<T> implements Subject<T> {
         this.name = name;
         this.work = work;
         this.patience = patience;
+        allowance = new Allowance(patience.whole());
         methods = Child.methods(type);
     }
 
@@ -65,6 +69,7 @@ final class RemoteSubject<T> implements Subject<T> {
 
     private void begin(Apart fresh) {
         apart = fresh;
+        apart.charge(allowance);
         wire = fresh.wire();
         given.clear();
         ended = false;
@@ -75,7 +80,7 @@ final class RemoteSubject<T> implements Subject<T> {
         Compiler.Compiled compiled;
         try {
             wire.string(exercise.id());
-            compiled = Compiler.compile(exercise.id(), name, work, this::order);
+            compiled = Compiler.compile(exercise.id(), name, work, this::order, allowance);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);                     // a grader's fault, not the submission's
         }
@@ -112,9 +117,13 @@ final class RemoteSubject<T> implements Subject<T> {
 
     void end() {
         apart.close();
+        allowance.close();
     }
 
     @Override public void open(long steps) {
+        if (!allowance.spent().isEmpty()) {
+            throw LearnersFault.told(LearnersFault.Reason.ENDLESS, "This was not checked: the submission " + allowance.spent() + ".");
+        }
         try {
             if (ended) {
                 apart.close();
@@ -128,9 +137,12 @@ final class RemoteSubject<T> implements Subject<T> {
         }
     }
 
-    /** What an instructor should know about how the class was found. */
+    /** What an instructor should know about how the class was found, and why it was ended if it was. */
     List<String> notes() {
-        return notes;
+        var all = new ArrayList<>(notes);
+        if (!allowance.spent().isEmpty()) all.add(Allowance.ENDED + allowance.spent());
+        else if (!cut.isEmpty()) all.add(Allowance.ENDED + "was in " + cut.replaceFirst("(?s)[:.] .*", ""));
+        return all;
     }
 
     private interface Question {
@@ -138,6 +150,7 @@ final class RemoteSubject<T> implements Subject<T> {
     }
 
     @Override public void begin() {
+        allowance.beginRun();
         try {
             wire.out().writeByte(Child.RESET);
             wire.forget();
@@ -181,7 +194,7 @@ final class RemoteSubject<T> implements Subject<T> {
     }
 
     @Override public String shared() {
-        if (ended) return "";
+        if (ended || !allowance.spent().isEmpty()) return "";
         if (ask("The class", () -> wire.out().writeByte(Child.SHARED), null) instanceof String sentence) return sentence;
         throw garbled(new IOException("an answer was no sentence"));            // what it wrote itself was read before this answer
     }
@@ -352,7 +365,12 @@ final class RemoteSubject<T> implements Subject<T> {
 
     private LearnersFault gone(String call) {
         ended = true;
-        return LearnersFault.told(LearnersFault.Reason.ENDLESS, !apart.cut().isEmpty() ? call + " " + apart.cut()
+        String why = apart.whyEnded();
+        if (cut.isEmpty() && !why.isEmpty()) {
+            cut = call + ", which " + why;
+            patience = patience.worn();
+        }
+        return LearnersFault.told(LearnersFault.Reason.ENDLESS, !why.isEmpty() ? call + " " + why
                 : "The submission ended its own process (System.exit, or all memory used).");
     }
 

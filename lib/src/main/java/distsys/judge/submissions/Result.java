@@ -37,6 +37,18 @@ public record Result(String key, String work, String student, String exercise, S
                 List.copyOf(notes), failing, parts, report.html());
     }
 
+    /** No mark: the grader failed outside of the checks. */
+    static Result fault(String key, Task task, Throwable ours) {
+        return new Result(key, Store.work(task), task.student(), task.exercise().id(), task.exercise().title(), Verdict.FAULT, 0, 0,
+                "The grader failed; this is our mistake and no mark: " + ours, List.of(), List.of(), List.of(), "");
+    }
+
+    /** Why the grader ended it, as the words after "it"; empty if it did not. */
+    String ended() {
+        return notes.stream().filter(note -> note.startsWith(Allowance.ENDED)).map(note -> note.substring(Allowance.ENDED.length()))
+                .findFirst().orElse("");
+    }
+
     /** Without the report, which is longer than everything else together. */
     Result brief() {
         return new Result(key, work, student, exercise, title, verdict, points, outOf, why, notes, failing, parts, "");

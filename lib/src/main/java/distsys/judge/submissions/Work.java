@@ -17,7 +17,10 @@ record Work(List<String> cells, Map<String, String> answers, String problem, boo
 
     /** A file that is larger is read by nobody. */
     static final int MOST = 50_000_000;
-    static final String TOO_LARGE = "The file is larger than 50 MB.", EMPTY = "The file is empty.";
+    /** Characters of code in one submission: that of a whole class is in memory at the same time. */
+    static final int MOST_CODE = 5_000_000;
+    static final String TOO_LARGE = "The file is larger than 50 MB.", EMPTY = "The file is empty.",
+            TOO_MUCH_CODE = "There is more than 5 MB of code.";
 
     private static final Pattern HANDED_IN = Pattern.compile(
             "\\b(grade|submit)\\s*\\(\\s*\"([^\"]+)\"\\s*,\\s*([\\p{L}_$][\\p{L}\\p{N}_$.]*)\\s*\\.\\s*class\\s*\\)");

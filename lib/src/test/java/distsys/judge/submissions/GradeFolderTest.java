@@ -112,10 +112,10 @@ class GradeFolderTest {
     @Test @DisplayName("may hold code that neither ends nor takes steps: it costs its property as an endless loop does, and no other")
     void stepless() throws Exception {
         // A call has two seconds of the processor, or two looks at which it did nothing: whatever is cut here would have been cut at last.
-        var patience = new Apart.Patience(Duration.ofSeconds(2), 2);
+        var patience = new Apart.Patience(Duration.ofSeconds(2), 2, Duration.ofMinutes(10));
         Path submitted = Files.createDirectory(place.resolve("stepless"));
         write(submitted, "stream", Submissions.notebook(List.of(IMPORTS, clock("", TICK, "if (stamp > 5) LongStream.range(0, Long.MAX_VALUE).map(Math::abs).sum(); " + RECEIVE), GRADE)));
-        write(submitted, "waits", Submissions.notebook(List.of(IMPORTS, clock("", "try { new CountDownLatch(1).await(); } catch (InterruptedException e) { } return ++time;", RECEIVE), GRADE)));
+        write(submitted, "waits", Submissions.notebook(List.of(IMPORTS, clock("", "try { java.nio.channels.Pipe.open().source().read(java.nio.ByteBuffer.allocate(1)); } catch (Exception e) { } return ++time;", RECEIVE), GRADE)));
         List<Result> results = GradeFolder.grade(GradeOrder.plain(submitted, place.resolve("graded"), 1, 2, patience, Submissions.SEEDS));
         assertEquals(List.of("stream FAIL 0", "waits FAIL 0"), results.stream().map(r -> r.student() + " " + r.verdict() + " " + r.points()).toList());
         assertTrue(results.getFirst().why().contains("receive(…) did not return within 2 seconds of processor time"), results.getFirst().why());

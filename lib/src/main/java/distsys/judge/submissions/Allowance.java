@@ -1,0 +1,79 @@
+package distsys.judge.submissions;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What one submission may use in all of its processes together: the time that the grader waits for it, whether it computes or not, and
+ * the grader's memory, which holds what its nodes send and log. Safe for several threads.
+ */
+final class Allowance implements AutoCloseable {
+
+    /** How the note begins that says why a submission was ended. */
+    static final String ENDED = "ended by the grader: it ";
+
+    /** Bytes of one simulated run; those of the reference answers have less than a tenth of that. */
+    private static final long RUN = 64_000_000;
+    /** The heap is looked at whenever a submission has sent this many more bytes. */
+    private static final long LOOK = 4_000_000;
+    /** The share of the grader's heap that may be in use after a collection. */
+    private static final double HEAP = 0.6;
+    private static final Set<Allowance> RUNNING = ConcurrentHashMap.newKeySet();
+
+    private final Duration whole;
+    private final AtomicLong waited = new AtomicLong(), bytes = new AtomicLong();
+    private long runBegan;
+    private volatile String spent = "";
+
+    /** @param whole the time that the submission has */
+    Allowance(Duration whole) {
+        this.whole = whole;
+        RUNNING.add(this);
+    }
+
+    /** The words after "it" for a submission that has used up this much time. */
+    static String overdue(Duration whole) {
+        return "used up its budget of " + whole.toSeconds() + " seconds";
+    }
+
+    /** Why the submission is not to be asked anything more, as the words after "it"; empty while it is within its limits. */
+    String spent() {
+        return spent;
+    }
+
+    void waited(long nanos) {
+        if (waited.addAndGet(nanos) > whole.toNanos()) end(overdue(whole));
+    }
+
+    /** A simulated run begins. Only the thread that grades calls this and {@link #received}. */
+    void beginRun() {
+        runBegan = bytes.get();
+    }
+
+    void received(int count) {
+        long now = bytes.addAndGet(count);
+        if (now - runBegan > RUN) end("sent, logged or wrote more than " + RUN / 1_000_000 + " MB in one run");
+        if (now / LOOK == (now - count) / LOOK || !isHeapFull()) return;
+        RUNNING.stream().max(Comparator.comparingLong(one -> one.bytes.get())).orElse(this)
+                .end("sent, logged or wrote more than the grader's memory holds");
+    }
+
+    private void end(String why) {
+        if (spent.isEmpty()) spent = why;
+    }
+
+    /** An OutOfMemoryError would hit whichever submission is graded at that moment, and classes that fail to initialize stay broken. */
+    private static boolean isHeapFull() {
+        Runtime jvm = Runtime.getRuntime();
+        if (jvm.totalMemory() - jvm.freeMemory() < (1 + HEAP) / 2 * jvm.maxMemory()) return false;
+        System.gc();
+        return jvm.totalMemory() - jvm.freeMemory() > HEAP * jvm.maxMemory();
+    }
+
+    @Override public void close() {
+        RUNNING.remove(this);
+    }
+}

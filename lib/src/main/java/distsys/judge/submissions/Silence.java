@@ -1,0 +1,42 @@
+package distsys.judge.submissions;
+
+import distsys.judge.grade.LearnersFault;
+import java.io.OutputStream;
+import java.io.PrintStream;
+
+/** Where a submission prints. Text is dropped before it is encoded, so that a print in a loop costs next to nothing. */
+final class Silence extends PrintStream {
+
+    /** Characters in one call. Making that much text takes long and takes few steps. */
+    private static final long MOST = 50_000_000;
+
+    /** No limit before the first call: a notebook's cells may print what they like. */
+    private long left = Long.MAX_VALUE;
+
+    private Silence() {
+        super(OutputStream.nullOutputStream());
+    }
+
+    /** From now on nothing that is printed leaves this process. */
+    static Silence install() {
+        var silence = new Silence();
+        System.setOut(silence);
+        System.setErr(silence);
+        return silence;
+    }
+
+    /** The next call of the learner's code begins. */
+    void call() {
+        left = MOST;
+    }
+
+    /** In a subclass, {@code println(…)} calls {@code print(…)}. */
+    @Override public void print(String text) {
+        left -= String.valueOf(text).length();
+        if (left < 0) throw LearnersFault.told(LearnersFault.Reason.ENDLESS, "One call printed more than " + MOST / 1_000_000 + " MB.");
+    }
+
+    @Override public void print(Object value) {
+        print(String.valueOf(value));
+    }
+}
