@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestInstance;
 public abstract class GradersTest {
 
     /** Whether the files are written that {@link Behaviour} tells of; the other tests are left out then. */
-    private static final boolean REWRITE = Boolean.getBoolean("distsys.rewrite");
+    private final boolean rewrite = Boolean.getBoolean("distsys.rewrite");
 
     /** By exercise, what {@code target/mutants/TOPIC.md} says. */
     private final Map<String, StringBuilder> report = new TreeMap<>();
@@ -63,7 +63,7 @@ public abstract class GradersTest {
     }
 
     private void matrix(Exercise exercise) {
-        Map<Wrong, Report> reports = REWRITE ? Behaviour.write(exercise) : Behaviour.reports(exercise, exercise.visible());
+        Map<Wrong, Report> reports = rewrite ? Behaviour.write(exercise) : Behaviour.reports(exercise, exercise.visible());
         Report right = Grader.grade(exercise, Answers.right(exercise.id()), exercise.visible());
         assertEquals(Verdict.PASS, right.verdict(), right::text);
         List<String> properties = right.findings().stream().map(Finding::key).toList();
@@ -104,7 +104,7 @@ public abstract class GradersTest {
 
     @TestFactory @DisplayName("the reference answer passes many seeds, and those show all they should")
     Stream<DynamicTest> references() {
-        return REWRITE ? Stream.of() : each(exercise -> {
+        return rewrite ? Stream.of() : each(exercise -> {
             int runs = exercise.submission().runs() == 1 ? 1 : Answers.holder(exercise).getAnnotation(Mutants.class).seeds();
             Report passed = Grader.grade(exercise, Answers.right(exercise.id()), exercise.submission().withRuns(runs));
             assertEquals(Verdict.PASS, passed.verdict(), passed::text);
@@ -123,7 +123,7 @@ public abstract class GradersTest {
     @Thorough @TestFactory @DisplayName("the reference answer with one instruction changed is found out, or is listed with a reason why "
             + "not")
     Stream<DynamicTest> mechanicalMutants() {
-        return REWRITE ? Stream.of() : each(this::mechanical).filter(test -> Answers.holder(Exercises.named(test.getDisplayName()))
+        return rewrite ? Stream.of() : each(this::mechanical).filter(test -> Answers.holder(Exercises.named(test.getDisplayName()))
                 .getAnnotation(Mutants.class)
                 .mechanical());
     }
