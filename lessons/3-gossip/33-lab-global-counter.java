@@ -99,7 +99,7 @@ assert five.merge(three).merge(three).merge(before).merge(five).value() == 6;   
 //
 // - `add(amount)`: this server has counted `amount` more visitors, at least 1.
 // - `value()`: the sum of everything this copy has added or heard of.
-// - `totals()`: what this copy sends to the others, one number for each server that it knows to have added something.
+// - `totals()`: what this copy sends to the others, one number for each server. A server that it does not know to have added anything may be left out.
 // - `merge(theirs)`: takes in what another copy has sent. That may be out of date, and may arrive twice.
 // %%
 class MyTally implements Tally {
@@ -263,7 +263,7 @@ assert totals.get(a) == 5 && both == 3;
 // - After a partition or a crash, every server eventually does so too: no acknowledged addition is lost. A server that crashes comes back under its old name, with its disk: `disk().read(key, otherwise)`, `disk().write(key, value)`, `disk().sync()`.
 // - When there is nothing new, the servers send only what membership needs.
 //
-// You may use the library's `PnCounter`. It starts as `PnCounter.ZERO`; `add(who, amount)` and `merge(other)` return a new one; `value()` is the number it shows. Two more methods save messages: `addDelta(who, amount)` returns the addition alone, as a counter that can be merged, and `includes(news)` tells you whether merging `news` would change nothing. Or write your own: the check looks at how much your servers send each other, not at what they send.
+// You may use the library's `PnCounter`. It starts as `PnCounter.ZERO`; `add(who, amount)` and `merge(other)` return a new one; `value()` is the number it shows. Two more methods save messages: `addDelta(who, amount)` returns the addition alone, as a counter that can be merged, and `includes(news)` tells you whether merging `news` would change nothing. Or write your own: the check looks at when and how much your servers send each other, not at how an update is represented.
 //
 // **Before you write:** what would you say?
 //

@@ -87,11 +87,12 @@ final class Counted {
         size = trial.size();
         Draws draws = trial.draws(1 + world.ordinal());
         int chosen = draws.nextInt(size);
+        boolean isSigned = trial.draws(101).chance(0.5);
         var questions = new ArrayList<Question>();
         for (int server = 0; server < size; server++) {
             for (int k = 0; k < trial.length(); k++) {
                 Duration time = time(server == chosen, k, draws);
-                questions.add(new Question(time, server, new Add(questions.size() + 1, amount(draws))));
+                questions.add(new Question(time, server, new Add(questions.size() + 1, amount(draws, isSigned))));
             }
         }
         List<Question> adds = List.copyOf(questions);
@@ -110,12 +111,13 @@ final class Counted {
         }
     }
 
-    private int amount(Draws draws) {
+    /** @param isSigned whether amounts around a fault may be negative: then a server has two totals to keep and to tell */
+    private int amount(Draws draws, boolean isSigned) {
         int amount = 1 + draws.nextInt(MOST);
         return switch (world) {
             case CALM -> draws.chance(0.2) ? HUGE + amount : amount;
             case SIGNED -> draws.chance(0.2) ? 0 : draws.chance(0.6) ? -amount : amount;
-            case CUT, CRASH -> amount;
+            case CUT, CRASH -> isSigned && draws.chance(0.5) ? -amount : amount;
         };
     }
 
@@ -180,9 +182,18 @@ final class Counted {
         return world == World.CRASH && a.at().compareTo(CRASH) < 0;
     }
 
-    /** The sum of all that clients asked to add, or only of what they were told is added. */
-    long sum(boolean isAcknowledged) {
-        return additions.stream().filter(a -> a.isAcknowledged() || !isAcknowledged).mapToLong(Addition::amount).sum();
+    /** The sum of what clients were told is added. */
+    long sum() {
+        return additions.stream().filter(Addition::isAcknowledged).mapToLong(Addition::amount).sum();
+    }
+
+    /** The sum of the additions with this sign that were never answered. */
+    private long open(int sign) {
+        return additions.stream().filter(a -> !a.isAcknowledged() && Integer.signum(a.amount()) == sign).mapToLong(Addition::amount).sum();
+    }
+
+    boolean hasNegatives() {
+        return additions.stream().anyMatch(a -> a.amount() < 0);
     }
 
     /** Whether every node shows what was acknowledged, and perhaps what was never answered. */
@@ -191,7 +202,7 @@ final class Counted {
     }
 
     boolean isRight(Shown shown) {
-        return shown.value() >= sum(true) && shown.value() <= sum(false);
+        return shown.value() >= sum() + open(-1) && shown.value() <= sum() + open(1);
     }
 
     /** What each server shows at the end; one that does not answer is not there. */

@@ -2,6 +2,11 @@ package distsys.exercise.crdt;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.algo.crdt.Asked.Add;
+import distsys.algo.crdt.Asked.Read;
+import distsys.algo.crdt.Asked.ReadOk;
+import distsys.exercise.Interview;
+import distsys.exercise.Interview.Question;
 import distsys.exercise.crdt.Counted.Addition;
 import distsys.exercise.crdt.Counted.Shown;
 import distsys.exercise.crdt.Counted.World;
@@ -16,10 +21,14 @@ import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.trace.Event;
+import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -37,6 +46,9 @@ public final class GlobalCounterExercise implements Exercise {
 
     /** What a server may send from {@link Counted#SETTLED} to {@link Counted#END}: membership alone sends about 42 messages. */
     private static final int BUDGET = 55;
+    /** More servers than one server's own gossip reaches. */
+    private static final int MANY = 16;
+    private static final Set<String> MEMBERSHIP = Set.of("Ping", "Ack", "PingReq", "Nack", "Gossip", "Exchange");
     /** So many events of a storm are shown. */
     private static final int BEGINNING = 60;
 
@@ -44,11 +56,24 @@ public final class GlobalCounterExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Every server shows the sum of all additions, whichever server they were made at", mutant = "NumberedByArrival"),
             @Rule(value = "It does so at most ten seconds after the last one", mutant = "OnlyExchanges"),
+            @Rule(value = "It does so in a large cluster, too", mutant = "KeepsNewsToItself"),
             @Rule(value = "An update that arrives several times counts once", mutant = "SpreadsOperations"),
             @Rule(value = "The sum may be too large for an int", mutant = "SumsInInt")})
     @DisplayName("When the network is calm, every server shows the sum of all additions, at most ten seconds after the last one")
     void sum(Trials<Node<?>> trials) {
-        trials.each(trial -> agree(trial, World.CALM));
+        trials.andOnce(GlobalCounterExercise::reachesMany).each(trial -> agree(trial, World.CALM));
+    }
+
+    /** Gossip may miss one server of many by chance, so that is allowed. */
+    private static void reachesMany(Trial<Node<?>> trial) {
+        var questions = new ArrayList<>(List.of(new Question(Duration.ofMillis(100), 0, new Add(1, 7))));
+        for (int server = 0; server < MANY; server++) questions.add(new Question(Duration.ofMillis(10_200), server, new Read(2 + server)));
+        var run = new Interview(trial, MANY, trial.settings().withUntil(Duration.ofMillis(10_400)), questions);
+        if (run.isEndless()) return;                                        // the small clusters show a storm better
+        long behind = run.answers().stream().filter(a -> a.said() instanceof ReadOk(_, long value) && value == 0).count();
+        if (behind <= 1) return;
+        throw broken("An addition does not reach every server.", "A client had n0 add 7. Ten seconds later " + behind + " of the " + MANY
+                + " servers still show 0.").expected(7, 0).in(run.trace());
     }
 
     @Order(2)
@@ -72,6 +97,7 @@ public final class GlobalCounterExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "No acknowledged addition is lost in a crash", mutant = "SaysFirst"),
+            @Rule(value = "This holds for what was added and for what was taken away", mutant = "SavesOnlyNews"),
             @Rule(value = "Only what was synced survives a crash", mutant = "NeverSyncs"),
             @Rule(value = "A server that comes back under its old name goes on from its old total", mutant = "Forgets"),
             @Rule(value = "An addition at a server that considers all others dead reaches them when they are back",
@@ -84,6 +110,7 @@ public final class GlobalCounterExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "A server does not pass on what it already knew", mutant = "PassesOnForEver"),
+            @Rule(value = "Nor does it pass on an exchanged state that is no news", mutant = "SpreadsAllItMerges"),
             @Rule(value = "When there is nothing new, the servers send only what membership needs", mutant = "TellsEverySecond")})
     @DisplayName("When there is nothing new, the servers send only what membership needs")
     void quiet(Trials<Node<?>> trials) {
@@ -93,12 +120,25 @@ public final class GlobalCounterExercise implements Exercise {
             if (!run.shown().isEmpty()) trial.acted();
             List<Event> sent = run.sentWhenSettled();
             int each = sent.size() / run.size();
-            if (each <= BUDGET) return;
+            if (each <= BUDGET) {
+                Event extra = sent.stream().filter(e -> !isMembership(e.message())).findFirst().orElse(null);
+                if (extra == null) return;
+                throw broken("There is nothing new, and a server still sends updates.", "The last addition was before "
+                        + Counted.ADDED.toSeconds() + " s. At " + Times.text(extra.time()) + " " + extra.node() + " sends " + extra.to()
+                        + " something that membership does not need.").upTo(run.trace(), extra);
+            }
             throw broken("There is nothing new, and the servers keep sending.", "The last addition was before " + Counted.ADDED.toSeconds()
                     + " s. From " + Counted.SETTLED.toSeconds() + " s to " + Counted.END.toSeconds() + " s, each of the " + run.size()
                     + " servers sent " + each + " messages on average; membership alone needs about 42.")
                     .expected("at most " + BUDGET, each).upTo(run.trace(), sent.getFirst());
         });
+    }
+
+    /** Whether this is one of membership's own messages, with nothing of the application piggybacked on it. */
+    private static boolean isMembership(MessageText message) {
+        if (!MEMBERSHIP.contains(message.type())) return false;
+        if (!message.has("news") || !message.text("news").startsWith("[")) return true;
+        return message.parts("news").stream().allMatch(news -> news.type().equals("News"));
     }
 
     /** At the end every server shows the sum of what was acknowledged, and perhaps of what was asked for and never answered. */
@@ -112,13 +152,15 @@ public final class GlobalCounterExercise implements Exercise {
             throw broken("A read is not answered.", at + "a client asked each of the " + run.size()
                     + " servers for the value, and not every one answered ReadOk with the number of the request.").in(run.trace());
         }
-        long sum = run.sum(true);
+        long sum = run.sum();
         for (Shown s : run.shown()) {
             if (run.isRight(s)) continue;
             // Where some amounts are negative, too small a sum does not tell what is missing.
-            throw broken(world == World.SIGNED ? "The sum is wrong." : s.value() < sum ? "Something is not counted."
-                    : "Something is counted that should not be.", at + s.node() + " shows " + s.value()
-                    + "; all that was added comes to " + sum + ".").expected(sum, s.value()).upTo(run.trace(), s.heard());
+            throw broken(world == World.SIGNED ? "The sum is wrong."
+                    : run.hasNegatives() ? "Something is not counted, or is counted twice."
+                    : s.value() < sum ? "Something is not counted." : "Something is counted that should not be.",
+                    at + s.node() + " shows " + s.value() + "; all that was added comes to " + sum + ".")
+                    .expected(sum, s.value()).upTo(run.trace(), s.heard());
         }
     }
 

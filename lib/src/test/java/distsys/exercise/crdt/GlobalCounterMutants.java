@@ -363,4 +363,36 @@ final class GlobalCounterMutants {
             after(seconds(1), new Again());
         }
     }
+
+    @Mutant(value = "spreads only its own additions", fails = "sum", hints = {
+            "Some servers have not heard of the addition. The first server sends it only a few times: which others could pass it on?",
+            "A server that hears of an addition for the first time calls spread(…), too."})
+    static final class KeepsNewsToItself extends Base {
+        @Override void tell(Totals news) {
+            if (news.by().keySet().stream().allMatch(key -> key.substring(1).equals(id().name()))) spread(news);
+        }
+    }
+
+    @Mutant(value = "writes the latest news to its disk, in place of the whole counter", fails = "crash", hints = {
+            "The server came back with only a part of what it had acknowledged. What exactly was on its disk?",
+            "A write replaces what the key held before. Write the whole counter, not the latest news."})
+    static final class SavesOnlyNews extends Base {
+        @Override void save() { }
+
+        @Override void tell(Totals news) {
+            disk().write("totals", Map.copyOf(news.by()));
+            disk().sync();
+            spread(news);
+        }
+    }
+
+    @Mutant(value = "spreads every state that an exchange brings", fails = "quiet", hints = {
+            "All servers know everything, and one still sends an update. What happened at that server just before?",
+            "Treat what merge(…) gets like any other update: spread it only if it changes your counter."})
+    static final class SpreadsAllItMerges extends Base {
+        @Override protected void merge(Totals theirs, boolean join) {
+            learn(theirs);
+            spread(theirs);
+        }
+    }
 }
