@@ -375,7 +375,7 @@ torn.logBook()
 // Write push-pull anti-entropy with digests. You already have a timer that fires once a second, the clients’ reads, and `items`. An `Item` has a `value`, a `number`, and `by`, the node that wrote it; `item.version()` combines the last two, and versions can be compared. A deleted key has the value `null`: such an item is a **death certificate**, elsewhere called a tombstone.
 //
 // - `call`: tell a random other node which versions you have, in a `Digest`.
-// - `write`: a client sets a key, or deletes it with the value `null`. Any clock may be wrong, and yet this value must be newer than the one you have.
+// - `write`: a client sets a key, or deletes it with the value `null`. Any clock may be wrong, and yet this value must be newer than the one you have. Every write counts, even one that changes nothing at your node: other nodes may have something else.
 // - `compare`: another node has these versions. Answer with `Items`: the items that are newer on your side, and in `wanted` the keys that are newer on the other. If there are neither, send nothing.
 // - `take`: keep what is newer than what you have now, and send what is wanted.
 

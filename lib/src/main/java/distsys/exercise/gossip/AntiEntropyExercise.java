@@ -32,12 +32,14 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "Answer a digest with what is newer on your side, including keys that the digest does not name",
                     mutant = "KnownOnly"),
             @Rule(value = "Ask in wanted for the keys that are newer on the other side", mutant = "NeverAsks"),
+            @Rule(value = "Also ask for an item that is newer only by its writer", mutant = "WantsByNumber"),
+            @Rule(value = "Do not take an item that is older only by its writer", mutant = "TakesByNumber"),
             @Rule(value = "Send the items that the other node wants", mutant = "NeverSendsBack"),
             @Rule(value = "Send a death certificate like any other item", mutant = "HidesDeaths"),
             @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")})
     @DisplayName("When two nodes have talked, both have the newest item of every key")
     void bothWays(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::compares).each(trial -> {
             var met = Encounter.of(trial);
             if (!met.happened()) {
                 throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
@@ -66,11 +68,13 @@ public final class AntiEntropyExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A new value is newer than the one that the node has, whoever wrote that", mutant = "OwnNumbers"),
+            @Rule(value = "Every write gets a new version, even if the node has that value already", mutant = "SkipsSameValue"),
+            @Rule(value = "Deleting a key that the node does not have leaves a death certificate", mutant = "DeletesOnlyKnown"),
             @Rule(value = "No clock decides which value is newer", mutant = "ByTheClock"),
             @Rule(value = "A value that is written after a deletion is newer than the death certificate", mutant = "ForgetsDeath")})
     @DisplayName("The last value written is read everywhere, if all nodes knew the one before")
     void newest(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::writes).each(trial -> {
             var town = Town.of(trial);
             for (Story story : town.stories()) {
                 if (story.fate() == Fate.DELETED || story.fate() == Fate.TWICE_AT_ONCE) continue;
@@ -158,11 +162,12 @@ public final class AntiEntropyExercise implements Exercise {
     @Order(6)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Each node calls a random node, not the one that all the others call", mutant = "SameOrder"),
+            @Rule(value = "Any other node may be the one that is called", mutant = "NeverTheLast"),
             @Rule(value = "A node calls one other node per round", mutant = "CallsAll"),
             @Rule(value = "A node calls a different node from round to round", mutant = "Neighbour")})
     @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all the others or is called by all")
     void mixes(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::callsEach).each(trial -> {
             var crowd = Crowd.of(trial);
             var criers = crowd.criers();
             if (!criers.isEmpty()) {

@@ -252,4 +252,51 @@ final class AntiEntropyMutants {
             super.answer(from, theirs, newer.isEmpty() ? newer : new TreeMap<>(items), wanted);
         }
     }
+
+    @Mutant(value = "asks only for items with a greater number", fails = "bothWays", hints = {
+            "Look at the two versions in the report. Which one is newer, and how does compare(…) decide that?",
+            "Compare whole versions with compareTo: between equal numbers the writer decides."})
+    static final class WantsByNumber extends Base {
+        @Override void answer(NodeId from, SortedMap<String, Version> theirs, TreeMap<String, Item> newer, List<String> wanted) {
+            super.answer(from, theirs, newer, wanted.stream()
+                    .filter(key -> !items.containsKey(key) || theirs.get(key).number() > items.get(key).number()).toList());
+        }
+    }
+
+    @Mutant(value = "takes any item whose number is not smaller", fails = "bothWays", hints = {
+            "Look at the two versions in the report. Which one is newer, and which one does take(…) keep?",
+            "Use item.isNewerThan(items.get(key)): between equal numbers the writer decides."})
+    static final class TakesByNumber extends Base {
+        @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+            super.take(from, theirs, wanted);
+            theirs.forEach((key, item) -> items.merge(key, item, (old, _) -> item.number() >= old.number() ? item : old));
+        }
+    }
+
+    @Mutant(value = "ignores a write of the value that it has", fails = "newest", hints = {
+            "The write changed nothing at your node. What if another node has a different value that yours has not heard of yet?",
+            "Give every write a new item, with the next number and id(), whatever the old value was."})
+    static final class SkipsSameValue extends Base {
+        @Override void write(String key, Object value) {
+            if (value == null || !items.containsKey(key) || !value.equals(items.get(key).value())) super.write(key, value);
+        }
+    }
+
+    @Mutant(value = "ignores the deletion of a key that it does not have", fails = "newest", hints = {
+            "A client deleted a key that your node has not heard of yet. How do the nodes that have it find out?",
+            "Every deletion leaves a death certificate, even if there was no item before."})
+    static final class DeletesOnlyKnown extends Base {
+        @Override void write(String key, Object value) {
+            if (value != null || items.containsKey(key)) super.write(key, value);
+        }
+    }
+
+    @Mutant(value = "never draws the last of its peers", fails = "mixes", hints = {
+            "Which nodes can your call() choose, and which one never?",
+            "peers() already leaves out this node, and nextInt(n) is always less than n. Or use anyPeer()."})
+    static final class NeverTheLast extends Base {
+        @Override NodeId partner() {
+            return peers().get(random().nextInt(Math.max(1, peers().size() - 1)));
+        }
+    }
 }

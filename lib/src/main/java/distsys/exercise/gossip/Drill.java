@@ -1,0 +1,158 @@
+package distsys.exercise.gossip;
+
+import static distsys.judge.grade.Violation.broken;
+
+import distsys.algo.gossip.Item;
+import distsys.algo.gossip.Item.Version;
+import distsys.algo.gossip.Sync;
+import distsys.judge.grade.Trial;
+import distsys.model.Node;
+import distsys.model.NodeId;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** The cases that random runs meet rarely, or repair before they show: each way in which two items of a key can differ, once. */
+final class Drill {
+
+    /** Beyond the boxed numbers that Java shares, and with one digit more than the number before it. */
+    private static final int NUMBER = 1_000;
+    private static final Version MINE = version(NUMBER, 2);
+    private static final List<Version> THEIRS = List.of(version(NUMBER - 1, 3), version(NUMBER, 1), MINE, version(NUMBER, 3),
+            version(NUMBER + 1, 1));
+    /** So many nodes call each other for so many rounds: by chance one is left out less than once in a billion runs. */
+    private static final int FEW = 4, ROUNDS = 62;
+
+    /** @param digest the last one of the node under test; null if it has sent none */
+    private record Heard(Trace trace, List<Sync.Items> answers, SortedMap<String, Version> digest) {}
+
+    /** The only peer of the node under test. It says all that it has to say before the first round, and then listens. */
+    private static final class Peer extends Node<Object> {
+        private final transient List<Sync> said;
+        private final List<Sync.Items> answers = new ArrayList<>();
+        private SortedMap<String, Version> digest;
+
+        Peer(List<Sync> said) {
+            this.said = said;
+        }
+
+        @Override protected void start() {
+            for (Sync each : said) send(NodeId.of(0), each);
+        }
+
+        @Override protected void receive(NodeId from, Object msg) {
+            if (msg instanceof Sync.Items items) answers.add(items);
+            if (msg instanceof Sync.Digest(var versions)) digest = versions;
+        }
+    }
+
+    private Drill() {}
+
+    private static Version version(int number, int by) {
+        return new Version(number, NodeId.of(by));
+    }
+
+    private static Item item(Object value, Version version) {
+        return new Item(value, version.number(), version.by());
+    }
+
+    /** The node gets items, then a digest and the items of another node that has the same keys in other versions. */
+    static void compares(Trial<Node<?>> trial) {
+        var mine = new TreeMap<String, Item>();
+        var theirs = new TreeMap<String, Item>();
+        for (String own : new String[] {"a", null}) {
+            for (String other : new String[] {"a", "b", null}) {
+                for (Version version : THEIRS) {
+                    if (version.equals(MINE) && !Objects.equals(own, other)) continue;
+                    String key = "k" + mine.size();
+                    mine.put(key, item(own, MINE));
+                    theirs.put(key, item(other, version));
+                }
+            }
+        }
+        var digest = new TreeMap<String, Version>();
+        theirs.forEach((key, item) -> digest.put(key, item.version()));
+        Heard run = tell(trial, List.of(new Sync.Items(mine, List.of()), new Sync.Digest(digest), new Sync.Items(theirs, List.of())));
+        var sent = new TreeSet<String>();
+        var wanted = new TreeSet<String>();
+        for (Sync.Items answer : run.answers()) {
+            sent.addAll(answer.items().keySet());
+            wanted.addAll(answer.wanted());
+        }
+        SortedMap<String, Version> kept = run.digest();
+        if (kept == null) return;                                           // a node that never calls is reported as such elsewhere
+        for (String key : mine.keySet()) {
+            Item own = mine.get(key), other = theirs.get(key);
+            String both = "Your node was given " + key + " as " + words(own) + ". Another node has " + words(other) + ". ";
+            if (own.isNewerThan(other) && !sent.contains(key)) {
+                throw broken("A newer item is not sent.", both + "The answer to its digest does not contain " + key + ".").in(run.trace());
+            }
+            if (other.isNewerThan(own) != wanted.contains(key)) {
+                throw broken("The wrong keys are wanted.", both + "The answer to its digest " + (wanted.contains(key) ? "asks"
+                        : "does not ask") + " for " + key + ".").in(run.trace());
+            }
+            Version newest = (other.isNewerThan(own) ? other : own).version();
+            if (newest.equals(kept.get(key))) continue;
+            throw broken("Your node's digest does not name the newer item.", both + "It sends this item, and then your node calls it.")
+                    .expected(words(newest), words(kept.get(key))).in(run.trace());
+        }
+    }
+
+    /** Clients write what changes nothing that can be read here. Elsewhere it may, so each write needs a version of its own. */
+    static void writes(Trial<Node<?>> trial) {
+        var had = new TreeMap<String, Item>();
+        had.put("same", item("a", MINE));
+        had.put("gone", item(null, MINE));
+        var writes = List.of(new Sync.Write("same", "a"), new Sync.Write("gone", null), new Sync.Write("unknown", null));
+        var said = new ArrayList<Sync>(List.of(new Sync.Items(had, List.of())));
+        said.addAll(writes);
+        Heard run = tell(trial, said);
+        SortedMap<String, Version> kept = run.digest();
+        if (kept == null) return;
+        for (Sync.Write write : writes) {
+            Item old = had.get(write.key());
+            Version now = kept.get(write.key());
+            if (now != null && now.by().index() == 0 && item(null, now).isNewerThan(old)) continue;
+            throw broken("A write has no version of its own.", "Of the key “" + write.key() + "” n0 had " + (old == null ? "no item"
+                    : words(old)) + ". A client " + (write.value() == null ? "deleted it" : "set it to " + write.value())
+                    + ", and then n0 sent its digest.").expected("a new version by n0", words(now)).in(run.trace());
+        }
+    }
+
+    /** In the long run every node calls every other one. */
+    static void callsEach(Trial<Node<?>> trial) {
+        var trace = trial.run(FEW, trial.settings().withUntil(Duration.ofSeconds(ROUNDS)), Collections.nCopies(FEW, trial.nodes())).trace();
+        var calls = trace.ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Digest")).toList();
+        for (NodeId node : trace.nodes()) {
+            for (NodeId other : trace.nodes()) {
+                boolean isCalled = calls.stream().anyMatch(e -> e.node().equals(node) && e.to().equals(other));
+                if (isCalled != node.equals(other)) continue;
+                throw broken(isCalled ? "Your node calls itself." : "A node is never called.", FEW + " nodes ran for " + ROUNDS + " s, and "
+                        + node + (isCalled ? " sent itself a Digest." : " never sent " + other + " a Digest.")).in(trace);
+            }
+        }
+    }
+
+    private static Heard tell(Trial<Node<?>> trial, List<Sync> said) {
+        var peer = new Peer[1];
+        List<Supplier<? extends Node<?>>> both = List.of(trial.nodes(), () -> peer[0] = new Peer(said));
+        Trace trace = trial.run(2, trial.settings().withFifo(true).withUntil(Duration.ofMillis(2_900)), both).trace();
+        return new Heard(trace, peer[0].answers, peer[0].digest);
+    }
+
+    private static String words(Item item) {
+        return (item.value() == null ? "a death certificate" : "“" + item.value() + "”") + " with " + words(item.version());
+    }
+
+    private static String words(Version version) {
+        return version == null ? "no version" : "number " + version.number() + " by " + version.by();
+    }
+}
