@@ -231,4 +231,15 @@ final class PlacementMutants {
             return sum;
         }
     }
+
+    @Mutant(value = "adds the commit once, not for each write", fails = "best", hints = {
+            "Work out for both plans how long a client waits on average. Which numbers does place(…) compare for them?",
+            "Every write waits for the commit: multiply round trip plus commit by writes(city)."})
+    static final class CommitOnce extends Base {
+        @Override long cost(Sites sites, Plan plan) {
+            long sum = commit(sites, plan.leader(), plan.followers());
+            for (int p = 0; p < sites.count(); p++) sum += (long) sites.writes(p) * sites.roundTrip(p, plan.leader());
+            return sum;
+        }
+    }
 }
