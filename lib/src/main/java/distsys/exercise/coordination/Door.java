@@ -129,23 +129,26 @@ final class Door {
                 .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(10))), nodes);
     }
 
-    /** One or two clients crash: if possible one that waits while another one stays inside for long. */
+    /** Some clients crash: if possible those that wait while another one stays inside for long. */
     private List<Fault> crashes(Draws draws) {
         int clients = trace.nodes().size() - 1;
         var faults = new ArrayList<Fault>();
         if (draws.nextInt(4) == 0) return faults;
-        Fault.Crash first = waiter();
-        if (first == null || draws.nextInt(3) == 0) {
-            first = new Fault.Crash(Duration.ofMillis(20 + draws.nextInt(250)), null, draws.nextInt(clients));
+        List<Fault.Crash> line = waiters();
+        if (line.size() > 2 && draws.nextInt(3) > 0) {
+            // The last in line loses all who wait before it, or only the nearest: either way it is not its turn yet.
+            return List.copyOf(line.subList(draws.nextInt(2) == 0 ? 0 : line.size() - 2, line.size() - 1));
         }
+        Fault.Crash first = line.isEmpty() || draws.nextInt(3) == 0
+                ? new Fault.Crash(Duration.ofMillis(20 + draws.nextInt(250)), null, draws.nextInt(clients)) : line.getFirst();
         faults.add(first);
         int other = draws.nextInt(clients);
         if (clients > 3 && other != first.node()) faults.add(new Fault.Crash(first.at().plusMillis(draws.nextInt(400)), null, other));
         return faults;
     }
 
-    /** A client that is next in line crashes, and the one inside stays until that is noticed; null if there is no such moment. */
-    private Fault.Crash waiter() {
+    /** A crash for each client in line, while the one inside stays until that is noticed; empty if there is no such moment. */
+    private List<Fault.Crash> waiters() {
         var line = new ArrayList<NodeId>();
         Event came = null;
         for (Event e : trace.ofKind(Kind.LOG)) {
@@ -157,12 +160,13 @@ final class Door {
                 }
                 case Locker.LEAVES -> {
                     if (came != null && line.size() > 1 && e.time() - came.time() > 280_000_000) {
-                        return new Fault.Crash(Duration.ofNanos(came.time()).plusMillis(1), null, line.getFirst().index());
+                        Duration at = Duration.ofNanos(came.time()).plusMillis(1);
+                        return line.stream().map(client -> new Fault.Crash(at, null, client.index())).toList();
                     }
                 }
                 default -> { }
             }
         }
-        return null;
+        return List.of();
     }
 }

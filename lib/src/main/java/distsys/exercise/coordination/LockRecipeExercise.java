@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 @Asks(id = "49-lock", title = "49 · a line at the door", type = Locker.class, answer = "MyLocker",
         explanation = "The entries are the line. Each client watches only the one before it, so a client that leaves wakes one. A client "
                 + "that is woken looks again, because the one before it may have crashed while it waited itself.",
-        visible = @Runs(seeds = 60, length = 1, nodes = {2, 3, 4}), submission = @Runs(seeds = 500, length = 1, nodes = {2, 4, 6}))
+        visible = @Runs(seeds = 60, length = 1, nodes = {2, 4, 5}), submission = @Runs(seeds = 300, length = 1, nodes = {2, 4, 6}))
 public final class LockRecipeExercise implements Exercise {
 
     private static final String ENTERED = "did a client get the lock";

@@ -135,4 +135,41 @@ final class LockRecipeMutants {
             if (before(names).isEmpty()) enter(); else watch("nobody");
         }
     }
+
+    @Mutant(value = "remembers only the two before it", fails = "one", hints = {
+            "Several clients crashed in this run. How did your client know that no older entry was left?",
+            "Any number of those before you may crash. When gone(…) is called, list all entries again."})
+    static final class TwoDeep extends Base {
+        private List<String> ahead = List.of();
+
+        @Override String watched(List<String> before) {
+            ahead = before.subList(Math.max(0, before.size() - 2), before.size() - 1);
+            return before.getLast();
+        }
+
+        @Override protected void gone(String name) {
+            listed(ahead);
+        }
+    }
+
+    @Mutant(value = "watches the oldest entry once it has been woken", fails = "few", hints = {
+            "Which entry did both clients watch, and since when?",
+            "If you are woken and it is not your turn, watch the entry that is now just before yours."})
+    static final class HerdAfterCrash extends Base {
+        private boolean woken;
+
+        @Override String watched(List<String> before) {
+            return woken ? before.getFirst() : before.getLast();
+        }
+
+        @Override protected void gone(String name) {
+            woken = true;
+            list();
+        }
+
+        @Override protected void lock() {
+            woken = false;
+            create();
+        }
+    }
 }
