@@ -40,10 +40,50 @@ final class Market {
         }
     }
 
+    /** Says one thing between each two moves, so that no later sync makes up for one that was left out. */
+    private static final class Patient extends Node<Object> {
+        static final Duration STEP = Duration.ofMillis(100);
+
+        private final List<Object> script;
+
+        Patient(List<Object> script) {
+            this.script = script;
+        }
+
+        @Override protected void start() {
+            for (int i = 0; i < script.size(); i++) after(STEP.multipliedBy(i), i);
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof Integer step) send(members().getFirst(), script.get(step));
+        }
+    }
+
     final Trace trace;
 
     private Market(Trial<Stock> trial, Weather weather) {
         Keyed draws = trial.draws(weather.ordinal());
+        trace = weather == Weather.MOVES && trial.draws(7).chance(0.15) ? restless(trial, draws) : busy(trial, weather, draws);
+    }
+
+    /** The stock moves after every message, and is then asked again about a yes, a no, and a cancellation that came first. */
+    private static Trace restless(Trial<Stock> trial, Keyed draws) {
+        var large = new Stock.Reserve("n1-1", 12 + draws.nextInt(8));
+        var refused = new Stock.Reserve("n1-2", 9 + draws.nextInt(8));
+        var kept = new Stock.Reserve("n1-4", 1 + draws.nextInt(Stock.PIECES));
+        List<Object> script = List.of(large, refused, new Stock.Cancel("n1-1"), refused, large, new Stock.Cancel("n1-3"),
+                new Stock.Reserve("n1-3", 1), kept, new Stock.Confirm("n1-4"), kept, new Stock.HowMany());
+        var faults = new ArrayList<Fault>();
+        for (int i = 0; i < script.size() - 1; i++) {
+            Duration at = Patient.STEP.multipliedBy(i).plus(AWAY);
+            faults.add(new Fault.Crash(at, at.plus(AWAY), 0));
+        }
+        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Patient(script));
+        return trial.run(trial.settings().withUntil(END).withFaults(faults)
+                .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))), nodes).trace();
+    }
+
+    private static Trace busy(Trial<Stock> trial, Weather weather, Keyed draws) {
         int most = draws.pick(List.of(3, 9));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
@@ -60,7 +100,7 @@ final class Market {
             }
         }
         int more = weather == Weather.CALM ? 2 : 12;
-        trace = trial.run(trial.settings().withUntil(END).withFaults(faults)
+        return trial.run(trial.settings().withUntil(END).withFaults(faults)
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(more))), nodes).trace();
     }
 

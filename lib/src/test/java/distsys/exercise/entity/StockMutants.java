@@ -258,4 +258,23 @@ final class StockMutants {
             return free;
         }
     }
+
+    @Mutant(value = "leaves a refusal to the next sync", fails = "moves", hints = {
+            "The order had its answer before the stock moved. What did the disk say about it?",
+            "A refusal is an answer, too: write it to the disk and sync before you return false."})
+    static final class RefusesInMemory extends Base {
+        @Override protected boolean reserve(String order, int pieces) {
+            if (!fits(pieces)) orders.putIfAbsent(order, 0);
+            return super.reserve(order, pieces);
+        }
+    }
+
+    @Mutant(value = "leaves the cancellation of an unknown order to the next sync", fails = "moves", hints = {
+            "The order was cancelled before the stock moved. What did the disk say about it?",
+            "Write every cancellation to the disk and sync, even if it frees no pieces."})
+    static final class CancelsInMemory extends Base {
+        @Override protected void cancel(String order) {
+            if (orders.put(order, 0) != null) save();
+        }
+    }
 }
