@@ -33,17 +33,18 @@ final class Traffic {
 
     /** Reads and writes now and then, and reads once more when all is quiet. */
     private static final class Visitor extends Web {
-        private final int keys, actions;
+        private final int keys, actions, pace;
         private int done;
 
-        Visitor(int keys, int actions) {
+        Visitor(int keys, int actions, int pace) {
             this.keys = keys;
             this.actions = actions;
+            this.pace = pace;
         }
 
         @Override protected void start() {
             boolean first = id().index() == 2;                              // it may get a lease, and then crash
-            after(random().delay(Duration.ofMillis(1), Duration.ofMillis(first ? 2 : 40)), new Next());
+            after(random().delay(Duration.ofMillis(1), Duration.ofMillis(first ? 2 : 40)).dividedBy(pace), new Next());
         }
 
         @Override protected void receive(NodeId from, Object message) {
@@ -53,7 +54,7 @@ final class Traffic {
             }
             if (done > 0 && done < actions && random().nextInt(4) == 0) write(random().nextInt(keys));
             else read(random().nextInt(keys));
-            if (++done < actions) after(random().delay(Duration.ZERO, Duration.ofMillis(30)), new Next());
+            if (++done < actions) after(random().delay(Duration.ZERO, Duration.ofMillis(30)).dividedBy(pace), new Next());
             else if (done == actions) after(Cache.LEASE.multipliedBy(2), new Next());
         }
     }
@@ -65,10 +66,11 @@ final class Traffic {
     private Traffic(Trial<Cache> trial) {
         Keyed draws = trial.draws(1);
         int keys = 1 + draws.nextInt(2), webs = 2 + draws.nextInt(3);
+        int pace = trial.draws(2).chance(0.15) ? 200 : 1;                   // a hot key has several leases within a millisecond
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(() -> new Database(Duration.ZERO));
         nodes.add(trial.nodes());
-        for (int i = 0; i < webs; i++) nodes.add(() -> new Visitor(keys, trial.length()));
+        for (int i = 0; i < webs; i++) nodes.add(() -> new Visitor(keys, trial.length(), pace));
         var faults = new ArrayList<Fault>();
         if (draws.nextInt(2) == 0) faults.add(new Fault.Crash(Duration.ofMillis(5 + draws.nextInt(12)), null, 2));
         if (draws.nextInt(3) == 0) {
@@ -76,8 +78,8 @@ final class Traffic {
             Duration at = Duration.ofMillis(5 + draws.nextInt(30));
             faults.add(new Fault.Clog(at, at.plus(Cache.LEASE).plusMillis(draws.nextInt(60)), List.of(0), List.of(3)));
         }
-        trace = trial.run(trial.settings().withUntil(END).withFaults(faults)
-                .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(8))), nodes).trace();
+        var latency = Distribution.exponential(Duration.ofMillis(1).dividedBy(pace), Duration.ofMillis(8).dividedBy(pace));
+        trace = trial.run(trial.settings().withUntil(END).withFaults(faults).withLatency(latency), nodes).trace();
         read();
     }
 

@@ -144,7 +144,7 @@ final class LeaseMutants {
     }
 
     @Mutant(value = "a lease lasts for ever", fails = "replaced", hints = {
-            "The server that had the lease has crashed. How long should the others wait?",
+            "The holder of the lease has brought no value, and may have crashed. How long should the others wait?",
             "Note when the lease was given. After LEASE, the next server that asks gets a new one."})
     static final class ForEver extends Base {
         @Override boolean leased(NodeId from, int key) {
@@ -197,6 +197,15 @@ final class LeaseMutants {
             if (values.containsKey(key)) send(from, new Hit(key, values.get(key)));
             if (leased(from, key)) send(from, new Wait(key));
             else send(from, new Miss(key, lease(key)));
+        }
+    }
+
+    @Mutant(value = "takes the time in milliseconds for a token", fails = "fresh", hints = {
+            "Two leases of one key had the same token. When were they given?",
+            "A clock may show the same time twice. Count the leases instead: ++last."})
+    static final class TokenFromClock extends Base {
+        @Override long next() {
+            return now().toMillis();
         }
     }
 }
