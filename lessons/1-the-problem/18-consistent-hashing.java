@@ -266,10 +266,12 @@ assert same.busiest() > 5 * own.busiest();
 //
 // Write a ring for servers of different capacity, and for keys that are stored on several servers, so that one of them may fail.
 //
-// - `add(server, weight)`: a server has joined. With weight 3 it gets three times as many keys as with weight 1. `remove(server)`: it has left.
-// - `replicas(key, count)`: the servers that store a key. The first is the next server clockwise from `key`, which is already a hash. The others are those that follow it on the circle: `count` *different* servers in all, or every server if there are fewer (an empty list if there are none).
-// - When a server joins or leaves, no key moves between the others.
+// - `add(server, weight)`: a server has joined, with a weight between 1 and 20. With weight 3 it gets three times as many keys as with weight 1. `remove(server)`: it has left.
+// - `replicas(key, count)`: the servers that store a key, its owner first: `count` *different* servers, or every server if there are fewer (an empty list if there are none).
+// - When a server joins or leaves, no key moves between the others, and they keep their order in its list.
 // - Two clients that know the same servers find a key on the same ones, no matter in which order they learned about them.
+//
+// Any rule that keeps these promises passes. On a ring, the owner is the next server clockwise from `key`, which is already a hash, and the other copies are on the servers that follow it.
 //
 // `Keyed.mix(number)` is a hash. A server's number is `server.index()`. With 100 places per unit of weight the shares are even enough. A `TreeMap` is sorted by its keys: `tailMap(key)` is the part from `key` on, `headMap(key)` the part before it.
 //

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 /** The servers and the keys of one trial, and what a directory says about them. */
 final class Fleet {
 
-    private static final int NAMES = 100, KEYS = 25;
+    private static final int NAMES = 100, KEYS = 25, EARLY = 8;
+    /** The greatest weight that the text allows. */
+    private static final int HEAVIEST = 20;
 
     private final Draws draws;
     private final int copies;
@@ -31,6 +33,16 @@ final class Fleet {
         // A circle ends somewhere: with signed numbers at the largest one, with unsigned ones at -1. There it begins again.
         keys.addAll(List.of(Long.MAX_VALUE, Long.MIN_VALUE, -1L, 0L));
         while (keys.size() < KEYS) keys.add(draws.nextLong());
+    }
+
+    /** A server of the greatest weight, and two whose points are easily given the same numbers as some of its own. */
+    static Fleet uneven(Trial<?> trial) {
+        var fleet = new Fleet(trial);
+        fleet.servers.clear();
+        fleet.servers.put(NodeId.of(1), HEAVIEST);
+        fleet.servers.put(NodeId.of(2), 1);
+        fleet.servers.put(NodeId.of(11), 1);
+        return fleet;
     }
 
     /** By server, its weight: in the order in which they come. */
@@ -52,9 +64,9 @@ final class Fleet {
         return draws.nextLong();
     }
 
-    /** One of the servers. */
+    /** One of the servers that were drawn: an equal id, as one that has come in a message, but not the same object. */
     NodeId any() {
-        return any;
+        return NodeId.of(any.index());
     }
 
     /** None of the servers. */
@@ -76,11 +88,18 @@ final class Fleet {
         return directory;
     }
 
-    /** The same servers by another way: the last one comes first, with a greater weight, and goes; then they come in the opposite order. */
+    /**
+     * The same servers by another way: the last one comes first, with a greater weight, and goes; then they come in the opposite order.
+     * Some keys are looked up before the ring is complete, since a directory may remember its answers.
+     */
     Directory fillOtherwise(Directory directory) {
         directory.add(last(), servers.get(last()) + 1);
         directory.remove(last());
-        for (NodeId server : List.copyOf(servers.keySet()).reversed()) directory.add(server, servers.get(server));
+        List<NodeId> all = List.copyOf(servers.keySet());
+        for (NodeId server : all.reversed()) {
+            if (server.equals(all.getFirst())) keys.subList(0, EARLY).forEach(key -> directory.replicas(key, copies));
+            directory.add(server, servers.get(server));
+        }
         return directory;
     }
 

@@ -10,6 +10,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ public final class RingExercise implements Exercise {
             @Rule(value = "A key is stored on count different servers", mutant = "SameServerTwice"),
             @Rule(value = "The circle has no end", mutant = "NoWrapAround"),
             @Rule(value = "A server that has left stores nothing", mutant = "LeavesPoints"),
+            @Rule(value = "Equal ids name the same server", mutant = "ByIdentity"),
             @Rule(value = "If there are fewer servers, all of them store it; if there are none, the list is empty", mutant = "NeverEmpty")})
     @DisplayName("A key is stored on as many different servers as it should be")
     void whole(Trials<Directory> trials) {
@@ -73,13 +75,13 @@ public final class RingExercise implements Exercise {
         if (known && found.size() == right && new HashSet<>(found).size() == right) return;
         throw broken("A key is on the wrong servers.", (there.isEmpty() ? "All servers have left" : "The servers are " + there)
                 + ", and replicas(" + key + ", " + count + ") was called.")
-                .expected(right == 0 ? "an empty list" : right + " different ones of them", found);
+                .expected(right == 0 ? "an empty list" : right == 1 ? "one of them" : right + " different ones of them", found);
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "When a server joins or leaves, no key moves between the others", mutant = "Renumbers"),
-            @Rule(value = "The other servers of a key are those that follow the first on the circle", mutant = "NextByName")})
+            @Rule(value = "This holds for every copy of a key, not only for the first", mutant = "NextByName")})
     @DisplayName("When a server joins or leaves, no key moves between the others")
     void moves(Trials<Directory> trials) {
         trials.ifNever(DIVIDED).each(trial -> {
@@ -113,20 +115,24 @@ public final class RingExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Two clients that know the same servers find a key on the same ones, in whatever order they learned about them",
                     mutant = "ByArrival"),
+            @Rule(value = "This holds for weights up to 20", mutant = "OverlapsIfHeavy"),
+            @Rule(value = "A server that has joined gets keys, even those that were looked up before", mutant = "Remembers"),
             @Rule(value = "A server that joins again has its new weight", mutant = "OldWeight")})
     @DisplayName("Clients that know the same servers find a key on the same ones")
     void agrees(Trials<Directory> trials) {
-        trials.ifNever(DIVIDED).each(trial -> {
-            var fleet = new Fleet(trial);
-            Map<Long, List<NodeId>> one = fleet.ask(fleet.fill(trial.make())), other = fleet.ask(fleet.fillOtherwise(trial.make()));
-            if (Fleet.isDivided(one)) trial.acted();
-            for (long key : fleet.keys()) {
-                if (one.get(key).equals(other.get(key))) continue;
-                throw broken("Two clients look for a key in different places.", "Both rings have the servers " + fleet.weights()
-                        + ". In the second ring they joined in the opposite order, and " + fleet.last() + " had been there before with a "
-                        + "different weight. The key is " + key + ".").expected(one.get(key), other.get(key));
-            }
-        });
+        trials.ifNever(DIVIDED).andOnce(trial -> agree(trial, Fleet.uneven(trial))).each(trial -> agree(trial, new Fleet(trial)));
+    }
+
+    private static void agree(Trial<Directory> trial, Fleet fleet) {
+        Map<Long, List<NodeId>> one = fleet.ask(fleet.fill(trial.make())), other = fleet.ask(fleet.fillOtherwise(trial.make()));
+        if (Fleet.isDivided(one)) trial.acted();
+        for (long key : fleet.keys()) {
+            if (one.get(key).equals(other.get(key))) continue;
+            throw broken("Two clients look for a key in different places.", "Both rings have the servers " + fleet.weights()
+                    + ". In the second ring they joined in the opposite order, and " + fleet.last() + " had been there before with a "
+                    + "different weight. That ring had already answered some lookups when its last server joined. The key is " + key + ".")
+                    .expected(one.get(key), other.get(key));
+        }
     }
 
     @Order(4)

@@ -7,6 +7,7 @@ import distsys.model.Keyed;
 import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class RingMutants {
         }
 
         long place(NodeId server, int i) {
-            return Keyed.mix(1_000L * server.index() + i);
+            return Keyed.mix(1_000_000L * server.index() + i);
         }
 
         Collection<NodeId> found() {
@@ -91,6 +92,15 @@ final class RingMutants {
     static final class LeavesPoints extends Base {
         @Override public void remove(NodeId server) {
             for (int i = 0; i < count(1); i++) points.remove(place(server, i));
+        }
+    }
+
+    @Mutant(value = "compares ids with ==", fails = "whole", hints = {
+            "A server has left, and still stores a key. Which of its points did remove(…) find?",
+            "Two NodeId objects can be equal and still not be the same object. Compare with equals, never with ==."})
+    static final class ByIdentity extends Base {
+        @Override public void remove(NodeId server) {
+            points.values().removeIf(owner -> owner == server);
         }
     }
 
@@ -201,6 +211,32 @@ final class RingMutants {
     static final class Overlaps extends Base {
         @Override long place(NodeId server, int i) {
             return Keyed.mix(100L * server.index() + i);
+        }
+    }
+
+    @Mutant(value = "leaves room for 1,000 points per server", fails = "agrees", hints = {
+            "One server is much heavier than the others. Which numbers do you hash for its points, and which for the next server's?",
+            "A server can have 2,000 points, so 1_000 * server.index() + i is the same number for two servers. Leave more room: "
+                    + "1_000_000L * server.index() + i."})
+    static final class OverlapsIfHeavy extends Base {
+        @Override long place(NodeId server, int i) {
+            return Keyed.mix(1_000L * server.index() + i);
+        }
+    }
+
+    @Mutant(value = "remembers its answers, and forgets them only when a server leaves", fails = "agrees", hints = {
+            "This key was looked up before and after a server joined. What does your ring keep from the first lookup?",
+            "Whatever you compute from the points is out of date after add(…), just as after remove(…)."})
+    static final class Remembers extends Base {
+        private final Map<Long, List<NodeId>> walks = new HashMap<>();
+
+        @Override public void remove(NodeId server) {
+            walks.clear();
+            super.remove(server);
+        }
+
+        @Override List<NodeId> walk(long key) {
+            return walks.computeIfAbsent(key, super::walk);
         }
     }
 
