@@ -83,7 +83,7 @@ reveal(question, "nothing: the lease has expired")
 // | `.serverCrashes(150, 180)` | the server is away from 150 to 180 ms |
 // | `.clientCrashes(1, 150)` | the first client crashes for good at 150 ms. Most clients are done with the lock after 1,000 ms |
 //
-// `keeps(stays, waiting)` says whether the run has kept the promises. A `Stay` is one client's time with the lock. It has `client()`, `token()`, `from()` and `to()`, in milliseconds; the stays are in the order in which they began. `waiting` lists the clients that still wanted the lock at the end of the run, after six seconds; clients that have crashed are not included.
+// `keeps(stays, waiting)` says whether the run has kept the promises. A `Stay` is one client's time with the lock. It has `client()`, `token()`, `from()` and `to()`, in milliseconds; the stays are in the order in which they began. `waiting` lists the clients that still wanted the lock at the end of the run, after six seconds; clients that have crashed are not included. The check also calls `keeps` on some short runs that we have written by hand, each of which keeps all promises or breaks just one.
 //
 // **Before you write:** which promise can be broken by a duplicate message? By a client that crashes?
 

@@ -7,12 +7,14 @@ import distsys.algo.hunt.LockService;
 import distsys.algo.hunt.Plan;
 import distsys.algo.hunt.Stay;
 import distsys.algo.hunt.Worker;
+import distsys.exercise.hunt.Examples.Example;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -23,73 +25,117 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
-/** A test that must tell right lock services from faulty ones. */
+/** A test that must tell correct lock servers from faulty ones. */
 @Asks(id = "71-hunt", title = "71 · tests that find five faults", type = Hunter.class, answer = "MyHunter",
-        explanation = "A test finds what it lets happen and what it looks at. So the plans bring crashes, losses and repetitions, each "
-                + "also alone, and the judge has a sentence for each promise.",
+        explanation = "A test finds only what it lets happen and what it looks at. So the plans bring crashes and duplicates, each of "
+                + "them also on its own, and keeps(…) has a condition for each promise.",
         visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 public final class HuntExercise implements Exercise {
 
     /** What a plan and a seed have made of a service. */
     private record Seen(int run, Plan plan, Trace trace, List<Stay> stays, List<String> waiting) {}
 
+    /** A broken promise that keeps(…) has missed. */
+    private record Breach(String headline, String detail) {}
+
+    private static final String FALSE_ALARM = "A correct run is rejected.";
     private static final int RUNS = 100;
     private static final Duration END = Duration.ofSeconds(6);
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {
-            "A promise says what must not happen, not how the service is built. Which of your conditions does no promise ask for?",
-            "Nobody has promised by how much a token grows, or how many turns there are."})
-    @DisplayName("Two services that are right pass")
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "keeps returns true if the run has kept the promises", mutant = "Suspicious"),
+            @Rule(value = "A token is greater than all before, by any amount", mutant = "ByOne")})
+    @DisplayName("Two correct servers pass, and so does every other correct run")
     void right(Trials<Hunter> trials) {
         trials.each(trial -> {
             passes(trial, LockService::new);
             passes(trial, Suspects.Cautious::new);
+            Hunter hunter = trial.make();
+            for (Example example : Examples.kept()) {
+                if (keeps(hunter, example)) continue;
+                throw broken(FALSE_ALARM, "This run is written by hand, and keeps all promises."
+                        + listed(example.stays(), example.waiting())).expected(true, false);
+            }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"Nothing needs to go wrong for this one. Somebody has to wait for the lock, though.",
-            "Two stays must not overlap. With three clients or more somebody nearly always waits."})
-    @DisplayName("Service A is found out")
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "No two clients ever have the lock at the same time", mutant = "LooksAway"),
+            @Rule(value = "Not even for a moment", mutant = "SeesNestedOnly"),
+            @Rule(value = "Tokens grow", mutant = "NoTokens"),
+            @Rule(value = "A token is greater than all before, not equal to one", mutant = "AllowsEqual"),
+            @Rule(value = "That includes the tokens of other clients", mutant = "OwnTokens"),
+            @Rule(value = "The promises hold for the last stay, too", mutant = "SkipsLast"),
+            @Rule(value = "Not one client is left waiting", mutant = "OneMayWait")})
+    @DisplayName("keeps(…) returns false for every run that is not correct")
+    void notices(Trials<Hunter> trials) {
+        trials.each(trial -> {
+            Hunter hunter = trial.make();
+            for (Example example : Examples.broken()) {
+                if (!keeps(hunter, example)) continue;
+                Breach fault = fault(example.stays(), example.waiting());
+                throw broken(fault.headline, fault.detail + " This run is written by hand." + listed(example.stays(), example.waiting()))
+                        .expected(false, true);
+            }
+        });
+    }
+
+    @Order(3)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Several clients compete for the lock", mutant = "Alone")})
+    @DisplayName("The fault of server A is found")
     void a(Trials<Hunter> trials) {
         finds(trials, Suspects.OldTimer::new);
     }
 
-    @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"What happens to the messages of a service, beside being late?", "Let half of the messages arrive twice."})
-    @DisplayName("Service B is found out")
+    @Order(4)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "Messages can arrive twice", mutant = "Once")})
+    @DisplayName("The fault of server B is found")
     void b(Trials<Hunter> trials) {
         finds(trials, Suspects.AnyoneGivesBack::new);
     }
 
-    @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"Let the server crash, at another time in each run.", "There are three promises. Which one is about numbers?"})
-    @DisplayName("Service C is found out")
+    @Order(5)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The server can crash, and so can clients", mutant = "Mild")})
+    @DisplayName("The fault of server C is found")
     void c(Trials<Hunter> trials) {
         finds(trials, Suspects.CountsAnew::new);
     }
 
-    @Order(5)
-    @Property(kind = Kind.SAFETY, points = 2, hints = {"Let the server crash while a client has the lock.",
-            "If the server is away for longer than a lock is lent, the client has left before it is back."})
-    @DisplayName("Service D is found out")
+    @Order(6)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A crash can be short", mutant = "LongAway")})
+    @DisplayName("The fault of server D is found")
     void d(Trials<Hunter> trials) {
         finds(trials, Suspects.ForgetsWho::new);
     }
 
-    @Order(6)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"The server is not the only one that can crash.",
-                    "What do the others see when a client crashes that has the lock? waiting tells."})
-    @DisplayName("Service E is found out")
+    @Order(7)
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A client that wants the lock eventually gets it", mutant = "Patient")})
+    @DisplayName("The fault of server E is found")
     void e(Trials<Hunter> trials) {
         finds(trials, Suspects.WaitsForever::new);
+    }
+
+    /** As in any other run, a plan is made first: a test may remember it. */
+    private static boolean keeps(Hunter hunter, Example example) {
+        plan(hunter, 0);
+        return hunter.keeps(example.stays(), example.waiting());
+    }
+
+    private static Plan plan(Hunter hunter, int run) {
+        Plan plan = hunter.plan(run);
+        if (plan == null) throw LearnersFault.told(LearnersFault.Reason.THROWN, "plan(" + run + ") gave null; a run needs a Plan.");
+        return plan;
     }
 
     private static void passes(Trial<Hunter> trial, Supplier<? extends LockService> service) {
@@ -97,8 +143,8 @@ public final class HuntExercise implements Exercise {
         for (int run = 0; run < RUNS; run++) {
             Seen seen = run(trial, hunter, run, service);
             if (hunter.keeps(seen.stays, seen.waiting)) continue;
-            throw broken("A service that is right is called faulty.", told(seen)
-                    + " It kept its promises, and your test says that it did not.").in(seen.trace);
+            throw broken(FALSE_ALARM, told(seen) + " The server kept all its promises, but keeps(…) returned false."
+                    + listed(seen.stays, seen.waiting)).in(seen.trace);
         }
     }
 
@@ -108,22 +154,21 @@ public final class HuntExercise implements Exercise {
             Seen missed = null;
             for (int run = 0; run < RUNS; run++) {
                 Seen seen = run(trial, hunter, run, service);
-                if (fault(seen).isEmpty()) continue;
+                if (fault(seen.stays, seen.waiting) == null) continue;
                 if (!hunter.keeps(seen.stays, seen.waiting)) return;
                 if (missed == null || seen.trace.total() < missed.trace.total()) missed = seen;
             }
             if (missed == null) {
-                throw broken("Its fault does not show.", "In " + RUNS
-                    + " runs of your plans this service has kept its promises. It does not always.");
+                throw broken("Your plans do not trigger the fault.", "This server is faulty, but it kept all its promises in the " + RUNS
+                        + " runs that you planned.");
             }
-            throw broken("A broken promise goes unnoticed.", told(missed) + " " + fault(missed)
-                    + " Your test says that all promises were kept.").in(missed.trace);
+            throw broken("A broken promise goes unnoticed.", told(missed) + " " + fault(missed.stays, missed.waiting).detail
+                    + " But keeps(…) returned true.").in(missed.trace);
         });
     }
 
     private static Seen run(Trial<Hunter> trial, Hunter hunter, int run, Supplier<? extends LockService> service) {
-        Plan plan = hunter.plan(run);
-        if (plan == null) throw LearnersFault.told(LearnersFault.Reason.THROWN, "plan(" + run + ") gave null; a run needs a Plan.");
+        Plan plan = plan(hunter, run);
         List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(1 + plan.clients(), Worker::new));
         nodes.set(0, service);
         List<Fault> crashes = plan.crashes().stream().<Fault>map(crash -> new Fault.Crash(Duration.ofMillis(crash.at()),
@@ -137,15 +182,22 @@ public final class HuntExercise implements Exercise {
         return "Run " + seen.run + ", " + seen.plan + ".";
     }
 
-    /** Which promise is broken; empty if none is. */
-    private static String fault(Seen seen) {
-        for (int i = 1; i < seen.stays.size(); i++) {
-            Stay later = seen.stays.get(i);
-            for (Stay before : seen.stays.subList(0, i)) {
-                if (before.to() > later.from()) return "Two had the lock: " + before + "; " + later + ".";
-                if (before.token() >= later.token()) return "A token did not grow: " + before + "; " + later + ".";
+    private static String listed(List<Stay> stays, List<String> waiting) {
+        return stays.stream().map(stay -> "\n" + stay).collect(Collectors.joining()) + (stays.isEmpty() ? "\nno stays" : "")
+                + "\nwaiting: " + waiting;
+    }
+
+    /** Which promise is broken; null if none is. */
+    private static Breach fault(List<Stay> stays, List<String> waiting) {
+        for (int i = 1; i < stays.size(); i++) {
+            Stay later = stays.get(i);
+            for (Stay before : stays.subList(0, i)) {
+                String both = before + "; " + later + ".";
+                if (before.to() > later.from()) return new Breach("An overlap goes unnoticed.", "Two stays overlap: " + both);
+                if (before.token() >= later.token()) return new Breach("A stale token goes unnoticed.", "A token did not grow: " + both);
             }
         }
-        return seen.waiting.isEmpty() ? "" : "Somebody waits for ever: " + String.join(", ", seen.waiting) + ".";
+        if (waiting.isEmpty()) return null;
+        return new Breach("A waiting client goes unnoticed.", "Still waiting at the end: " + String.join(", ", waiting) + ".");
     }
 }
