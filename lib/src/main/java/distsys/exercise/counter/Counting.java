@@ -55,11 +55,16 @@ final class Counting {
     }
 
     static Counting of(Trial<Node<?>> trial, Settings settings) {
+        return of(trial, settings.withEvents(EVENTS), trial.size(), trial.length());
+    }
+
+    /** So many clients with so many additions each, whatever the size of the trial. */
+    static Counting of(Trial<Node<?>> trial, Settings settings, int clients, int each) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(Store::new);
-        for (int i = 0; i < trial.size(); i++) nodes.add(trial.nodes(trial.length()));
-        var network = settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10))).withEvents(EVENTS);
-        return new Counting(trial.run(network, nodes), trial.length());
+        for (int i = 0; i < clients; i++) nodes.add(trial.nodes(each));
+        var network = settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10)));
+        return new Counting(trial.run(network, nodes), each);
     }
 
     /** The number as the store's own steps change it. */

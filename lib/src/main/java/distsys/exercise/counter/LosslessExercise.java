@@ -35,6 +35,8 @@ public final class LosslessExercise implements Exercise {
     private static final int SHORT = 2, FEW = 3;
     /** Of a run that does not end, so many events are shown. */
     private static final int BEGINNING = 60;
+    /** In a crowd a client is refused dozens of times in a row, and its tickets and the number run into the hundreds. */
+    private static final int CROWD = 12, CROWD_ADDITIONS = 25, CROWD_EVENTS = 80_000;
     private static final String ADDED = "did a client of yours add anything to the number";
 
     @Order(1)
@@ -102,11 +104,13 @@ public final class LosslessExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A request that was lost is sent again", mutant = "NeverAsksAgain"),
             @Rule(value = "That holds for any loss rate below 100%: a client never gives up", mutant = "LosesHope"),
+            @Rule(value = "It holds for any number of clients, however often a client is refused", mutant = "TiresOfRefusals"),
+            @Rule(value = "It holds however great the tickets become", mutant = "BoxedTickets"),
             @Rule(value = "After a refusal the client tries the number in the response", mutant = "RefusedForever"),
             @Rule(value = "A client that has made all its additions falls silent", mutant = "NeverSilent")})
     @DisplayName("Every client eventually makes all its additions, at any loss rate, and then falls silent")
     void allDone(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(LosslessExercise::crowd).each(trial -> {
             var count = lossy(trial);
             if (count.responsesLost() > 0) trial.saw("a lost response");
             done(count);
@@ -114,6 +118,15 @@ public final class LosslessExercise implements Exercise {
             double loss = 0.5 + 0.3 * trial.draws(1).nextDouble();
             done(trial.once("storm", () -> Counting.of(trial, trial.settings().withLoss(loss))));
         });
+    }
+
+    /** Told in words alone: the run is too long for a picture. */
+    private static void crowd(Trial<Node<?>> trial) {
+        var count = Counting.of(trial, trial.settings().withEvents(CROWD_EVENTS), CROWD, CROWD_ADDITIONS);
+        if (count.isComplete()) return;
+        throw broken(count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
+                + " clients compete, so they are refused often and use many tickets. No message is lost, but in the end "
+                + count.missing() + ".").expected(count.wanted(), count.value());
     }
 
     private static void done(Counting count) {

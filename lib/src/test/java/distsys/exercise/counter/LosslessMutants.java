@@ -307,4 +307,48 @@ final class LosslessMutants {
             if (left > 0) attempt(done.value());
         }
     }
+
+    @Mutant(value = "gives up after twenty refusals in a row", fails = "allDone", hints = {
+            "With few clients yours finishes, with many it does not. What does it do when it is refused again and again?",
+            "A refusal means that another client has made progress. Do not count refusals: always call attempt(value)."})
+    static final class TiresOfRefusals extends Base {
+        private int refusals;
+
+        TiresOfRefusals(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            refusals = done.set() ? 0 : refusals + 1;
+            if (refusals > 20) left = 0;
+            super.counted(done);
+        }
+    }
+
+    @Mutant(value = "compares tickets as Integer objects", fails = "allDone", hints = {
+            "In short runs your client finishes. What changes when its tickets, or the number, grow beyond a hundred?",
+            "== on two Integer objects is reliable only up to 127. Compare int values: ticket == attempt.ticket()."})
+    static final class BoxedTickets extends Base {
+        BoxedTickets(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            Integer heard = done.ticket(), asked = attempt.ticket();
+            if (heard == asked) super.done(done);
+        }
+    }
+
+    @Mutant(value = "takes the number it wanted for a sign of success", fails = "nothingLost", hints = {
+            "Look at the last response that this client got. Did the store set the number for it, or for another client?",
+            "Two clients can want the same number. Only set tells you whether the addition was yours."})
+    static final class JudgesByNumber extends Base {
+        JudgesByNumber(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            super.counted(new CasDone(done.ticket(), done.value() == attempt.value(), done.value()));
+        }
+    }
 }
