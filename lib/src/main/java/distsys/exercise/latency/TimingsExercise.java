@@ -57,10 +57,12 @@ public final class TimingsExercise implements Exercise {
             @Rule(value = "The counts include the requests that were given up", mutant = "KeepsToItself"),
             @Rule(value = "The counts include those that were added", mutant = "OnlyOwn"),
             @Rule(value = "There are at most 500 pairs of numbers, whatever the times are", mutant = "TooFine"),
+            @Rule(value = "A percentile covers all requests so far, whenever it is asked for", mutant = "CountsOnce"),
+            @Rule(value = "So do the counts", mutant = "ReportsOnce"),
             @Rule(value = "A count can be greater than an int", mutant = "IntRank")})
     @DisplayName("Servers that are combined give the same percentiles as one server with all their requests")
     void together(Trials<Timings> trials) {
-        trials.andOnce(TimingsExercise::everyTime).each(trial -> {
+        trials.andOnce(TimingsExercise::fixedCases).each(trial -> {
             var all = new ArrayList<Double>();
             Timings sum = trial.make();
             int lost = 0;
@@ -90,6 +92,38 @@ public final class TimingsExercise implements Exercise {
             compare(next, all, lost, "Many servers, each with the same times, together had " + String.format(Locale.ROOT, "%,d",
                     (all.size() + (long) lost) << DOUBLED) + " requests.");
         });
+    }
+
+    private static void fixedCases(Trial<Timings> trial) {
+        everyTime(trial);
+        askedMeanwhile(trial);
+    }
+
+    /** A server is asked after each kind of change. Each batch is big enough to move the percentiles, so an old answer shows. */
+    private static void askedMeanwhile(Trial<Timings> trial) {
+        Timings timings = trial.make();
+        var times = new ArrayList<Double>();
+        int lost = 0;
+        String story = "A server was asked for its percentiles and counts after each of these steps:";
+        for (int step = 0; step < 6; step++) {
+            int batch = 7 << step;
+            if (step % 3 == 0) {
+                for (int i = 0; i < batch; i++) timings.givenUp();
+                lost += batch;
+                story += " it gave up " + batch + " requests";
+            } else {
+                Timings server = step % 3 == 1 ? timings : trial.make();
+                for (int i = 0; i < batch; i++) server.answered(batch);
+                times.addAll(Collections.nCopies(batch, (double) batch));
+                if (server != timings) timings.add(told(server, batch));
+                story += (server == timings ? " it answered " : " it added the counts of ") + batch + " requests of " + batch + " ms";
+            }
+            compare(timings, times, lost, story + ".");
+            Timings other = trial.make();
+            other.add(told(timings, times.size()));
+            compare(other, times, lost, story + ". A new server was told its latest counts.");
+            story += ";";
+        }
     }
 
     /** A request of each time, a percent apart. */

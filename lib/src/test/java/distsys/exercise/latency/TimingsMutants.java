@@ -251,4 +251,29 @@ final class TimingsMutants {
             answered(1_000);
         }
     }
+
+    @Mutant(value = "adds up its requests only the first time it is asked", fails = "together", hints = {
+            "The server was asked, and then more requests came. What does your class keep from one call to the next?",
+            "Work out each answer from the counts as they are now, and leave the counts unchanged."})
+    static final class CountsOnce extends Base {
+        private long first;
+
+        @Override public double percentile(double percent) {
+            long all = counts.values().stream().mapToLong(n -> n).sum();
+            if (first == 0) first = all;
+            return super.percentile(first == all ? percent : percent * first / all);
+        }
+    }
+
+    @Mutant(value = "keeps the first report that it made", fails = "together", hints = {
+            "The server was asked, and then more requests came. What does your class keep from one call to the next?",
+            "Work out each answer from the counts as they are now, and leave the counts unchanged."})
+    static final class ReportsOnce extends Base {
+        private Map<Integer, Long> report;
+
+        @Override public Map<Integer, Long> counts() {
+            if (report == null) report = new TreeMap<>(counts);
+            return report;
+        }
+    }
 }
