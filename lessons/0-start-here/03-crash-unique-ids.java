@@ -361,7 +361,7 @@ claims
 // Write a generator that holds up under all these faults. These are the requirements:
 //
 // - two machines never give out the same id, although they never hear from each other (there may be thirty of them, `n0` to `n29`);
-// - a machine that has crashed and restarted gives out none of its old ids;
+// - a machine that has crashed and restarted gives out none of its old ids (it may crash up to 1,000 times, and give out up to 1,200 ids between two crashes);
 // - a clock that is set back makes no id come twice, not even in combination with a crash;
 // - every request is answered immediately, even if two arrive at the same moment;
 // - the disk is synced at most twice per start, and once more for every ten ids: `Saved` is correct, but too slow;

@@ -29,7 +29,8 @@ final class Issuing {
         /** Machines crash, and start again. */ CRASHES,
         /** Clocks are set back, or forth and back. */ CLOCKS,
         /** Both, and both at once. */ ALL,
-        /** One machine gives out more than a thousand ids, and then crashes a thousand times. */ LONG
+        /** One machine gives out more than a thousand ids, and then crashes a thousand times. */ LONG,
+        /** Thirty machines crash a dozen times each, so that names and lives both have two digits. */ CROWD
     }
 
     /** An id that was given out twice, and both times. */
@@ -38,8 +39,9 @@ final class Issuing {
     /** A sync that is one too many, the machine's syncs until then, and its starts and ids, which say how many are allowed. */
     record Waste(Event sync, int syncs, int starts, int ids) {
 
+        /** The id that is being made counts: its sync comes before it is given out. */
         int allowed() {
-            return 2 * starts + ids / 10;
+            return 2 * starts + (ids + 1) / 10;
         }
     }
 
@@ -52,6 +54,8 @@ final class Issuing {
      * drawn are found out by their pairs, so one run of a thousand lives shows as much as ten of three hundred.
      */
     private static final int FIRST_LIFE = 1_200, LIVES = 1_000, LIFE = 1;
+    /** In the crowd: how many machines there are, and how often each of them crashes. */
+    private static final int MACHINES = 30, CROWD_LIVES = 12;
     /** Events of a long run, and how many of them are shown. */
     private static final int EVENTS = 60_000, SHOWN = 25;
 
@@ -60,9 +64,11 @@ final class Issuing {
     private final Trace trace;
 
     private Issuing(Trial<Issuer> trial, World world) {
-        boolean isLong = world == World.LONG, sameMoment = world == World.CLOCKS || world == World.ALL;
-        machines = isLong ? 1 : world == World.CALM ? trial.size() : Math.min(trial.size(), FEW);
-        int wishes = isLong ? FIRST_LIFE + LIVES * LIFE : 6 + 2 * trial.length();
+        boolean isCrowd = world == World.CROWD, isLong = isCrowd || world == World.LONG;
+        boolean sameMoment = world == World.CLOCKS || world == World.ALL;
+        machines = isCrowd ? MACHINES : isLong ? 1 : world == World.CALM ? trial.size() : Math.min(trial.size(), FEW);
+        int firstLife = isCrowd ? 2 : FIRST_LIFE, lives = isCrowd ? CROWD_LIVES : LIVES;
+        int wishes = isLong ? firstLife + lives * LIFE : 6 + 2 * trial.length();
         int least = isLong || !sameMoment ? 1 : 0, most = isLong ? 1 : 2 * GAP - least;
         Draws draws = trial.draws(1 + world.ordinal());
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
@@ -71,7 +77,7 @@ final class Issuing {
         // Clients and machines are next to each other.
         var near = Distribution.constant(Duration.ofNanos(500_000));
         Duration end = Duration.ofMillis((long) most * wishes + 100);
-        faults = isLong ? manyCrashes() : faults(world, wishes, draws);
+        faults = isLong ? manyCrashes(firstLife, lives) : faults(world, wishes, draws);
         Settings settings = trial.settings().withLatency(near).withFaults(faults).withUntil(end);
         Outcome<Node<?>> outcome = trial.run(machines, isLong ? settings.withEvents(EVENTS) : settings, nodes);
         trace = outcome.trace();
@@ -86,11 +92,11 @@ final class Issuing {
         return new Issuing(trial, world);
     }
 
-    private static List<Fault> manyCrashes() {
+    private List<Fault> manyCrashes(int firstLife, int lives) {
         var faults = new ArrayList<Fault>();
-        for (int i = 0; i < LIVES; i++) {
-            Duration at = Duration.ofMillis(FIRST_LIFE + i * LIFE);
-            faults.add(new Fault.Crash(at, at.plusNanos(100_000), 0));
+        for (int i = 0; i < lives; i++) {
+            Duration at = Duration.ofMillis(firstLife + i * LIFE);
+            for (int machine = 0; machine < machines; machine++) faults.add(new Fault.Crash(at, at.plusNanos(100_000), machine));
         }
         return faults;
     }
@@ -177,6 +183,16 @@ final class Issuing {
         for (Event e : given()) {
             Event before = first.putIfAbsent(id(e), e);
             if (before != null) return new Twice(id(e), before, e);
+        }
+        return null;
+    }
+
+    /** The first id that another machine gave out before; null if there is none. */
+    Twice twiceByTwo() {
+        Map<String, Event> first = new HashMap<>();         // only looked up, never iterated
+        for (Event e : given()) {
+            Event before = first.putIfAbsent(id(e), e);
+            if (before != null && !before.node().equals(e.node())) return new Twice(id(e), before, e);
         }
         return null;
     }

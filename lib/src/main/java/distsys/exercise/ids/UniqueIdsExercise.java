@@ -41,18 +41,28 @@ public final class UniqueIdsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Two machines never give out the same id, although they never hear from each other", mutant = "Counts"),
             @Rule(value = "There may be thirty machines, n0 to n29", mutant = "LastLetter"),
-            @Rule(value = "The parts of an id stay apart: n1 and 12 are not n11 and 2", mutant = "NoSeparator")})
+            @Rule(value = "The parts of an id stay apart: n1 and 12 are not n11 and 2", mutant = "NoSeparator"),
+            @Rule(value = "Two machines give out different ids after many crashes, too", mutant = "NameGluedToLife")})
     @DisplayName("Two machines that cannot reach each other never give out the same id")
     void unique(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).each(trial -> once(trial, World.CALM));
+        trials.ifNever(GIVEN).andOnce(UniqueIdsExercise::crowd).each(trial -> once(trial, World.CALM));
+    }
+
+    private static void crowd(Trial<Issuer> trial) {
+        var issuing = Issuing.of(trial, World.CROWD);
+        Issuing.Twice twice = issuing.twiceByTwo();
+        if (twice == null) return;
+        throw broken("After many crashes, two machines gave out the same id.", twice.first().node() + " gave out " + twice.id()
+                + " after start number " + issuing.starts(twice.first()) + ", and " + twice.second().node()
+                + " gave it out after start number " + issuing.starts(twice.second()) + ".").expected("another id", twice.id());
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A machine that has crashed and restarted gives out none of its old ids", mutant = "NotPersisted"),
             @Rule(value = "Only what has been synced survives a crash", mutant = "NotSynced"),
-            @Rule(value = "That holds however many ids one life gives out", mutant = "ThousandEach"),
-            @Rule(value = "That holds however often a machine crashes", mutant = "LifeInAByte")})
+            @Rule(value = "One life may give out 1,200 ids", mutant = "ThousandEach"),
+            @Rule(value = "A machine may crash 1,000 times", mutant = "LifeInAByte")})
     @DisplayName("A machine that has crashed and restarted gives out none of its old ids")
     void restart(Trials<Issuer> trials) {
         trials.ifNever("did a machine of yours give out ids both before a crash and after it").each(trial -> {
@@ -62,8 +72,12 @@ public final class UniqueIdsExercise implements Exercise {
                 trial.acted();
             }
             judge(issuing);
-            if (trial.size() == LONG_SIZE && trial.length() == LONG_LENGTH) longLived(Issuing.of(trial, World.LONG));
+            if (isLong(trial)) longLived(Issuing.of(trial, World.LONG));
         });
+    }
+
+    private static boolean isLong(Trial<Issuer> trial) {
+        return trial.size() == LONG_SIZE && trial.length() == LONG_LENGTH;
     }
 
     private static void longLived(Issuing issuing) {
@@ -81,7 +95,7 @@ public final class UniqueIdsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A clock that is set back makes no id come twice", mutant = "ResetsWhenOther"),
             @Rule(value = "Two requests can arrive at the same moment", mutant = "NewEpoch")})
-    @DisplayName("A clock that is set back makes no id come twice")
+    @DisplayName("No id comes twice if a clock is set back, or if two requests arrive at the same moment")
     void clock(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
             if (Issuing.of(trial, World.CLOCKS).sameMillisAgain()) trial.saw("a millisecond that comes twice");
@@ -119,6 +133,7 @@ public final class UniqueIdsExercise implements Exercise {
     @Order(6)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "The disk is synced once more for every ten ids, not for each", mutant = "SyncsEachTime"),
+            @Rule(value = "Nine ids per sync are too few", mutant = "BlocksOfNine"),
             @Rule(value = "The disk is synced at most twice per start", mutant = "SyncsThrice")})
     @DisplayName("The disk is synced at most twice per start, and once more for every ten ids")
     void sparing(Trials<Issuer> trials) {
@@ -126,12 +141,20 @@ public final class UniqueIdsExercise implements Exercise {
             var issuing = Issuing.of(trial, World.CRASHES);
             if (!issuing.given().isEmpty()) trial.acted();
             Issuing.Waste waste = issuing.wasteful();
-            if (waste == null) return;
-            throw broken("The disk is synced too often.", "By " + Times.text(waste.sync().time()) + " " + waste.sync().node()
-                    + " had started " + Plural.of(waste.starts(), "time") + ", given out " + Plural.of(waste.ids(), "id")
-                    + ", and synced its disk " + Plural.of(waste.syncs(), "time") + ".")
-                    .expected("at most " + Plural.of(waste.allowed(), "sync"), waste.syncs()).upTo(issuing.trace(), waste.sync());
+            if (waste != null) throw tooOften(waste).upTo(issuing.trace(), waste.sync());
+            if (!isLong(trial)) return;
+            // In a short life, the two syncs of the start hide a rate that is a little too high.
+            var longRun = Issuing.of(trial, World.LONG);
+            Issuing.Waste slow = longRun.wasteful();
+            if (slow != null) throw tooOften(slow).in(longRun.ending(slow.sync()), slow.sync());
         });
+    }
+
+    private static Violation tooOften(Issuing.Waste waste) {
+        return broken("The disk is synced too often.", "By " + Times.text(waste.sync().time()) + " " + waste.sync().node()
+                + " had started " + Plural.of(waste.starts(), "time") + ", given out " + Plural.of(waste.ids(), "id")
+                + ", and synced its disk " + Plural.of(waste.syncs(), "time") + ".")
+                .expected("at most " + Plural.of(waste.allowed(), "sync"), waste.syncs());
     }
 
     @Order(7)

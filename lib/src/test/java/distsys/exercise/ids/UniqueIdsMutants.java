@@ -20,7 +20,7 @@ final class UniqueIdsMutants {
     }
 
     @Mutant(value = "counts, and every machine counts alike", fails = "unique", hints = {
-            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Two machines gave out the same id. Which part of your id should tell them apart? Work it out for each of the two names.",
             "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class Counts extends Issuer {
         private int made;
@@ -50,7 +50,7 @@ final class UniqueIdsMutants {
     }
 
     @Mutant(value = "the machine is its name's hash modulo 16", fails = "unique", hints = {
-            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Two machines gave out the same id. Which part of your id should tell them apart? Work it out for each of the two names.",
             "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class HashedName extends Base {
         @Override Object machine() {
@@ -59,7 +59,7 @@ final class UniqueIdsMutants {
     }
 
     @Mutant(value = "the machine is the name's last letter", fails = "unique", hints = {
-            "Two machines gave out the same id, and neither could ask the other. What does each of them know that no other machine has?",
+            "Two machines gave out the same id. Which part of your id should tell them apart? Work it out for each of the two names.",
             "Begin the id with id().name(), the whole of it: it is different on each machine."})
     static final class LastLetter extends Base {
         @Override Object machine() {
@@ -372,6 +372,25 @@ final class UniqueIdsMutants {
     static final class FromElsewhere extends Issuer {
         @Override protected Object nextId() {
             return java.util.UUID.randomUUID().toString();
+        }
+    }
+
+    @Mutant(value = "nothing between name and life: n1 in life 11, n11 in life 1", fails = "unique", hints = {
+            "Work out the id for each of the two machines. Where does the name end, and where does the number of the life begin?",
+            "Put something between all the parts: id().name() + \"-\" + life + \"-\" + made."})
+    static final class NameGluedToLife extends Base {
+        @Override protected Object nextId() {
+            return id().name() + life + "-" + ++made;
+        }
+    }
+
+    @Mutant(value = "syncs once for every nine ids", fails = "sparing", hints = {
+            "Divide the ids in the report by the syncs. How many ids does the machine give out per sync?",
+            "Reserve at least ten ids with each sync, or write only the number of the life, once per start."})
+    static final class BlocksOfNine extends Base {
+        @Override protected Object nextId() {
+            if (++made % 9 == 0) disk().sync();
+            return id().name() + "-" + life + "-" + made;
         }
     }
 }
