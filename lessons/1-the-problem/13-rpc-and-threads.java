@@ -74,9 +74,9 @@ reveal(question, "about 1,110")
 //
 // `MyStub` sits between the network and the work.
 //
-// - `handle(client, number, heard, work)`: a request has arrived. `work.get()` carries it out and returns the answer, which can be `null`; call it once for each request, however many copies arrive. Return the answer, the same one each time.
+// - `handle(client, number, heard, work)`: a request has arrived. `work.get()` carries it out and returns the answer, which can be `null`; call it once for each request, however many identical copies arrive. Return the answer, the same one each time.
 // - Each client numbers its requests 1, 2, 3, … Several of them may be in flight at the same time, and they may overtake each other.
-// - `heard`: when the client sent this request, it had received the answers to all its requests up to this number. It will never need those answers again, so forget them. But late copies of those requests may still arrive. Return `null` then, and do nothing.
+// - `heard`: when the client sent this request, it had received the answers to all its requests up to this number. It will never need those answers again, so forget them right away. But late copies of those requests may still arrive. Return `null` then, and do nothing.
 // - `remembered()`: how many answers you keep.
 //
 // **Before you write:** Ann's request 7 arrives. You have no answer stored for it. Name two possible reasons.

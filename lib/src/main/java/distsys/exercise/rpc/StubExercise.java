@@ -35,6 +35,8 @@ public final class StubExercise implements Exercise {
     private static final int WINDOW = 3;
     /** Each client's requests in a long run, one run in ten. The answer to every fourth one is null. */
     private static final int MANY = 150, LATER = 200, NOTHING = 4;
+    /** In a long run the first client asks for its second answer again only at this time, and its {@code heard} stays at 1 until then. */
+    private static final int STUCK = 1_300;
     /** So many copies are shown: the last ones of the same client, or with the same number. */
     private static final int MOST = 10;
 
@@ -60,6 +62,7 @@ public final class StubExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A request is carried out once, however many copies arrive", mutant = "NoTable"),
             @Rule(value = "That also holds if its answer is null", mutant = "NullAgain"),
+            @Rule(value = "That also holds if many later requests have come in between", mutant = "Latest"),
             @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")})
     @DisplayName("No request is carried out twice")
     void once(Trials<Stub> trials) {
@@ -102,12 +105,11 @@ public final class StubExercise implements Exercise {
             for (Served served : served(trial)) {
                 if (isRight && served.remembered() < served.needed()) {
                     throw wrong("remembered() is too small.", served)
-                            .expected(Plural.of(served.needed(), "answer") + " that can be asked for again", served.remembered());
+                            .expected(Plural.of(served.needed(), "answer") + " that the clients can ask for again", served.remembered());
                 }
-                // A few more are all right: a stub may forget an answer only when the client's next request arrives.
-                int most = served.needed() + CLIENTS.size() * WINDOW;
-                if (served.remembered() > most) {
-                    throw wrong("The memory grows.", served).expected("at most " + most + " answers", served.remembered());
+                if (served.remembered() > served.needed()) {
+                    throw wrong("Too much is remembered.", served)
+                            .expected(Plural.of(served.needed(), "answer") + " that the clients can ask for again", served.remembered());
                 }
             }
         });
@@ -160,7 +162,8 @@ public final class StubExercise implements Exercise {
                 open.computeIfAbsent(copy.client(), _ -> new TreeSet<>()).add(copy.number());
                 open.get(copy.client()).headSet(latest.get(copy.client()), true).clear();
                 int needed = open.values().stream().mapToInt(TreeSet::size).sum();
-                Object answer = stub.handle(copy.client(), copy.number(), copy.heard(), new Work(times, key));
+                // A name that comes from the network is a new object each time.
+                Object answer = stub.handle(new String(copy.client()), copy.number(), copy.heard(), new Work(times, key));
                 boolean waits = copy.number() > latest.get(copy.client());
                 all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits, waits ? answer(key, 1) : null, needed,
                         stub.remembered(), copies.subList(0, all.size() + 1)));
@@ -182,8 +185,9 @@ public final class StubExercise implements Exercise {
             int arrives = now + 1 + draws.nextInt(12);
             copies.add(new Copy(arrives, client, next, heard));
             int answered = arrives + 1 + draws.nextInt(12);
-            if (draws.nextInt(3) == 0) {                                        // the answer is lost, and it asks again
-                int again = answered + draws.nextInt(10);
+            boolean isStuck = requests == MANY && next == 2 && client.equals(CLIENTS.getFirst());
+            if (isStuck || draws.nextInt(3) == 0) {                             // the answer is lost, and it asks again
+                int again = isStuck ? STUCK : answered + draws.nextInt(10);
                 copies.add(new Copy(again, client, next, heard));
                 answered = again + 1 + draws.nextInt(12);
             }

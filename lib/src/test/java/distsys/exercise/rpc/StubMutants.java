@@ -3,6 +3,7 @@ package distsys.exercise.rpc;
 import distsys.algo.rpc.Stub;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -102,7 +103,7 @@ final class StubMutants {
     }
 
     @Mutant(value = "puts client and number together to one text", fails = "same", hints = {
-            "Bob2's request 1 and Bob's request 21: what are their keys in your table?",
+            "This request got the answer to another one. Under which keys does your table hold the two?",
             "\"Bob2\" + 1 equals \"Bob\" + 21. Use a table for each client, or a record with both."})
     static final class OneText implements Stub {
         private final Map<String, Object> answers = new TreeMap<>();
@@ -169,5 +170,35 @@ final class StubMutants {
             "Delete the client's answers up to heard: mine.headMap(heard, true).clear()."})
     static final class Keeps extends Base {
         @Override void forget(TreeMap<Integer, Object> mine, int upTo) {}
+    }
+
+    @Mutant(value = "keeps the answer to request heard itself", fails = "forgets", hints = {
+            "Which answers will the client never ask for again?",
+            "Delete the client's answers up to heard, that number included: mine.headMap(heard, true).clear()."})
+    static final class KeepsOne extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            mine.headMap(upTo).clear();
+        }
+    }
+
+    @Mutant(value = "keeps only the latest hundred answers of a client", fails = "once", hints = {
+            "This request has arrived before. Why did your stub not find its answer?",
+            "Only heard tells you that an answer may go. Until then, keep it, however many others there are."})
+    static final class Latest extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            super.forget(mine, upTo);
+            if (mine.size() > 100) mine.pollFirstEntry();
+        }
+    }
+
+    @Mutant(value = "compares the names of clients with ==", fails = "once", hints = {
+            "The same request arrived twice. How can your stub know that it has already carried it out?",
+            "Equal names, or equal Integers, need not be the same object. Compare them with equals(…), or use them as keys of a map."})
+    static final class SameObject extends Base {
+        private final Map<String, String> names = new IdentityHashMap<>();
+
+        @Override String name(String client) {
+            return names.computeIfAbsent(client, _ -> client + " " + names.size());
+        }
     }
 }
