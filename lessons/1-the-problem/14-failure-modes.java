@@ -455,7 +455,7 @@ grade("14-diagnosis", MyDiagnosis.class)
 // %% [markdown]
 // ### Exercise 2 · A detector with a budget (25 min)
 //
-// Write a failure detector for *any* network, and for heartbeats every 10 ms as well as every second. It gets a **budget**: 0.05 means that about 5% of the heartbeats may arrive while their process is suspected. It learns the rest from the gaps between the heartbeats that it has seen.
+// Write a failure detector for *any* network, and for heartbeats every 10 ms as well as every second. It gets a **budget**, between 0.02 and 0.4: 0.05 means that about 5% of the heartbeats may arrive while their process is suspected. It learns the rest from the gaps between the heartbeats that it has seen.
 //
 // - `heartbeat(now)`: a heartbeat arrived. `suspects(now)`: is the process suspected at this moment? Both are told the time, in milliseconds, by two clocks: `now.wall()` is the time of day, which people and time servers *set*; `now.steady()`, a *monotonic clock*, only ever goes forward. (In Java: `System.currentTimeMillis()` and `System.nanoTime()`.)
 // - Until it has seen ten gaps, it knows too little and suspects no process. False alarms are counted only after 40 gaps.

@@ -108,6 +108,7 @@ public final class DetectorExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A crash is suspected within twice the ideal timeout", mutant = "Longest"),
             @Rule(value = "The ideal timeout depends on the budget", mutant = "AlwaysFive"),
+            @Rule(value = "This holds as soon as the detector has seen ten gaps", mutant = "WaitsForForty"),
             @Rule(value = "This holds for heartbeats at any pace", mutant = "AtLeast")})
     @DisplayName("After a crash, the process is suspected within twice the ideal timeout and half a heartbeat interval")
     void inTime(Trials<Detector> trials) {
@@ -117,12 +118,25 @@ public final class DetectorExercise implements Exercise {
             for (Event beat : vigil.beats()) detector.heartbeat(vigil.at(beat));
             Event last = vigil.beats().getLast();
             trial.saw("a crash");
-            if (detector.suspects(vigil.after(last, vigil.limit()))) return;
+            if (detector.suspects(vigil.after(last, vigil.limit()))) {
+                earlyCrash(vigil, trial.make(vigil.budget()));
+                return;
+            }
             throw broken("A crash is noticed too late.", "The last heartbeat arrived at " + Times.text(last.time()) + ". With a budget of "
                     + percent(vigil) + " the ideal timeout is " + Plural.number(vigil.ideal()) + " ms, but after "
                     + Plural.number(vigil.limit()) + " ms of silence the process was still not suspected.")
                     .expected("suspected", "not suspected").in(vigil.trace(), last);
         });
+    }
+
+    private static void earlyCrash(Vigil vigil, Detector detector) {
+        for (Event beat : vigil.beats().subList(0, Vigil.FEW + 1)) detector.heartbeat(vigil.at(beat));
+        Event last = vigil.beats().get(Vigil.FEW);
+        if (detector.suspects(vigil.after(last, vigil.earlyLimit()))) return;
+        throw broken("An early crash is noticed too late.", "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
+                + "The detector has seen " + Vigil.FEW + " gaps, but after " + Plural.number(vigil.earlyLimit()) + " ms of silence, more "
+                + "than twice the longest of them, the process is still not suspected.")
+                .expected("suspected", "not suspected").upTo(vigil.trace(), last);
     }
 
     private static String percent(Vigil vigil) {

@@ -6,6 +6,7 @@ import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.TreeSet;
 
 /** Wrong failure detectors. */
 @Mutants(value = "14-detector", shows = {"a false alarm", "a crash", "a step forward", "a step back"})
@@ -332,6 +333,66 @@ final class DetectorMutants {
 
         @Override public boolean suspects(Clocks now) {
             return gaps.size() >= 10 && now.wall() - lastWall > timeout();
+        }
+    }
+
+    @Mutant(value = "suspects no process before it has seen forty gaps", fails = "inTime", hints = {
+            "How many gaps had your detector seen? From how many on can it suspect a process?",
+            "Ten gaps are enough, and they take eleven heartbeats. The 40 in the text only says when false alarms begin to count."})
+    static final class WaitsForForty extends Base {
+        WaitsForForty(double budget) {
+            super(budget);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            return gaps.size() >= 40 && super.suspects(now);
+        }
+    }
+
+    @Mutant(value = "suspects when the silence is exactly as long as the timeout", fails = "withinBudget", hints = {
+            "Compare the gaps in this run with your timeout. At which of them does your detector suspect the process?",
+            "Many gaps can be exactly as long as the timeout. Suspect only when the silence is longer: >, not >=."})
+    static final class AtTheTimeout extends Base {
+        AtTheTimeout(double budget) {
+            super(budget);
+        }
+
+        @Override long timeout() {
+            return super.timeout() - 1;
+        }
+    }
+
+    @Mutant(value = "learns from the first forty gaps only", fails = "inTime", hints = {
+            "What is your timeout at the end of this run, and from which gaps does it come?",
+            "The first gaps may not be typical. Record every gap, including those after the fortieth."})
+    static final class StopsLearning extends Base {
+        StopsLearning(double budget) {
+            super(budget);
+        }
+
+        @Override boolean counts(long gap) {
+            return gaps.size() < 40;
+        }
+    }
+
+    @Mutant(value = "counts equal gaps only once", fails = "inTime", hints = {
+            "What is your timeout at the end of this run, and from which gaps does it come?",
+            "A gap that occurs a hundred times must count a hundred times: keep a list, not a set."})
+    static final class DistinctGaps extends Base {
+        private final TreeSet<Long> distinct = new TreeSet<>();
+
+        DistinctGaps(double budget) {
+            super(budget);
+        }
+
+        @Override boolean counts(long gap) {
+            distinct.add(gap);
+            return true;
+        }
+
+        @Override long timeout() {
+            var sorted = distinct.stream().toList();
+            return sorted.get(sorted.size() - 1 - (int) (budget * sorted.size()));
         }
     }
 }
