@@ -13,6 +13,8 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.trace.Plural;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -24,8 +26,12 @@ import org.junit.jupiter.api.Order;
 @Asks(id = "14-diagnosis", title = "14 · the diagnosis", type = Diagnosis.class, answer = "MyDiagnosis",
         explanation = "The classes are nested, so one strong symptom decides: a single wrong answer makes the failure Byzantine, however "
                 + "many answers are missing. And a crash is always a guess: if the next answer does arrive, it was an omission.",
-        visible = @Runs(seeds = 60, length = 6, nodes = 2), submission = @Runs(seeds = 400, length = 12, nodes = 2))
+        visible = @Runs(seeds = 60, length = 6, nodes = 2), submission = @Runs(seeds = 300, length = 12, nodes = 2))
 public final class DiagnosisExercise implements Exercise {
+
+    private static final String OTHER = "anything else";
+    /** A report lists so many answers; of more, only those that stand out. */
+    private static final int LISTED = 20;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
@@ -57,6 +63,7 @@ public final class DiagnosisExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Answers that are missing from some question on, up to the last one, are a crash", mutant = "LooksBetween"),
+            @Rule(value = "If nothing is missing or wrong, the word is \"none\"", mutant = "OwnWord"),
             @Rule(value = "Answers can overtake each other", mutant = "InOrder")})
     @DisplayName("It says \"crash\" if and only if the answers are missing from some question on, and nothing else is wrong")
     void crash(Trials<Diagnosis> trials) {
@@ -71,9 +78,14 @@ public final class DiagnosisExercise implements Exercise {
             if (seen.overtaken()) trial.saw("an answer that overtook another");
             if (seen.isJustInTime()) trial.saw("an answer just in time");
             String said = trial.make().of(seen.questions(), seen.bound(), seen.answers());
+            // No property is about "none", so the last one sees to it that this word, too, is the right one.
+            if (word.equals("crash") && truth.equals("none") && named(said).equals(OTHER)) {
+                throw broken("That is none of the five words.", "Every question was answered correctly and in time.")
+                        .expected(truth, said).in(seen.trace());
+            }
             if (word.equals(truth) == word.equals(said)) return;
             throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(seen.questions(), "question")
-                    + ", bound " + seen.bound() + " ms. Answers in the order of arrival: " + told(seen) + ".")
+                    + ", bound " + seen.bound() + " ms. " + told(seen) + ".")
                     .expected(truth, said).in(seen.trace());
         });
     }
@@ -85,13 +97,21 @@ public final class DiagnosisExercise implements Exercise {
             case "omission" -> "an omission";
             case "timing" -> "a timing failure";
             case "byzantine" -> "a Byzantine failure";
-            case null, default -> "anything else";
+            case null, default -> OTHER;
         };
     }
 
     private static String told(Examination seen) {
-        if (seen.answers().isEmpty()) return "none";
-        return seen.answers().stream().map(DiagnosisExercise::told).collect(Collectors.joining(", "));
+        if (seen.answers().size() <= LISTED) return "Answers in the order of arrival: " + listed(seen.answers().stream());
+        var answered = seen.answers().stream().map(Answer::question).collect(Collectors.toSet());
+        var missing = IntStream.rangeClosed(1, seen.questions()).filter(q -> !answered.contains(q)).boxed().toList();
+        return "Questions without an answer: " + (missing.isEmpty() ? "none" : missing) + ". Late or wrong answers: "
+                + listed(seen.answers().stream().filter(a -> !a.right() || a.millis() > seen.bound()));
+    }
+
+    private static String listed(Stream<Answer> answers) {
+        String text = answers.map(DiagnosisExercise::told).collect(Collectors.joining(", "));
+        return text.isEmpty() ? "none" : text;
     }
 
     private static String told(Answer a) {

@@ -25,6 +25,9 @@ final class Examination {
     /** The longest delay of a message, so that questions arrive in order: else a crash could leave a gap before an answer. */
     private static final int LONGEST = 45;
 
+    /** Questions in a long run: more than a {@code long} has bits, and beyond 127, up to which {@code ==} works on {@code Integer}s. */
+    private static final int MANY = 130;
+
     private static final int SUSPECT = 1;
 
     private final Trace trace;
@@ -32,7 +35,9 @@ final class Examination {
     private final int questions, bound;
 
     private Examination(Trial<Diagnosis> trial) {
-        questions = 3 + trial.length();
+        Draws kind = trial.draws(3);
+        boolean isLong = trial.length() > 1 && kind.chance(0.12);
+        questions = (isLong ? MANY : 3) + trial.length();
         Draws draws = trial.draws(2);
         bound = draws.pick(BOUNDS);
         // Where every message takes half of it, every answer comes after exactly that time.
@@ -40,7 +45,8 @@ final class Examination {
                 : Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(Math.min(LONGEST, bound * 2 / 5)));
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Examiner(questions), Suspect::new);
         var settings = trial.settings().withLatency(latency)
-                .withFaults(faults(trial.draws(1))).withUntil(Duration.ofMillis(100L * questions + 1_500 + 4L * bound));
+                .withFaults(isLong && kind.chance(0.3) ? List.of() : faults(trial.draws(1)))
+                .withUntil(Duration.ofMillis(100L * questions + 1_500 + 4L * bound));
         Outcome<Node<?>> outcome = trial.run(settings, nodes);
         trace = outcome.trace();
         answers = ((Examiner) outcome.nodes().getFirst()).answers();

@@ -172,4 +172,35 @@ final class DiagnosisMutants {
             return super.of(last(answers), bound, answers);
         }
     }
+
+    @Mutant(value = "has its own word for no failure", fails = "crash", hints = {
+            "Compare what your method returned with the five words in the text.",
+            "Without a failure, return \"none\"."})
+    static final class OwnWord extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            return super.of(questions, bound, answers).replace("none", "ok");
+        }
+    }
+
+    @Mutant(value = "compares two Integers with ==", fails = "crash", hints = {
+            "How many questions were asked, and how many were answered? How does your method compare the two?",
+            "Above 127, equal Integers are different objects. Compare ints, or use equals(…)."})
+    static final class Boxed extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            String word = super.of(questions, bound, answers);
+            Integer asked = questions, answered = answers.size();
+            return word.equals("none") && asked != answered ? "crash" : word;
+        }
+    }
+
+    @Mutant(value = "marks the answered questions in the bits of a long", fails = "omission", hints = {
+            "Which questions have no answer, and which later ones have one? Does your method see all of them?",
+            "There can be any number of questions, and a long has 64 bits. Use a set, or count."})
+    static final class Bits extends Base {
+        @Override boolean gap(List<Answer> answers) {
+            long bits = 0;
+            for (Answer a : answers) bits |= 1L << a.question() - 1;
+            return (bits & bits + 1) != 0;
+        }
+    }
 }
