@@ -283,11 +283,11 @@ Matrix.of("A list of members is no vote", "rule").subtitle("3 servers; n0 crashe
 // Now tables can change. A client sends `Define(table, columns)` to any server, such as `Define("orders", "id, price")`. Within a few seconds, gossip should bring that definition to nearly every server, and push-pull to the rest. Write the three methods of the delegate. You already have `tables`, a map from a table’s name to its `Definition(table, columns,
 // version, by)`. Eventually this map must be the same on all servers.
 //
-// - `hear(from, word)`: a client’s `Define`, or a `Definition` that another server has spread. A new definition has a version one higher than the one it replaces, or 1 if there is none, and `by` is the server that the client asked, `id()`.
+// - `hear(from, word)`: a client’s `Define`, or a `Definition` that another server has spread. Every `Define` makes a new definition. It has a version one higher than the one it replaces, or 1 if there is none, and `by` is the server that the client asked, `id()`.
 // - `localState(join)` and `merge(remote, join)`: what push-pull exchanges, here every 5 s.
 // - Old news may arrive after new, and must not replace it.
 // - Two servers may define the same table at the same moment. Then all servers must end up with the same one of the two.
-// - A server may be cut off or down for some seconds while tables change. Afterwards it must learn what it has missed, and the others what only it knows.
+// - A server may be cut off or down for some seconds while tables change. Afterwards it must learn what it has missed, and the others what only it knows. You may assume that no client asks a restarted server for a table before it has caught up.
 // - News that every server knows should not be passed on.
 //
 // Old news arriving after new has really happened: servers came back with new metadata, and the old metadata, still in flight, replaced it.

@@ -36,6 +36,8 @@ final class Defining {
     static final String TWICE = "orders", BOTH = "users";
     /** One that is defined at the beginning, and again by another server when all know it. */
     static final String CHANGED = "stock";
+    /** Where nothing goes wrong: one that two servers define alike at the same moment, and one that a server defines alike twice. */
+    static final String ALIKE = "cities", REPEATED = "prices";
     static final String SECOND = "id, price";
 
     private static final Duration FIRST = Duration.ofSeconds(3), LULL = Duration.ofSeconds(2), SETTLED = Duration.ofSeconds(4);
@@ -93,6 +95,12 @@ final class Defining {
         int one = draws.nextInt(size), other = otherThan(one, draws);
         wish(at, one, BOTH, "id, name");
         wish(at, other, BOTH, "id, mail");
+        if (world == World.WHOLE) {
+            wish(at, one, ALIKE, "id");
+            wish(at, other, ALIKE, "id");
+            wish(at, other, REPEATED, "id");
+            wish(at.plusMillis(90), other, REPEATED, "id");
+        }
         wish(at.plusMillis(100), one, TWICE, "old");
         wish(at.plusMillis(150 + draws.nextInt(200)), one, TWICE, "new");
         change(at.plus(SETTLED), otherThan(first, draws));

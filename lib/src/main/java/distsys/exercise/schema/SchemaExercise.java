@@ -4,6 +4,11 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.schema.SharedSchema;
 import distsys.algo.schema.SharedSchema.Definition;
+import distsys.algo.schema.SharedSchema.Known;
+import distsys.algo.schema.SharedSchema.Look;
+import distsys.algo.swim.Messages;
+import distsys.exercise.Interview;
+import distsys.exercise.Interview.Question;
 import distsys.exercise.schema.Defining.World;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
@@ -11,10 +16,14 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
+import distsys.run.Distribution;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -45,12 +54,14 @@ public final class SchemaExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Old news does not replace a newer definition", mutant = "BelievesTheLast"),
             @Rule(value = "A new definition has a version one higher than the one it replaces", mutant = "CountsNothing"),
+            @Rule(value = "It has the next version even if its columns are the same", mutant = "SkipsSameColumns"),
+            @Rule(value = "Old news does not replace it when a server joins either", mutant = "BelievesOnJoin"),
             @Rule(value = "The first definition of a table has version 1", mutant = "CountsFromZero"),
             @Rule(value = "by is the server that the client asked", mutant = "NamesTheClient"),
             @Rule(value = "A newer definition replaces an older one, whichever servers they come from", mutant = "ComparesServersFirst")})
     @DisplayName("A later definition has the next version and stays, whatever is heard last")
     void latest(Trials<SharedSchema> trials) {
-        trials.each(trial -> {
+        trials.andOnce(SchemaExercise::oldNews).each(trial -> {
             var run = Defining.of(trial, World.WHOLE);
             Event asked = run.asked(Defining.TWICE);
             for (int i = 0; i < run.size(); i++) {
@@ -61,19 +72,51 @@ public final class SchemaExercise implements Exercise {
                         .expected("new", known.columns()).in(run.trace(), asked);
             }
             changed(run, true);
+            Event again = run.asked(Defining.REPEATED);
+            Definition repeated = run.known(again.node().index(), Defining.REPEATED);
+            if (repeated == null || repeated.version() == 2) return;
+            throw broken("A definition does not have the next version.", again.node() + " was asked twice for the same columns. At the "
+                    + "end it has " + words(repeated) + ".").expected("version 2", "version " + repeated.version()).in(run.trace(), again);
         });
     }
 
+    /** Old news arrives in each of the three ways. A longer run would repair the damage before anybody looks. */
+    private static void oldNews(Trial<SharedSchema> trial) {
+        var ways = List.of("by gossip", "by push-pull", "by push-pull, with join = true");
+        var questions = new ArrayList<Question>();
+        for (int way = 0; way < ways.size(); way++) {
+            var old = new Definition("t" + way, "old", 999, NodeId.of(1));
+            Object said = way == 0 ? old : new Messages.Exchange(List.of(), List.of(old), way == 2, true);
+            Duration at = Duration.ofMillis(300L * (1 + way));
+            questions.add(new Question(at, 0, new Definition(old.table(), "new", 1_000, NodeId.of(0))));
+            questions.add(new Question(at.plusMillis(50), 0, said));
+            questions.add(new Question(at.plusMillis(51), 0, new Look()));
+        }
+        var run = new Interview(trial, 2, trial.settings().withLatency(Distribution.constant(Duration.ofMillis(5)))
+                .withUntil(Duration.ofSeconds(1)), questions);
+        for (var answer : run.answers()) {
+            if (!(answer.said() instanceof Known(var tables))) continue;
+            for (Definition known : tables) {
+                if (!"old".equals(known.columns())) continue;
+                throw broken("Old news has replaced a newer definition.", "n0 heard of version 1000 of " + known.table()
+                        + ". Then version 999 arrived " + ways.get(Integer.parseInt(known.table().substring(1))) + ".")
+                        .expected("version 1000", "version " + known.version()).upTo(run.trace(), answer.heard());
+            }
+        }
+    }
+
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, rules =
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "This holds even if both define the same columns", mutant = "ComparesColumns"),
             @Rule(value = "If two servers define the same table at the same moment, all end up with the same one of the two",
-                    mutant = "KeepsTheFirst"))
+                    mutant = "KeepsTheFirst")})
     @DisplayName("If two servers define a table at the same moment, all agree on one of the two")
     void agree(Trials<SharedSchema> trials) {
         trials.each(trial -> {
             var run = Defining.of(trial, World.WHOLE);
             trial.saw("two definitions at the same moment");
             disagreement(run, Defining.BOTH);
+            disagreement(run, Defining.ALIKE);
         });
     }
 

@@ -224,4 +224,36 @@ final class SchemaMutants {
             remote.forEach(this::spread);
         }
     }
+
+    @Mutant(value = "between equal versions only the columns decide", fails = "agree", hints = {
+            "The two definitions have the same version and the same columns. In what do they differ, and does your rule look at that?",
+            "The whole Definition must be the same on all servers. Between equal versions, compare by."})
+    static final class ComparesColumns extends Base {
+        @Override boolean replaces(Definition heard, Definition known) {
+            if (heard.version() != known.version()) return heard.version() > known.version();
+            return heard.columns().compareTo(known.columns()) > 0;
+        }
+    }
+
+    @Mutant(value = "ignores a Define with the columns that the table has", fails = "latest", hints = {
+            "A client asked for the columns that the table already had. What if another server has changed them in the meantime?",
+            "Every Define makes a new definition, with the next version."})
+    static final class SkipsSameColumns extends Base {
+        @Override protected void hear(NodeId from, Word word) {
+            if (word instanceof Define(String table, String columns) && tables.containsKey(table)
+                    && tables.get(table).columns().equals(columns)) {
+                return;
+            }
+            super.hear(from, word);
+        }
+    }
+
+    @Mutant(value = "takes whatever the other server has when one of them joins", fails = "latest", hints = {
+            "An older definition arrived by push-pull. What does merge(…) compare before it takes one?",
+            "join is true on both sides, and either may have the older definition. Compare versions in any case."})
+    static final class BelievesOnJoin extends Base {
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            if (join) remote.forEach(d -> tables.put(d.table(), d)); else super.merge(remote, false);
+        }
+    }
 }
