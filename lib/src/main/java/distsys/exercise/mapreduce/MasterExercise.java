@@ -13,6 +13,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Event;
@@ -36,6 +37,10 @@ public final class MasterExercise implements Exercise {
     private static final long IDLE = 1_000_000_000L;
     /** After this time a second worker may have the task, in nanoseconds. */
     private static final long LATE = 60_000_000_000L;
+    /** After this time a silent worker is dead, in nanoseconds. */
+    private static final long SILENT = 20_000_000_000L;
+    /** A master may round its clock, and may look at it only with each heartbeat. In nanoseconds. */
+    private static final long ROUNDING = 100_000_000L, SLACK = 6_000_000_000L;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINNING = 60;
 
@@ -94,6 +99,8 @@ public final class MasterExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 4, rules = {
             @Rule(value = "A worker that has been silent for 20 seconds is dead, and its task is done again", mutant = "KeepsTask"),
+            @Rule(value = "This happens after 20 seconds, not much later", mutant = "Sluggish"),
+            @Rule(value = "A dead worker gets no tasks, even if it was free", mutant = "DeadStaysFree"),
             @Rule(value = "The output of its finished map tasks is lost, and they are done again", mutant = "KeepsMaps"),
             @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
             @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
@@ -105,6 +112,13 @@ public final class MasterExercise implements Exercise {
             long end = shift.finished().toNanos();
             if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
             if (shift.hadCut(shift.finished())) trial.saw("a worker that is cut off");
+            Tasks tasks = shift.tasks();
+            // Only map tasks: a reduce task may have to wait for lost map output.
+            var overdue = tasks.overdue(end, IDLE, (e, at) -> e.type().equals("MapTask") && e.time() <= at
+                    && at - tasks.lastHeard(e.to(), at) >= SILENT + SLACK);
+            if (overdue == null) return;
+            long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
+            throw waits("A task stays with a dead worker.", shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
         });
     }
 
@@ -127,6 +141,8 @@ public final class MasterExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A task that has been running for a minute is given to another worker", mutant = "Patient"),
             @Rule(value = "Not before a minute has passed", mutant = "Impatient"),
+            @Rule(value = "Nor much later, if a worker is free", mutant = "Hesitant"),
+            @Rule(value = "The minute begins anew with each task", mutant = "OnceLateAlwaysLate"),
             @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")})
     @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {
@@ -137,12 +153,22 @@ public final class MasterExercise implements Exercise {
                 if (e.time() > shift.finished().toNanos()) break;
                 String task = Tasks.name(e);
                 Event before = last.put(task, e);
-                if (before == null || e.time() - before.time() >= LATE || shift.tasks().hasFailed(task, before.time(), e.time())) continue;
+                if (before == null || e.time() - before.time() >= LATE - ROUNDING) continue;
+                if (shift.tasks().hasFailed(task, before.time(), e.time())) continue;
                 throw broken("A task was given out again too early.", "At " + Times.text(before.time()) + " " + before.to() + " got " + task
                         + ", and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                         .expected("a minute in between", Times.text(e.time() - before.time())).upTo(shift.trace(), before, e);
             }
+            var overdue = shift.tasks().overdue(shift.finished().toNanos(), IDLE, (e, at) -> at - e.time() >= LATE + SLACK
+                    && shift.tasks().given().stream().noneMatch(other -> other.seq() < e.seq() && Tasks.name(other).equals(Tasks.name(e))));
+            if (overdue != null) throw waits("A late task is not given to another worker.", shift, overdue, "It did not finish it.");
         });
+    }
+
+    private static Violation waits(String headline, Shift shift, Tasks.Overdue overdue, String why) {
+        Event given = overdue.given(), beat = overdue.heartbeat();
+        return broken(headline, "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
+                + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat);
     }
 
     /** The run, if its result was complete when the master said so, and that was by this time. */
@@ -156,7 +182,8 @@ public final class MasterExercise implements Exercise {
         Duration finished = shift.finished();
         if (finished == null || finished.compareTo(by) > 0) {
             String said = finished == null ? "never said" : "said only at " + Times.text(finished);
-            throw broken("The job does not end.", "By " + Times.text(by) + " the result should be complete; the master " + said
+            throw broken(finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
+                    + " the result should be complete; the master " + said
                     + " that it is." + reason(shift))
                             .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
                             .in(shift.trace());

@@ -26,7 +26,7 @@ final class Shift {
         /** There is one worker. */ ALONE,
         /** There are several. In half of the runs one of them pauses, but not for long enough to be considered dead. */ TOGETHER,
         /** They crash, or are cut off until they are considered dead: one or all of them. At least one comes back. */ CRASHES,
-        /** One of them becomes ten thousand times slower. */ SLOW
+        /** One of them becomes ten thousand times slower; or all need over a minute for their first task, and recover. */ SLOW
     }
 
     /** A job takes a minute at most if nothing goes wrong, and with crashes some minutes. */
@@ -61,16 +61,17 @@ final class Shift {
         workers = world == World.ALONE ? 1 : trial.size();
         maps = 2 * workers + trial.length() - 1;
         parts = 2 + draws.nextInt(2);
+        boolean recover = world == World.SLOW && trial.draws(10).chance(0.2);
         var input = new ArrayList<Split>();
         for (int map = 0; map < maps; map++) {
             var words = new ArrayList<String>();
             for (int w = 0; w < WORDS_EACH; w++) words.add(draws.pick(WORDS));
-            input.add(new Split("text" + map, String.join(" ", words), BYTES * (1 + draws.nextInt(7))));
+            input.add(new Split("text" + map, String.join(" ", words), BYTES * (recover ? 1 : 1 + draws.nextInt(7))));
         }
         right = Sequential.run(new Count(), input, parts);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
         for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), input));
-        faults = faults(world, draws);
+        faults = recover ? slowStart() : faults(world, draws);
         outcome = trial.run(trial.settings().withFifo(true).withUntil(END).withFaults(faults), nodes);
         user = (UserProgram) outcome.nodes().get(1);
         tasks = new Tasks(outcome.trace(), maps, parts);
@@ -100,6 +101,15 @@ final class Shift {
             Duration at = Duration.ofMillis(400 + draws.nextInt(draws.chance(0.5) ? 1_200 : 10_000)),
                     back = at.plusMillis(100 + draws.nextInt(60_000));
             faults.add(new Fault.Crash(at, worker == last || draws.chance(0.5) ? back : null, 2 + worker));
+        }
+        return faults;
+    }
+
+    /** Work that has begun keeps its pace: so only the first read of each worker is slow, and takes some 70 seconds. */
+    private List<Fault> slowStart() {
+        var faults = new ArrayList<Fault>();
+        for (int worker = 0; worker < workers; worker++) {
+            faults.add(new Fault.Straggler(Duration.ZERO, Duration.ofSeconds(2), 2 + worker, 1_400));
         }
         return faults;
     }

@@ -9,7 +9,9 @@ import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,10 +21,16 @@ final class Tasks {
 
     private static final String MAP = "map task ", REDUCE = "reduce task ";
 
+    /** A task that should have gone to a free worker: how it was last given out, and the heartbeat of that worker. */
+    record Overdue(Event given, Event heartbeat) {}
+
     private final Trace trace;
     private final List<NodeId> workers;
     private final List<String> maps, reduces;
     private final List<Event> given = new ArrayList<>(), done = new ArrayList<>(), failed = new ArrayList<>(), crashes;
+
+    /** All that the master heard from workers. */
+    private final List<Event> heard = new ArrayList<>();
 
     Tasks(Trace trace, int maps, int parts) {
         this.trace = trace;
@@ -33,6 +41,7 @@ final class Tasks {
         for (Event e : trace.events()) {
             if (e.kind() == Kind.SEND && e.from().index() == 0 && e.to().index() > 1 && !name(e).isEmpty()) given.add(e);
             if (e.kind() != Kind.DELIVER || e.node().index() != 0) continue;
+            if (e.from().index() > 1) heard.add(e);
             if (e.type().equals("Done")) done.add(e);
             if (e.type().equals("Failed")) failed.add(e);
         }
@@ -75,6 +84,45 @@ final class Tasks {
         Set<String> taken = names(given, to), over = names(done, from);
         Stream<String> ready = over.containsAll(maps) ? reduces.stream() : maps.stream();
         return ready.filter(task -> !taken.contains(task)).findFirst().orElse("");
+    }
+
+    /**
+     * The first task that stays with its worker although it should not, while another one is free for {@code idle} nanoseconds.
+     *
+     * @param isDue whether a task that was given out with this message should be given out again by this time
+     */
+    Overdue overdue(long end, long idle, BiPredicate<Event, Long> isDue) {
+        for (Event beat : heard) {
+            long to = beat.time() + idle;
+            if (to > end || !beat.type().equals("Alive") || !isFree(beat, to)) continue;
+            var last = new TreeMap<String, Event>();
+            for (Event e : given) if (e.time() <= to) last.put(name(e), e);
+            for (Event e : last.values()) {
+                if (!isDue.test(e, beat.time())) continue;
+                boolean isOver = Stream.concat(done.stream(), failed.stream())
+                        .anyMatch(answer -> answer.seq() > e.seq() && answer.time() <= to && name(answer).equals(name(e)));
+                if (!isOver) return new Overdue(e, beat);
+            }
+        }
+        return null;
+    }
+
+    /** Whether the sender of this heartbeat has answered all that it was given since it started, and gets nothing until then. */
+    private boolean isFree(Event beat, long until) {
+        var open = new ArrayList<String>();
+        long since = -1;
+        for (Event e : heard) if (e.seq() < beat.seq() && e.from().equals(beat.from()) && e.type().equals("Started")) since = e.seq();
+        for (Event e : given) if (e.seq() > since && e.time() <= until && e.to().equals(beat.from())) open.add(name(e));
+        for (Event e : heard) {
+            boolean isAnswer = e.type().equals("Done") || e.type().equals("Failed");
+            if (isAnswer && e.seq() > since && e.seq() < beat.seq() && e.from().equals(beat.from())) open.remove(name(e));
+        }
+        return since >= 0 && open.isEmpty();
+    }
+
+    /** When the master last heard from this worker, by this time. */
+    long lastHeard(NodeId worker, long by) {
+        return heard.stream().filter(e -> e.time() <= by && e.from().equals(worker)).mapToLong(Event::time).max().orElse(0);
     }
 
     private static Set<String> names(List<Event> events, long by) {

@@ -364,4 +364,44 @@ final class MasterMutants {
             };
         }
     }
+
+    @Mutant(value = "considers a worker dead only after 40 seconds", fails = "crashes", hints = {
+            "A worker had been silent for more than 20 seconds, and still had its task. When does your master notice?",
+            "Restart a timer of 20 seconds with each Started and Alive. When it fires, the worker's task is open again."})
+    static final class Sluggish extends Base {
+        @Override Duration silence() {
+            return seconds(40);
+        }
+    }
+
+    @Mutant(value = "leaves a worker that dies without a task among the free ones", fails = "crashes", hints = {
+            "A task stayed with a worker that had been silent for more than 20 seconds. Was it already dead when it got the task?",
+            "A dead worker is neither busy nor free: remove it from both."})
+    static final class DeadStaysFree extends Base {
+        @Override void lost(NodeId worker) {
+            boolean wasFree = free.contains(worker);
+            super.lost(worker);
+            if (wasFree) free.add(worker);
+        }
+    }
+
+    @Mutant(value = "gives a task to a second worker only after 90 seconds", fails = "slow", hints = {
+            "A task had been running for more than a minute, and a worker was free. What was your master waiting for?",
+            "Set a timer of 60 seconds with each task, and look for a free worker when it fires."})
+    static final class Hesitant extends Base {
+        @Override Duration patience() {
+            return seconds(90);
+        }
+    }
+
+    @Mutant(value = "still counts a worker as late when it has a new task", fails = "slow", hints = {
+            "A task was given to a second worker in less than a minute. Had the first one been late with an earlier task?",
+            "When a worker is done, remove it from late, and cancel its timer."})
+    static final class OnceLateAlwaysLate extends Base {
+        @Override void done(NodeId worker) {
+            boolean wasLate = late.contains(worker);
+            super.done(worker);
+            if (wasLate) late.add(worker);
+        }
+    }
 }
