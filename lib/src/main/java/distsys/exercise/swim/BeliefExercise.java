@@ -44,8 +44,11 @@ public final class BeliefExercise implements Exercise {
         judge(trials, new Breach() {
             @Override public Violation ofAccusation(Belief known, NodeId me, Belief said) {
                 var right = Rumours.RIGHT.accuse(known, me);
-                return said.equals(right) ? null : broken("A wrong accusation.", me + " believed about a node: " + words(known)
-                        + ". Then the node did not answer.").expected(words(right) + ", by " + me, words(said) + ", by " + said.by());
+                // A node that is already considered dead, or has left, may stay so: a suspicion would not replace that either.
+                boolean staysGone = known.status().compareTo(Status.SUSPECT) > 0 && words(said).equals(words(known));
+                return said.equals(right) || staysGone ? null : broken("A wrong accusation.", me + " believed about a node: "
+                        + words(known) + ". Then the node did not answer.")
+                        .expected(words(right) + ", by " + me, words(said) + ", by " + said.by());
             }
 
             @Override public Violation ofAnswer(Belief heard, int mine, int next) {
