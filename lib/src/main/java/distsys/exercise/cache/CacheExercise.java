@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Order;
                 + "without a message. They need not agree immediately: a member hands over each entry that it does not own, and "
                 + "that repairs what a join, a partition or a stale ring has put in the wrong place. What is left open: a crash "
                 + "loses what the member held.",
-        visible = @Runs(seeds = 6, length = 3, nodes = {3, 4}), submission = @Runs(seeds = 30, length = 4, nodes = {3, 4, 5}))
+        visible = @Runs(seeds = 6, length = Filled.SHORT, nodes = {3, 4}), submission = @Runs(seeds = 30, length = 40, nodes = {3, 4, 5}))
 public final class CacheExercise implements Exercise {
 
     private static final String NOTHING = "Something is not found.", WRONG = "The wrong value is found.";
@@ -52,6 +52,10 @@ public final class CacheExercise implements Exercise {
     @DisplayName("A member holds at most " + Filled.ROOM + " entries, and a new one replaces an old one")
     void bounded(Trials<Node<?>> trials) {
         trials.ifNever("did your cache find anything").each(trial -> {
+            if (Filled.isLeftOut(trial, World.FULL)) {
+                trial.acted();
+                return;
+            }
             var run = Filled.of(trial, World.FULL);
             if (run.isFound()) trial.acted();
             List<Look> looks = run.looks(Stage.PUT);
@@ -76,6 +80,7 @@ public final class CacheExercise implements Exercise {
     @DisplayName("When a member has crashed, the others own its keys and keep their entries")
     void crash(Trials<Node<?>> trials) {
         trials.each(trial -> {
+            if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
             for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(NOTHING, l);
             List<Look> early = run.looks(Stage.KEPT);
@@ -94,6 +99,7 @@ public final class CacheExercise implements Exercise {
     @DisplayName("When a member comes back, its keys are still found, and it keeps new values")
     void join(Trials<Node<?>> trials) {
         trials.each(trial -> {
+            if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
             for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong(NOTHING, l);
             for (Look l : run.looks(Stage.NEW)) if (!l.isRight()) throw run.wrong("A new value is lost.", l);
@@ -108,6 +114,10 @@ public final class CacheExercise implements Exercise {
     @DisplayName("After a partition there is one value per key, and no old value comes back")
     void old(Trials<Node<?>> trials) {
         trials.ifNever("did your cache find anything").each(trial -> {
+            if (Filled.isLeftOut(trial, World.CUT)) {
+                trial.acted();
+                return;
+            }
             var run = Filled.of(trial, World.CUT);
             if (run.isFound()) trial.acted();
             one(run);

@@ -151,7 +151,7 @@ final class CacheMutants {
     }
 
     @Mutant(value = "has no end: it holds whatever it is given", fails = "bounded", hints = {
-            "A client put three times as many keys as there is room for. How many of them does each member still hold?",
+            "A client put twice as many keys as there is room for. How many of them does each member still hold?",
             "Keep the entries in Lru(20), or remove one whenever there are more than 20."})
     static final class Unbounded extends Base {
         @Override void keep(String key, Entry entry) {
@@ -249,7 +249,8 @@ final class CacheMutants {
 
     @Mutant(value = "takes whatever it is handed, even for a newer value of its own", fails = "join", hints = {
             "A client gave the member a new value, and then another member handed it the old one. Which of the two is newer?",
-            "Compare the stamps: take an entry that you are handed only if its stamp is higher than that of your own."})
+            "The entry with the higher stamp stays, so compare the stamps. And take a new stamp from latest, not from the entry: a member "
+                    + "that has just come back has no entries."})
     static final class TakesWhatItIsHanded extends Base {
         @Override boolean isNewer(Entry theirs, Entry mine) {
             return true;
@@ -276,5 +277,16 @@ final class CacheMutants {
         }
 
         @Override void tidy() { }
+    }
+
+    @Mutant(value = "counts stamps per key, so that a member that has just come back begins at 1", fails = "join", hints = {
+            "A client gave the member a new value, and then another member handed it the old one. Which of the two is newer?",
+            "The entry with the higher stamp stays, so compare the stamps. And take a new stamp from latest, not from the entry: a member "
+                    + "that has just come back has no entries."})
+    static final class CountsPerKey extends Base {
+        @Override void answer(NodeId client, Asked asked) {
+            if (asked instanceof Put) latest = entries.containsKey(asked.key()) ? entries.get(asked.key()).stamp() : 0;
+            super.answer(client, asked);
+        }
     }
 }
