@@ -36,6 +36,8 @@ final class Transaction {
     static final Duration END = Duration.ofSeconds(4);
     /** The draws of crashes inside a handler stand apart from the others. */
     private static final int INSIDE = 100;
+    /** A fault outlasts any sensible patience, and still leaves the nodes their three seconds before {@link #END}. */
+    private static final int SHORTEST = 30, LONGEST = 900;
 
     /** A node committed or aborted its part. */
     record Finish(NodeId node, boolean commit, Event event) {}
@@ -91,7 +93,7 @@ final class Transaction {
             case ROUGH -> {
                 Duration at = ms(11 + draws.nextInt(25));
                 int victim = draws.nextInt(2) * draws.nextInt(machines), kind = draws.nextInt(4);
-                if (kind == 0) faults.add(new Fault.Partition(at, at.plusMillis(150), List.of(0)));
+                if (kind == 0) faults.add(new Fault.Partition(at, at.plusMillis(draws.chance(0.75) ? LONGEST : 150), List.of(0)));
                 else faults.add(new Fault.Crash(at, at.plusMillis(20 + draws.nextInt(200)), victim));
                 Keyed apart = trial.draws(INSIDE);
                 if (kind != 0 && apart.chance(0.7)) {
@@ -112,8 +114,10 @@ final class Transaction {
             }
             case LATE -> {
                 boolean toCoordinator = draws.chance(0.2);
+                // Each doubling is equally likely, so that some lags fall between two timeouts, on whatever scale an answer has them.
+                long lag = Math.round(SHORTEST * StrictMath.pow((double) LONGEST / SHORTEST, draws.nextInt(100) / 100.0));
                 faults.add(new Fault.Lag(ms(0), ms(50), List.of(toCoordinator ? chosen : 0), List.of(toCoordinator ? 0 : chosen),
-                        ms(30 + draws.nextInt(200))));
+                        ms(lag)));
             }
         }
         for (Fault fault : faults) if (fault.until() != null && fault.until().compareTo(whole) > 0) whole = fault.until();

@@ -302,4 +302,37 @@ final class CommitMutants {
             else if (!prepared()) send(from, new Decision(false));
         }
     }
+
+    /** Right, with longer timeouts: a mistake must show with these, too. */
+    abstract static class Patient extends Base {
+        @Override protected void begin() {
+            super.begin();
+            patience(ms(400));
+        }
+
+        @Override void promise() {
+            super.promise();
+            patience(ms(250));
+        }
+    }
+
+    @Mutant(value = "waits long, and then asks only once", fails = "ends", hints = {
+            "The participant asked for the outcome. What if its question or the answer was lost?",
+            "Call patience(…) again in late(), and ask each time until there is an answer."})
+    static final class AsksOnceLate extends Patient {
+        @Override protected void late() {
+            if (coordinates()) super.late();
+            else if (finished() == null) ask();
+        }
+    }
+
+    @Mutant(value = "aborts when it is asked, and votes yes when Prepare arrives after that", fails = "agree", hints = {
+            "Look at the participant that aborted. How did it vote, and when?",
+            "Prepare may arrive after this node has aborted. Look at finished() before you vote."})
+    static final class YesAfterAbort extends Patient {
+        @Override protected void prepare() {
+            if (finished() != null && possible()) send(coordinator(), new Vote(true));
+            else super.prepare();
+        }
+    }
 }
