@@ -52,6 +52,7 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "A promise survives a crash", mutant = "ForgetsPromise"),
             @Rule(value = "A vote survives a crash", mutant = "ForgetsVote"),
             @Rule(value = "A server saves its promise or vote before it tells anyone", mutant = "SaysFirst"),
+            @Rule(value = "A proposer asks for only one value in a ballot", mutant = "AsksAgain"),
             @Rule(value = "No two servers share a ballot", mutant = "SameBallot"),
             @Rule(value = "No two attempts share a ballot, even if the server crashes in between", mutant = "CountsInAField")})
     @DisplayName("No two values are chosen")

@@ -51,7 +51,7 @@ final class Synod {
     final List<Deed> choices = new ArrayList<>();
     /** Two values that were asked for in the same ballot; empty if there are none. */
     List<Deed> clash = List.of();
-    /** A request to accept a value, and the same proposer's new attempt in that ballot after a crash; empty if there is none. */
+    /** A request for promises, and the same proposer's new attempt in that ballot after a crash; empty if there is none. */
     List<Deed> reuse = List.of();
     /** Whether the run was cut because the members talk without end. */
     final boolean endless;
@@ -59,6 +59,8 @@ final class Synod {
     private final Set<String> proposed = new HashSet<>();
     /** By ballot: the first request to accept a value in it. All these are looked up, never iterated. */
     private final Map<String, Deed> asked = new HashMap<>();
+    /** By member and ballot: its first request for promises in it. */
+    private final Map<String, Deed> begun = new HashMap<>();
     /** Ballots in which the proposer sends itself its request; in others it may accept without a message. */
     private final Set<String> toItself = new HashSet<>();
     /** By acceptor and ballot: the value that it was last asked to accept. */
@@ -102,8 +104,8 @@ final class Synod {
     }
 
     private void prepare(Event e, String ballot) {
-        Deed before = asked.get(ballot);
-        if (before == null || !reuse.isEmpty() || !before.event().node().equals(e.node())) return;
+        Deed before = begun.putIfAbsent(e.node() + " " + ballot, new Deed(ballot, e, "began an attempt in ballot " + ballot));
+        if (before == null || !reuse.isEmpty()) return;
         if (before.event().seq() > restarted.getOrDefault(e.node(), -1L)) return;
         reuse = List.of(before, new Deed("", e, "began a new attempt in the same ballot, after a crash"));
     }
@@ -152,6 +154,10 @@ final class Synod {
             if (trial.draws(1).chance(0.15)) {
                 var late = Trouble.late(trial.size(), of(trial, false).trace, trial.draws(3));
                 return new Synod(trial.run(settings.withLatency(Distribution.constant(Trouble.LINK)).withFaults(late), trial.nodes()));
+            }
+            if (trial.draws(4).chance(0.1)) {
+                var faults = Trouble.brokenOff(trial.size(), of(trial, false).trace, trial.draws(5));
+                return new Synod(trial.run(settings.withLatency(Distribution.constant(Trouble.LINK)).withFaults(faults), trial.nodes()));
             }
             return new Synod(trial.run(settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(12)))
                     .withFaults(Trouble.drawn(trial.size(), trial.length(), trial.draws(2))), trial.nodes()));

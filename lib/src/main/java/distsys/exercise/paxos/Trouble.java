@@ -53,6 +53,28 @@ final class Trouble {
     }
 
     /**
+     * The first attempt is broken off. Every message takes {@link #LINK}.
+     *
+     * @param calm a run of the same members in which nothing fails: they try at the same moments
+     */
+    static List<Fault> brokenOff(int size, Trace calm, Draws draws) {
+        List<Event> tries = calm.ofKind(Kind.FIRE);
+        if (tries.isEmpty()) return List.of();
+        int first = tries.getFirst().node().index();
+        Duration tried = Duration.ofNanos(tries.getFirst().time());
+        List<Duration> other = times(tries, 1 - first);
+        if (other.isEmpty() || draws.chance(0.5)) {
+            // The proposer crashes when it has sent a Prepare, and before it has received its own.
+            return List.of(new Fault.CrashInside(tried.minusNanos(1), tried.plusMillis(5), first, 1 + draws.nextInt(size)));
+        }
+        // Only the proposer accepts its value, and the second one hears of that vote when it has already asked for its own value.
+        List<Integer> rest = IntStream.range(0, size).filter(node -> node != first).boxed().toList();
+        Duration asks = tried.plus(LINK.multipliedBy(2));
+        return List.of(new Fault.Cut(asks.plus(LINK.dividedBy(4)), asks.plus(LINK.multipliedBy(2)), List.of(first), rest, true),
+                new Fault.Lag(other.getFirst(), OVER, List.of(first), List.of(1 - first), LINK));
+    }
+
+    /**
      * The first proposer gets its promises so late that the second one's value is chosen before it asks for its own. Some of those who
      * accepted that value never heard the second Prepare, so they might still accept the older ballot. Then the first proposer tries again,
      * and hears of their votes, but not of the second proposer's.

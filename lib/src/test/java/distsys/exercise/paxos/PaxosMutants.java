@@ -353,4 +353,28 @@ final class PaxosMutants {
             return members().size();
         }
     }
+
+    @Mutant(value = "saves its ballot only when its own Prepare arrives", fails = "one", hints = {
+            "A proposer crashed and came back. Which ballot does it use now, and has it used that one before?",
+            "Take the next ballot from what is on the disk, and save it before you send Prepare."})
+    static final class SavesOnArrival extends Base {
+        @Override protected void propose(String value) {
+            wish = value;
+            mine = new Ballot(Math.max(next().round(), mine == null ? 0 : mine.round() + 1), id());
+            asked = null;
+            promises.clear();
+            accepts.clear();
+            tellAll(new Prepare(mine));
+        }
+    }
+
+    @Mutant(value = "picks a value anew for each promise that arrives after the majority", fails = "one", hints = {
+            "Look at the Accept messages of one ballot. Do they all have the same value?",
+            "Pick the value once per ballot, and ignore promises that arrive after you have sent Accept."})
+    static final class AsksAgain extends Base {
+        @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
+            if (isCurrent(ballot)) asked = null;
+            super.promised(from, ballot, last);
+        }
+    }
 }
