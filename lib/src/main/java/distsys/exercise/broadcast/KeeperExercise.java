@@ -15,6 +15,7 @@ import distsys.model.Node;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -39,16 +40,8 @@ public final class KeeperExercise implements Exercise {
         trials.ifNever("did your node tell a client a value").each(trial -> {
             var run = Keeping.of(trial, World.CALM);
             if (run.repeated()) trial.saw("a value told twice");
-            for (Answered a : run.answers()) {
-                if (!a.values().isEmpty()) trial.acted();
-                var seen = new HashSet<Integer>();
-                for (int value : a.values()) {
-                    if (seen.add(value)) continue;
-                    throw broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
-                            + " gets the response " + a.values() + ", which contains " + value + " twice.")
-                            .expected("each value once", value + " twice").upTo(run.trace(), a.heard());
-                }
-            }
+            if (run.answers().stream().anyMatch(a -> !a.values().isEmpty())) trial.acted();
+            nothingTwice(run);
         });
     }
 
@@ -62,15 +55,7 @@ public final class KeeperExercise implements Exercise {
     void readsAll(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var run = Keeping.of(trial, World.CALM);
-            for (Answered a : run.answers()) {
-                Set<Integer> sent = run.sentBefore(a.heard().seq());
-                for (int value : a.values()) {
-                    if (sent.contains(value)) continue;
-                    throw broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
-                            + a.heard().node() + " gets the response " + a.values() + "; no client has sent " + value + ".")
-                            .expected("values that were sent", value).upTo(run.trace(), a.heard());
-                }
-            }
+            nothingMadeUp(run);
             nothingGone(run);
             Event waits = run.unanswered();
             if (waits == null) return;
@@ -98,11 +83,13 @@ public final class KeeperExercise implements Exercise {
                 if (!a.values().isEmpty()) trial.acted();
                 Event sent = run.trace().event(a.heard().cause());
                 String said = sent.message().text("messages");
-                if (said.equals(a.text())) continue;
-                throw broken("A response has changed on its way.", "At " + Times.text(sent.time()) + " your node sends " + said + "; at "
-                        + Times.text(a.heard().time()) + " " + a.heard().node() + " gets " + a.text()
-                        + ". The list in the message is the one your node still writes to.").expected(said, a.text())
-                        .upTo(run.trace(), sent, a.heard());
+                boolean arrived = said.equals(a.text());
+                if (arrived && said.equals(a.later())) continue;
+                String changed = arrived ? a.later() : a.text();
+                throw broken("A response has changed.", "Your node still writes to a list that it has sent. At " + Times.text(sent.time())
+                        + " it sends " + said + "; " + (arrived ? "at the end of the run " + a.heard().node() + " holds "
+                        : "at " + Times.text(a.heard().time()) + " " + a.heard().node() + " gets ") + changed + ".")
+                        .expected(said, changed).upTo(run.trace(), sent, a.heard());
             }
         });
     }
@@ -113,8 +100,11 @@ public final class KeeperExercise implements Exercise {
             @Rule(value = "A write is followed by a sync", mutant = "NeverSyncs"),
             @Rule(value = "Only then is the value acknowledged", mutant = "AnswersFirst"),
             @Rule(value = "That also holds for a value that is sent again", mutant = "TakesWaitingForSafe"),
-            @Rule(value = "It survives every crash, not only the first", mutant = "CountsFromZero")})
-    @DisplayName("Acknowledged values survive every crash")
+            @Rule(value = "It survives every crash, not only the first", mutant = "CountsFromZero"),
+            @Rule(value = "A value can be any int", mutant = "MinusOneEnds"),
+            @Rule(value = "After a crash, too, a read returns each value only once", mutant = "TwiceAfterRestart"),
+            @Rule(value = "After a crash, too, a read returns only values that a client has sent", mutant = "TornWrite")})
+    @DisplayName("Acknowledged values survive every crash, and a crash neither repeats a value nor makes one up")
     void survives(Trials<Node<?>> trials) {
         trials.ifNever("did your node acknowledge a value and later answer a read").each(trial -> {
             var run = Keeping.of(trial, World.CRASHES);
@@ -124,6 +114,10 @@ public final class KeeperExercise implements Exercise {
             var inside = Keeping.of(trial, World.CRASHES_INSIDE);
             if (inside.crashedInside()) trial.saw("a crash inside a handler");
             nothingGone(inside);
+            for (Keeping each : List.of(run, inside)) {
+                nothingTwice(each);
+                nothingMadeUp(each);
+            }
         });
     }
 
@@ -132,6 +126,30 @@ public final class KeeperExercise implements Exercise {
             run.safeBefore(a.asked()).forEach((value, safe) -> {
                 if (!a.values().contains(value)) throw missing(run, a, value, safe);
             });
+        }
+    }
+
+    private static void nothingTwice(Keeping run) {
+        for (Answered a : run.answers()) {
+            var seen = new HashSet<Integer>();
+            for (int value : a.values()) {
+                if (seen.add(value)) continue;
+                throw broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
+                        + " gets the response " + a.values() + ", which contains " + value + " twice.")
+                        .expected("each value once", value + " twice").upTo(run.trace(), a.heard());
+            }
+        }
+    }
+
+    private static void nothingMadeUp(Keeping run) {
+        for (Answered a : run.answers()) {
+            Set<Integer> sent = run.sentBefore(a.heard().seq());
+            for (int value : a.values()) {
+                if (sent.contains(value)) continue;
+                throw broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
+                        + a.heard().node() + " gets the response " + a.values() + "; no client has sent " + value + ".")
+                        .expected("values that were sent", value).upTo(run.trace(), a.heard());
+            }
         }
     }
 }

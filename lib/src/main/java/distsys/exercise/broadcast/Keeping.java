@@ -21,6 +21,7 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,9 @@ final class Keeping {
      * @param asked  the number of the event at which it asked
      * @param values as they were when the client heard them
      * @param text   the same as a trace shows them
+     * @param later  what the list in the message holds at the end of the run
      */
-    record Answered(Event heard, long asked, List<Integer> values, String text) {}
+    record Answered(Event heard, long asked, List<Integer> values, String text, String later) {}
 
     private static final Duration GAP = Duration.ofMillis(25), PATIENCE = Duration.ofMillis(120), END = Duration.ofMillis(600);
 
@@ -63,8 +65,8 @@ final class Keeping {
     /** Does one thing after another, each until it is answered. Requests after a time-out are new requests for the same. */
     private static final class Client extends Node<Object> {
 
-        /** A copy of an answer to a read. */
-        private record Copy(int number, List<Integer> values, String text) {}
+        /** A copy of an answer to a read, and the list that was in the message. */
+        private record Copy(int number, List<Integer> values, String text, List<Integer> original) {}
         private record Next(int step) {}
         private record Again(int step) {}
 
@@ -103,7 +105,7 @@ final class Keeping {
                     if (waiting && which == step && ++tries < most) ask();
                 }
                 default -> {
-                    heard.add(msg instanceof ReadOk(int to, var values) ? new Copy(to, numbers(values), Canon.text(values)) : msg);
+                    heard.add(msg instanceof ReadOk(int to, var list) ? new Copy(to, numbers(list), Canon.text(list), list) : msg);
                     if (waiting && isAnswer(msg)) {
                         waiting = false;
                         cancel(new Again(step));
@@ -149,9 +151,11 @@ final class Keeping {
         Draws draws = trial.draws(world == World.CRASHES_INSIDE ? 2 : 1);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
+        // Each kind of value is sometimes the first, and in some runs no client sends 0, which a node might make up.
+        int first = trial.draws(4).nextInt(5);
         for (int i = 0; i < trial.size(); i++) {
             int client = i;
-            List<Object> plan = together ? samePlan(client, trial.length()) : plan(client, trial.length(), draws);
+            List<Object> plan = together ? samePlan(client, first, trial.length()) : plan(client, first, trial.length(), draws);
             Duration gap = together ? GAP : GAP.plusMillis(draws.nextInt(20));
             // If all asked again at the same time, a value that was lost would be back before anybody reads.
             Duration patience = together ? PATIENCE.multipliedBy(1 + client) : PATIENCE;
@@ -173,11 +177,11 @@ final class Keeping {
      * The first client says who is there; then values and reads in turn as they are drawn, some values a second time, and in the end a
      * read.
      */
-    private static List<Object> plan(int client, int length, Draws draws) {
+    private static List<Object> plan(int client, int first, int length, Draws draws) {
         var plan = new ArrayList<Object>();
         if (client == 0) plan.add(TOPOLOGY);
         for (int i = 0; i < length; i++) {
-            int value = value(client, i);
+            int value = value(client, first + i);
             plan.add(value);
             if (draws.chance(0.3)) plan.add(value);
             if (draws.chance(0.5)) plan.add("read");
@@ -187,21 +191,21 @@ final class Keeping {
     }
 
     /** The same values for every client, and a read after each. */
-    private static List<Object> samePlan(int client, int length) {
+    private static List<Object> samePlan(int client, int first, int length) {
         var plan = new ArrayList<Object>();
         if (client == 0) plan.add(TOPOLOGY);
-        for (int i = 0; i < length; i++) plan.addAll(List.of(value(0, i), "read"));
+        for (int i = 0; i < length; i++) plan.addAll(List.of(value(0, first + i), "read"));
         return plan;
     }
 
-    /** Small and large, negative, and 0. */
+    /** Small and large, negative, and those that a program may use for "none": 0, -1 and both ends of {@code int}. */
     private static int value(int client, int i) {
         int plain = 100 * (client + 1) + i;
         return switch (i % 4) {
-            case 0 -> plain;
+            case 0 -> i == 4 ? Integer.MIN_VALUE + client : plain;
             case 1 -> client + 10 * (i / 4);
-            case 2 -> -plain;
-            default -> Integer.MAX_VALUE - plain;
+            case 2 -> i == 2 ? -1 - client : -plain;
+            default -> Integer.MAX_VALUE - (i == 3 ? client : plain);
         };
     }
 
@@ -233,9 +237,18 @@ final class Keeping {
             if (heard instanceof BroadcastOk(int number) && client.values.containsKey(number)) {
                 safe.putIfAbsent(client.values.get(number), e);
             }
-            if (heard instanceof Client.Copy(int number, List<Integer> values, String text)) {
-                answers.add(new Answered(e, asked.getOrDefault(List.of(e.node(), number), Long.MAX_VALUE), values, text));
+            if (heard instanceof Client.Copy(int number, List<Integer> values, String text, List<Integer> original)) {
+                answers.add(new Answered(e, asked.getOrDefault(List.of(e.node(), number), Long.MAX_VALUE), values, text, text(original)));
             }
+        }
+    }
+
+    /** A sublist cannot be read any more once the list behind it has grown. */
+    private static String text(List<Integer> list) {
+        try {
+            return Canon.text(list);
+        } catch (ConcurrentModificationException _) {
+            return "a list that cannot be read";
         }
     }
 

@@ -38,7 +38,10 @@ final class Outage {
         /** One node is gone for ever. */ GONE,
         /** One node has been gone for some seconds when another one is cut off for half a second. */ CUT_BESIDE_GONE,
         /** Nothing, among as many nodes as chance will have it, up to 25, and for longer. */ FEW,
-        /** Nothing, among more nodes than any lesson has, and for longer. */ MANY
+        /** Nothing, among more nodes than any lesson has, and for longer. */ MANY,
+        /** Nothing, but one of three nodes hears a lot of values at once. */ BURST,
+        /** Between two nodes an acknowledgement is lost, then a second value, and then everything for minutes. */ CUT_FOR_MINUTES,
+        /** Two nodes are cut apart for twelve seconds and, when that is repaired, for half a second. */ CUT_TWICE
     }
 
     /** A value, whom the client told it, and when: on the run's time. */
@@ -62,6 +65,13 @@ final class Outage {
     /** In the worlds of few and many nodes: by then all must be silent, for nothing is told after the first second. */
     static final Duration SILENT = Duration.ofSeconds(12);
     private static final int FEWEST = 26, MOST = 45, VALUES = 3;
+    /** More than a batch is likely to hold, and beyond 127, where equal {@code Integer}s stop being the same object. */
+    private static final int AT_ONCE = 140;
+    /** The cut for minutes outlasts fifty attempts. The question comes so late that even a wait without a cap is over. */
+    private static final Duration BOTH_WAYS = Duration.ofSeconds(2);
+    private static final Duration MINUTES = Duration.ofSeconds(220), MUCH_LATER = Duration.ofSeconds(450);
+    /** When the second of two cuts begins. */
+    private static final Duration ONCE_MORE = Duration.ofSeconds(20);
 
     private final World world;
     private final Overlay overlay;
@@ -80,6 +90,7 @@ final class Outage {
         int n = switch (world) {
             case FEW -> 1 + draws.nextInt(FEWEST - 1);
             case MANY -> FEWEST + draws.nextInt(MOST - FEWEST + 1);
+            case BURST -> 3;
             default -> trial.size();
         };
         // A storm among so many that all know each other would take a minute.
@@ -90,7 +101,7 @@ final class Outage {
             case 3 -> Overlay.star(n);
             default -> Overlay.complete(n);
         };
-        cutFor = draws.chance(0.5) || world == World.CUT_BESIDE_GONE ? SHORT : LONG;
+        cutFor = draws.chance(0.5) || world == World.CUT_BESIDE_GONE || world == World.CUT_TWICE ? SHORT : LONG;
         // Without the last node every overlay is still in one piece.
         gone = world == World.CUT_BESIDE_GONE ? n - 1 : draws.nextInt(n);
         cutsBusiest = world == World.CUT && draws.chance(0.5);
@@ -98,6 +109,8 @@ final class Outage {
         int values = switch (world) {
             case FEW, MANY -> Math.min(VALUES, trial.length());
             case CUT_BESIDE_GONE -> 1 + trial.length();                             // the first is for the one that is gone
+            case BURST -> AT_ONCE;
+            case CUT_FOR_MINUTES, CUT_TWICE -> 2;
             default -> hearsMore ? STREAM : trial.length();
         };
         for (int value = 1; value <= values; value++) tellings.add(new Telling(time(value, draws), node(n, draws), value));
@@ -120,6 +133,9 @@ final class Outage {
             case CUT -> CUT.toMillis() + (hearsMore ? EACH.toMillis() * (value - 1) : draws.nextInt((int) cutFor.toMillis()) - 10);
             case CUT_BESIDE_GONE -> value == 1 ? 2 * EARLY.toMillis() : SECOND_CUT.toMillis() - 10 + draws.nextInt((int) cutFor.toMillis());
             case GONE -> 500 + draws.nextInt(9_000);
+            case BURST -> 200 + value / 10;
+            case CUT_FOR_MINUTES -> (value == 1 ? CUT : BOTH_WAYS).toMillis() + draws.nextInt(400);
+            case CUT_TWICE -> (value == 1 ? CUT : ONCE_MORE).toMillis() + draws.nextInt(400);
         };
         return Duration.ofMillis(millis);
     }
@@ -127,15 +143,18 @@ final class Outage {
     private int node(int n, Draws draws) {
         int drawn = draws.nextInt(n);
         if (cutsBusiest) return busiest();
+        if (world == World.BURST || world == World.CUT_FOR_MINUTES || world == World.CUT_TWICE) return n - 1;
         return losesOne() && drawn == gone ? (drawn + 1) % n : drawn;
     }
 
-    private Duration asked() {
+    /** When every node is asked what it has. */
+    Duration asked() {
         return switch (world) {
             case CALM -> Duration.ofSeconds(10);
             case LOSSY -> ASKED;
-            case CUT, CUT_BESIDE_GONE -> whole().plus(patience());
-            case GONE, FEW, MANY -> END;
+            case CUT, CUT_BESIDE_GONE, CUT_TWICE -> whole().plus(patience());
+            case GONE, FEW, MANY, BURST -> END;
+            case CUT_FOR_MINUTES -> MUCH_LATER;
         };
     }
 
@@ -146,7 +165,9 @@ final class Outage {
         for (int i = 0; i < n; i++) (i == first || draws.chance(0.4) && side.size() < n - 1 ? side : other).add(i);
         if (other.isEmpty()) other.add(side.removeLast());
         return switch (world) {
-            case CALM, FEW, MANY -> List.of();
+            case CALM, FEW, MANY, BURST -> List.of();
+            case CUT_FOR_MINUTES -> List.of(new Fault.Cut(CUT, BOTH_WAYS, List.of(0), List.of(1), true), alone(BOTH_WAYS, 0, n));
+            case CUT_TWICE -> List.of(new Fault.Cut(CUT, CUT.plus(LONG), List.of(0), List.of(1), false), alone(ONCE_MORE, 0, n));
             case LOSSY -> List.of(new Fault.Weather(Duration.ofMillis(80), WHOLE, 0.2, 0.1, Duration.ZERO),
                     new Fault.Cut(Duration.ofSeconds(2), Duration.ofSeconds(6), side, other, false));
             case CUT -> List.of(cutsBusiest ? alone(CUT, busiest(), n) : new Fault.Cut(CUT, whole(), side, other, false));
@@ -174,6 +195,8 @@ final class Outage {
         return switch (world) {
             case CUT -> CUT.plus(cutFor);
             case CUT_BESIDE_GONE -> SECOND_CUT.plus(cutFor);
+            case CUT_FOR_MINUTES -> MINUTES;
+            case CUT_TWICE -> ONCE_MORE.plus(cutFor);
             default -> WHOLE;
         };
     }
@@ -265,10 +288,10 @@ final class Outage {
         return by;
     }
 
-    /** How many values a {@code Gossip} carries; none if it is another message of that name. */
-    static int carried(Event gossip) {
+    /** The values that a {@code Gossip} carries; none if it is another message of that name. */
+    static List<?> carried(Event gossip) {
         MessageText message = gossip.message();
-        return message.has("messages") && message.text("messages").startsWith("[") ? message.list("messages").size() : 0;
+        return message.has("messages") && message.text("messages").startsWith("[") ? message.list("messages") : List.of();
     }
 
     /** Whether a message of this type was lost between nodes. */

@@ -44,6 +44,7 @@ public final class SpreaderExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Every value eventually reaches every node", mutant = "OneHop"),
+            @Rule(value = "That holds however many values arrive at once", mutant = "SmallBatches"),
             @Rule(value = "That holds in clusters of any size", mutant = "KnowsTwentyFive"),
             @Rule(value = "It also holds for a single node", mutant = "DropsWhenAlone")})
     @DisplayName("Every value eventually reaches every node, in clusters of any size, including a single node")
@@ -56,6 +57,7 @@ public final class SpreaderExercise implements Exercise {
             if (run.isEndless()) return;                                                     // then no node could be asked
             askEach(Outage.of(trial, World.FEW));
             if (trial.size() > 1) askEach(Outage.of(trial, World.MANY));
+            if (trial.size() == 2) askEach(Outage.of(trial, World.BURST));
             if (run.found().verdict() == Verdict.FAIL) {
                 throw broken("A value is not everywhere.", capital(run.found().why()) + ". (" + Plural.of(trial.size(), "node") + ")")
                         .in(run.trace());
@@ -72,8 +74,9 @@ public final class SpreaderExercise implements Exercise {
                 if (had != null && had.contains(value)) continue;
                 throw broken("A value is not everywhere.", "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
                         + "value " + value + " to " + run.told(value) + ". A minute after the start " + node
-                        + (had == null ? " does not answer a read." : " has only " + had + "."))
-                        .expected(value + " on every node", "not on " + node).in(run.trace());
+                        + (had == null ? " does not answer a read." : " lacks it: it has " + had.size() + " of "
+                        + Plural.of(run.values(), "value") + "."))
+                        .expected(value + " on every node", value + " missing on " + node).in(run.trace());
             }
         }
     }

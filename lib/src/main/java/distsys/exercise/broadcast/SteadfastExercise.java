@@ -16,6 +16,7 @@ import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -41,6 +42,7 @@ public final class SteadfastExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A value that was lost is sent again until the neighbour has acknowledged it", mutant = "FloodsOnly"),
+            @Rule(value = "That holds however long the outage lasts", mutant = "TwentyAttempts"),
             @Rule(value = "An acknowledgement settles only the values that it names", mutant = "OneSettlesAll"),
             @Rule(value = "A value that arrives late is passed on like any other", mutant = "KeepsLateNews")})
     @DisplayName("Whatever is lost or duplicated, every node eventually has every value that was acknowledged to a client")
@@ -50,7 +52,13 @@ public final class SteadfastExercise implements Exercise {
             if (run.lost("Gossip")) trial.saw("a lost value");
             if (run.lost("GossipOk")) trial.saw("a lost acknowledgement");
             answered(run);
-            complete(run, "A value is lost.", Outage.ASKED);
+            complete(run, "A value is lost.");
+            // This run hardly depends on the seed, and is long for nodes that send digests: a few of them are enough.
+            if (trial.size() > 2 || trial.length() > 2) return;
+            var minutes = Outage.of(trial, World.CUT_FOR_MINUTES);
+            if (minutes.isEndless()) return;                                                 // then no node could be asked
+            answered(minutes);
+            complete(minutes, "A value is lost.");
         });
     }
 
@@ -60,6 +68,7 @@ public final class SteadfastExercise implements Exercise {
                     mutant = "SlowFromTheStart"),
             @Rule(value = "After an outage of twelve seconds everything is repaired within 5 s: the wait stops growing at 4 s",
                     mutant = "NoCap"),
+            @Rule(value = "The wait starts at 250 ms again after each outage", mutant = "StaysSlow"),
             @Rule(value = "New values do not delay a repair", mutant = "PutsOff"),
             @Rule(value = "Each neighbour has a wait of its own: one that is gone does not delay the others", mutant = "OneAlarmForAll")})
     @DisplayName("After an outage of half a second everything is repaired within 1.5 s, after one of twelve seconds within 5 s")
@@ -68,7 +77,10 @@ public final class SteadfastExercise implements Exercise {
             var run = Outage.of(trial, World.CUT);
             trial.saw(run.isShort() ? "a short outage" : "a long outage");
             repaired(run);
-            if (trial.size() < 3) return;
+            if (trial.size() < 3) {
+                repaired(Outage.of(trial, World.CUT_TWICE));
+                return;
+            }
             trial.saw("an outage beside a neighbour that is gone");
             repaired(Outage.of(trial, World.CUT_BESIDE_GONE));
         });
@@ -86,10 +98,14 @@ public final class SteadfastExercise implements Exercise {
             var run = Outage.of(trial, World.CALM);
             answered(run);
             var gossip = run.sent("Gossip", Duration.ZERO);
-            long carried = gossip.stream().mapToLong(Outage::carried).sum(), most = 2L * run.overlay().links() * run.values();
+            long carried = gossip.stream().mapToLong(e -> Outage.carried(e).size()).sum();
+            long most = 2L * run.overlay().links() * run.values();
+            long digests = run.sent("Digest", Duration.ZERO).size();
+            // A digest can cross a value that is on its way, which is then sent again: with digests only the total counts.
+            if (digests == 0) onceEach(run, gossip);
             if (carried > most) {
-                throw broken("Too much is sent.", "Nothing was lost, and on " + run.overlay() + " with " + run.overlay().links()
-                        + " links the nodes sent values " + carried + " times: " + Plural.of(run.values(), "value") + " in all.")
+                throw broken("Too much is sent.", "Nothing was lost, and with " + Plural.of(run.values(), "value") + " and "
+                        + Plural.of(run.overlay().links(), "link") + " the nodes sent a value " + carried + " times.")
                         .expected("at most " + most, carried).in(run.trace());
             }
             int acknowledged = run.sent("GossipOk", Duration.ZERO).size();
@@ -97,7 +113,6 @@ public final class SteadfastExercise implements Exercise {
                 throw broken("Too many acknowledgements.", gossip.size() + " messages were answered with " + acknowledged + ".")
                         .expected("at most " + gossip.size(), acknowledged).in(run.trace());
             }
-            long digests = run.sent("Digest", Duration.ZERO).size();
             long allowed = DIGESTS * run.nodes().size() * (1 + run.trace().end() / 1_000_000_000);
             if (digests > allowed) {
                 throw broken("Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
@@ -144,9 +159,20 @@ public final class SteadfastExercise implements Exercise {
         });
     }
 
+    private static void onceEach(Outage run, List<Event> gossip) {
+        var crossed = new HashSet<List<Object>>();
+        for (Event e : gossip) {
+            for (Object value : Outage.carried(e)) {
+                if (crossed.add(List.of(e.from(), e.to(), value.toString()))) continue;
+                throw broken("Too much is sent.", "Nothing was lost, and at " + Times.text(e.time()) + " " + e.from() + " sends value "
+                        + value + " to " + e.to() + " for the second time.").expected("once", "twice").upTo(run.trace(), e);
+            }
+        }
+    }
+
     private static void repaired(Outage run) {
         answered(run);
-        complete(run, "The repair takes too long.", run.whole().plus(run.patience()));
+        complete(run, "The repair takes too long.");
     }
 
     private static void answered(Outage run) {
@@ -158,7 +184,7 @@ public final class SteadfastExercise implements Exercise {
     }
 
     /** Every value is in what every node says it has. */
-    private static void complete(Outage run, String headline, Duration asked) {
+    private static void complete(Outage run, String headline) {
         for (NodeId node : run.running()) {
             List<Integer> had = run.had(node);
             if (had == null) {
@@ -168,8 +194,8 @@ public final class SteadfastExercise implements Exercise {
                 if (had.contains(value)) continue;
                 throw broken(headline, "Value " + value + " was acknowledged at " + Times.text(run.safe(value).toNanos())
                         + ", and the last outage was over at " + Times.text(run.whole().toNanos()) + ". At "
-                        + Times.text(asked.toNanos()) + " " + node + " has only " + had + ".").expected(value + " among them", had)
-                        .in(run.trace());
+                        + Times.text(run.asked().toNanos()) + " " + node + (had.isEmpty() ? " has no value." : " has only " + had + "."))
+                        .expected(value + " among its values", had).in(run.trace());
             }
         }
     }

@@ -54,7 +54,7 @@ class BroadcastSubmissionsTest {
     void keepers() throws Exception {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(10, "", keeper(READ, ADD + "disk().sync(); } " + OK, COPY)));
-        table.put("live-list", new Expected(8, "A response has changed on its way", keeper(READ, ADD + "disk().sync(); } " + OK, "list")));
+        table.put("live-list", new Expected(8, "A response has changed", keeper(READ, ADD + "disk().sync(); } " + OK, "list")));
         table.put("syncs-later", new Expected(6, "A value is gone", keeper(READ, ADD + "after(ms(20), new Alarm(0)); } " + OK, COPY)));
         table.put("no-sync", new Expected(6, "A value is gone", keeper(READ, ADD + "} " + OK, COPY)));
         table.put("writes-its-list-once",

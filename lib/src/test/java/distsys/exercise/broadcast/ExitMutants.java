@@ -47,7 +47,7 @@ final class ExitMutants {
     }
 
     @Mutant(value = "runs the load test with other settings", fails = "loadTest", hints = {
-            "Compare your test with the text: the number of nodes, the rate, the time, the latency and the seed.",
+            "Compare with the text: the number of nodes, the rate, the time, the latency, the seed, and two decimal places.",
             "workload(\"broadcast\", Courier::new).nodes(5).rate(20).time(seconds(20)).latency(ms(50)).seed(6), and no nemesis."})
     static final class OtherSettings extends Base {
         @Override public double messagesARequest() {

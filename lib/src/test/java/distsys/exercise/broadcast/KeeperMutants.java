@@ -299,4 +299,85 @@ final class KeeperMutants {
             return new TreeSet<>();
         }
     }
+
+    @Mutant(value = "answers every read with the same list, which it fills again each time", fails = "answersStand", hints = {
+            "The response changed after your node had sent it. Which list is in ReadOk?",
+            "Send a copy: new ReadOk(number, List.copyOf(values))."})
+    static final class ReusesList extends Base {
+        private final List<Integer> list = new ArrayList<>();
+
+        @Override List<Integer> shown() {
+            list.clear();
+            list.addAll(values);
+            return list;
+        }
+    }
+
+    @Mutant(value = "takes -1 for the end of the stored values", fails = "survives", hints = {
+            "Which values were acknowledged before the crash, and which of them does your node find when it starts again?",
+            "Every int can be a value, so none of them can mean \"nothing here\". Store a list, or look at disk().keys()."})
+    static final class MinusOneEnds extends Base {
+        @Override Collection<Integer> stored() {
+            var found = new TreeSet<Integer>();
+            for (int i = 0; disk().read("value" + i, -1) != -1; i++) found.add(disk().read("value" + i, -1));
+            return found;
+        }
+
+        @Override void keep(int value) {
+            disk().write("value" + (values.size() - 1), value);
+            disk().sync();
+        }
+    }
+
+    @Mutant(value = "finds repeats with a set that is empty after a restart", fails = "survives", hints = {
+            "A client sent this value before the crash and again after it. How does your node tell that it already has it?",
+            "Restore every field in start(), or keep the values in one Set and nowhere else."})
+    static final class TwiceAfterRestart extends Base {
+        private final List<Integer> list = new ArrayList<>(disk().read("list", List.of()));
+
+        @Override void keep(int value) {
+            list.add(value);
+            disk().write("list", List.copyOf(list));
+            disk().sync();
+        }
+
+        @Override List<Integer> shown() {
+            return List.copyOf(list);
+        }
+    }
+
+    @Mutant(value = "writes a value and the number of values under two keys, and syncs several together", fails = "survives", hints = {
+            "No client has sent this value. What was on the disk after the crash, and what did your node make of it?",
+            "A crash before the sync can keep one write and lose another. Write everything under one key, or sync in between."})
+    static final class TornWrite extends Base {
+        private record Debt(NodeId to, BroadcastOk answer) {}
+
+        private final List<Debt> debts = new ArrayList<>();
+
+        @Override Collection<Integer> stored() {
+            var found = new TreeSet<Integer>();
+            for (int i = 0; i < disk().read("count", 0); i++) found.add(disk().read("value" + i, 0));
+            return found;
+        }
+
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (!(msg instanceof Broadcast(int number, int value))) {
+                super.receive(from, msg);
+                return;
+            }
+            if (values.add(value)) {
+                int count = disk().read("count", 0);
+                disk().write("value" + count, value);
+                disk().write("count", count + 1);
+            }
+            if (debts.isEmpty()) after(ms(20), new Alarm(0));
+            debts.add(new Debt(from, new BroadcastOk(number)));
+        }
+
+        @Override void alarm(int number) {
+            disk().sync();
+            for (Debt debt : debts) send(debt.to(), debt.answer());
+            debts.clear();
+        }
+    }
 }

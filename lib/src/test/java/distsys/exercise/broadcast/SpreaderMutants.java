@@ -161,7 +161,7 @@ final class SpreaderMutants {
     }
 
     @Mutant(value = "repeats its latest value every two seconds, for ever", fails = "quiet", hints = {
-            "Every node has every value. What makes your node send the value once more?",
+            "Every node has every value. What makes your node send another message?",
             "Nothing is lost on this network, so no message has to be repeated. Set an alarm only if there is something new to send."})
     static final class Repeats extends Base {
         @Override void forward(int value, NodeId from) {
@@ -264,6 +264,23 @@ final class SpreaderMutants {
         @Override void forward(int value, NodeId from) {
             super.forward(value, from);
             super.forward(value, from);
+        }
+    }
+
+    @Mutant(value = "sends at most twenty values of a batch, and drops the rest", fails = "everywhere", hints = {
+            "Follow the missing value from the node that got it first. Which message should have carried it?",
+            "Any number of values can arrive before the alarm goes off. Remove only those from the batch that you have sent."})
+    static final class SmallBatches extends Base {
+        private final List<Integer> waiting = new ArrayList<>();
+
+        @Override void forward(int value, NodeId from) {
+            if (waiting.isEmpty()) after(ms(80), new Alarm(0));
+            waiting.add(value);
+        }
+
+        @Override void alarm() {
+            for (NodeId neighbour : neighbours) send(neighbour, new Gossip(waiting.stream().limit(20).toList()));
+            waiting.clear();
         }
     }
 }

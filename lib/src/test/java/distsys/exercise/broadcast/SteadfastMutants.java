@@ -200,7 +200,7 @@ final class SteadfastMutants {
     }
 
     @Mutant(value = "sets its alarm anew with every value", fails = "inTime", hints = {
-            "New values kept arriving, and the old one was never sent again. What does each new value do to the alarm?",
+            "New values kept arriving, and the old one was not sent again. What does a new value, or its GossipOk, do to the alarm?",
             "after(…) resets an alarm that is already set. Call it only if nothing is owed to this neighbour yet."})
     static final class PutsOff extends Base {
         @Override void owe(NodeId neighbour, int value) {
@@ -254,7 +254,7 @@ final class SteadfastMutants {
     }
 
     @Mutant(value = "sends again before an answer can have come", fails = "calm", hints = {
-            "On a healthy network, a value was sent twice. Can the acknowledgement have arrived by then?",
+            "On a healthy network, a value was sent twice. What made your node send it again, and how long after the first time?",
             "A round trip takes up to 40 ms. The first wait must be longer: take 250 ms."})
     static final class Impatient extends Base {
         @Override Duration first() {
@@ -263,7 +263,7 @@ final class SteadfastMutants {
     }
 
     @Mutant(value = "sends all it has with every news", fails = "calm", hints = {
-            "Your node sent values that the neighbour already had. Which values are news?",
+            "On a healthy network, a value was sent twice. What made your node send it again? Which values are news?",
             "Send only the values that have just arrived, not everything in seen."})
     static final class SendsAll extends Base {
         @Override List<Integer> news(int value) {
@@ -335,6 +335,61 @@ final class SteadfastMutants {
             for (int value : owed.get(neighbour)) send(neighbour, new Gossip(List.of(value)));
             wait.put(neighbour, longer(wait.get(neighbour)));
             after(wait.get(neighbour), new Alarm(number));
+        }
+    }
+
+    @Mutant(value = "gives up after twenty attempts in a row", fails = "nothingLost", hints = {
+            "Find the last message that carried the missing value. Why does no node send it again after that?",
+            "Never give up while a value is owed, however long the outage lasts. Doubling the wait keeps the cost low."})
+    static final class TwentyAttempts extends Base {
+        final Map<Integer, Integer> attempts = new TreeMap<>();
+
+        @Override void settle(NodeId from, List<Integer> values) {
+            attempts.remove(from.index());
+            super.settle(from, values);
+        }
+
+        @Override void alarm(int number) {
+            if (attempts.merge(number, 1, Integer::sum) <= 20) super.alarm(number);
+            else owed.get(members().get(number)).clear();
+        }
+    }
+
+    @Mutant(value = "stops reading a message at the first value that it knows", fails = "nothingLost", hints = {
+            "Find the last message that carried the missing value. Why does no node send it again after that?",
+            "A Gossip can hold old and new values. Skip an old one with continue, not with return."})
+    static final class StopsAtOld extends Base {
+        @Override void spread(List<Integer> values, NodeId from) {
+            super.spread(values.stream().takeWhile(value -> !seen.contains(value)).toList(), from);
+        }
+    }
+
+    @Mutant(value = "keeps its long wait after an outage is over", fails = "inTime", hints = {
+            "The last outage lasted half a second. How long did your node wait before it sent the value again?",
+            "Set the wait back to 250 ms whenever a neighbour that was owed nothing is owed a value."})
+    static final class StaysSlow extends Base {
+        @Override void owe(NodeId neighbour, int value) {
+            if (owed.get(neighbour).isEmpty()) after(wait.computeIfAbsent(neighbour, _ -> first()), new Alarm(neighbour.index()));
+            owed.get(neighbour).add(value);
+        }
+    }
+
+    @Mutant(value = "leaves the alarm of an acknowledged value running, and it goes off for the next one", fails = "calm", hints = {
+            "On a healthy network, a value was sent twice. What made your node send it again, and how long after the first time?",
+            "Cancel the alarm when nothing is owed any more, and set a new one for the next value."})
+    static final class OldAlarm extends Base {
+        @Override void settle(NodeId from, List<Integer> values) {
+            owed.get(from).removeAll(values);
+        }
+
+        @Override void alarm(int number) {
+            if (owed.get(members().get(number)).isEmpty()) wait.remove(members().get(number));
+            else super.alarm(number);
+        }
+
+        @Override void owe(NodeId neighbour, int value) {
+            if (wait.containsKey(neighbour)) owed.get(neighbour).add(value);
+            else super.owe(neighbour, value);
         }
     }
 
