@@ -10,12 +10,14 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -28,10 +30,14 @@ import org.junit.jupiter.api.Order;
         explanation = "Waiting first is what makes it cheap: only the slowest few requests are sent twice. Cancelling the loser is "
                 + "what keeps it cheap: otherwise a server would work on a request that has its answer. What is left open: how "
                 + "long to wait. The paper takes the time within which 95 of 100 requests are answered, so about 5% are sent twice.",
-        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3, 5}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 5, 8}))
+        visible = @Runs(seeds = 32, length = 6, nodes = {2, 3, 5}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 5, 8}))
 public final class HedgeExercise implements Exercise {
 
     private static final String ASKED = "did your front end send a request to a server";
+
+    private static void onEachRush(Trials<FrontEnd> trials, BiConsumer<Trial<FrontEnd>, Rush> property) {
+        trials.andOnce(trial -> property.accept(trial, Rush.stalled(trial))).each(trial -> property.accept(trial, Rush.of(trial)));
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
@@ -40,15 +46,16 @@ public final class HedgeExercise implements Exercise {
             @Rule(value = "finish(request) is called once", mutant = "Both")})
     @DisplayName("Each request goes to its first server immediately, and the first answer finishes it, once")
     void answers(Trials<FrontEnd> trials) {
-        trials.ifNever(ASKED).each(trial -> {
-            var rush = Rush.of(trial);
-            for (Course c : rush.courses()) {
-                if (c.to(c.first()) != null) trial.acted();
-                if (c.answers().size() > 1) trial.saw("two answers");
-                setsOff(rush, c);
-                ends(rush, c);
-            }
-        });
+        onEachRush(trials.ifNever(ASKED), HedgeExercise::answered);
+    }
+
+    private static void answered(Trial<FrontEnd> trial, Rush rush) {
+        for (Course c : rush.courses()) {
+            if (c.to(c.first()) != null) trial.acted();
+            if (c.answers().size() > 1) trial.saw("two answers");
+            setsOff(rush, c);
+            ends(rush, c);
+        }
     }
 
     private static void setsOff(Rush rush, Course c) {
@@ -79,21 +86,22 @@ public final class HedgeExercise implements Exercise {
             @Rule(value = "This holds for each of several reads that wait", mutant = "OneTimer")})
     @DisplayName("A read that has not been answered after 10 ms also goes to its second server")
     void hedges(Trials<FrontEnd> trials) {
-        trials.each(trial -> {
-            var rush = Rush.of(trial);
-            for (Course c : rush.courses()) {
-                long due = c.at() + Rush.PATIENCE;
-                if (c.writes() || due >= rush.end() || c.answeredBy(due) != null) continue;
-                trial.saw("a read that waits");
-                Event second = c.to(c.second());
-                if (second != null && second.time() <= due) continue;
-                boolean again = second == null && c.sent().size() > 1;
-                throw broken(again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
-                        + " was asked for " + c.name() + " at " + Times.text(c.at()) + " and had not answered at " + Times.text(due)
-                        + "; its second server, " + c.second() + ", was " + (second == null ? "never asked." : "asked at "
-                        + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));
-            }
-        });
+        onEachRush(trials, HedgeExercise::hedged);
+    }
+
+    private static void hedged(Trial<FrontEnd> trial, Rush rush) {
+        for (Course c : rush.courses()) {
+            long due = c.at() + Rush.PATIENCE;
+            if (c.writes() || due >= rush.end() || c.answeredBy(due) != null) continue;
+            trial.saw("a read that waits");
+            Event second = c.to(c.second());
+            if (second != null && second.time() <= due) continue;
+            boolean again = second == null && c.sent().size() > 1;
+            throw broken(again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
+                    + " was asked for " + c.name() + " at " + Times.text(c.at()) + " and had not answered at " + Times.text(due)
+                    + "; its second server, " + c.second() + ", was " + (second == null ? "never asked." : "asked at "
+                    + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));
+        }
     }
 
     @Order(3)
@@ -102,44 +110,47 @@ public final class HedgeExercise implements Exercise {
             @Rule(value = "A read is sent to its second server only after 10 ms", mutant = "AtOnce")})
     @DisplayName("No request is sent again before 10 ms have passed, or after it has been answered")
     void spares(Trials<FrontEnd> trials) {
-        trials.ifNever(ASKED).each(trial -> {
-            var rush = Rush.of(trial);
-            for (Course c : rush.courses()) {
-                if (!c.sent().isEmpty()) trial.acted();
-                for (Event again : c.sent().subList(Math.min(1, c.sent().size()), c.sent().size())) {
-                    boolean early = again.time() < c.at() + Rush.PATIENCE, late = c.answeredBy(again.time() - 1) != null;
-                    boolean third = c.sent().indexOf(again) > 1;
-                    if (!early && !late && !third) continue;
-                    String why = third ? "the third time." : early ? "after only " + Times.text(again.time() - c.at()) + "."
-                            : "although its answer had arrived at " + Times.text(c.answers().getFirst().time()) + ".";
-                    throw broken("A request was sent once too often.", "At " + Times.text(again.time()) + " " + c.name() + " was sent to "
-                            + again.to()
-                            + ", " + why).upTo(rush.trace(), again);
-                }
+        onEachRush(trials.ifNever(ASKED), HedgeExercise::spared);
+    }
+
+    private static void spared(Trial<FrontEnd> trial, Rush rush) {
+        for (Course c : rush.courses()) {
+            if (!c.sent().isEmpty()) trial.acted();
+            for (Event again : c.sent().subList(Math.min(1, c.sent().size()), c.sent().size())) {
+                boolean early = again.time() < c.at() + Rush.PATIENCE, late = c.answeredBy(again.time() - 1) != null;
+                boolean third = c.sent().indexOf(again) > 1;
+                if (!early && !late && !third) continue;
+                String why = third ? "the third time." : early ? "after only " + Times.text(again.time() - c.at()) + "."
+                        : "although its answer had arrived at " + Times.text(c.answers().getFirst().time()) + ".";
+                throw broken("A request was sent once too often.", "At " + Times.text(again.time()) + " " + c.name() + " was sent to "
+                        + again.to()
+                        + ", " + why).upTo(rush.trace(), again);
             }
-        });
+        }
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "A write is not sent to a second server, however long it takes", mutant = "HedgesWrites"))
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A write is not sent to a second server", mutant = "HedgesWrites"),
+            @Rule(value = "This holds however long it takes", mutant = "HedgesWritesLater")})
     @DisplayName("A write goes to its first server, and to no other")
     void writes(Trials<FrontEnd> trials) {
-        trials.ifNever("did your front end send a write to a server").each(trial -> {
-            var rush = Rush.of(trial);
-            for (Course c : rush.courses()) {
-                if (!c.writes()) continue;
-                if (!c.sent().isEmpty()) trial.acted();
-                if (c.answeredBy(c.at() + Rush.PATIENCE) == null && c.at() + Rush.PATIENCE < rush.end()) trial.saw("a write that waits");
-                for (Event e : c.sent()) {
-                    if (e.to().equals(c.first()) && e == c.sent().getFirst()) continue;
-                    throw broken("A write could be executed twice.", "At " + Times.text(e.time()) + " " + c.name() + " was sent to "
-                            + e.to()
-                            + "; " + c.first()
-                            + " had been sent it at " + Times.text(c.sent().getFirst().time()) + ".").upTo(rush.trace(), e);
-                }
+        onEachRush(trials.ifNever("did your front end send a write to a server"), HedgeExercise::writtenOnce);
+    }
+
+    private static void writtenOnce(Trial<FrontEnd> trial, Rush rush) {
+        for (Course c : rush.courses()) {
+            if (!c.writes()) continue;
+            if (!c.sent().isEmpty()) trial.acted();
+            if (c.answeredBy(c.at() + Rush.PATIENCE) == null && c.at() + Rush.PATIENCE < rush.end()) trial.saw("a write that waits");
+            for (Event e : c.sent()) {
+                if (e.to().equals(c.first()) && e == c.sent().getFirst()) continue;
+                throw broken("A write could be executed twice.", "At " + Times.text(e.time()) + " " + c.name() + " was sent to "
+                        + e.to()
+                        + "; " + c.first()
+                        + " had been sent it at " + Times.text(c.sent().getFirst().time()) + ".").upTo(rush.trace(), e);
             }
-        });
+        }
     }
 
     @Order(5)
@@ -149,27 +160,28 @@ public final class HedgeExercise implements Exercise {
             @Rule(value = "If one server was asked, none is", mutant = "AlwaysCancels")})
     @DisplayName("When one of two servers has answered, the other one is sent a Cancel, and no other server is")
     void cancels(Trials<FrontEnd> trials) {
-        trials.ifNever("did your front end ask two servers and get an answer").each(trial -> {
-            var rush = Rush.of(trial);
-            for (Course c : rush.courses()) {
-                Event answer = c.answeredBy(rush.end());
-                boolean two = answer != null && c.to(c.second()) != null && c.to(c.second()).time() <= answer.time();
-                if (two) trial.acted();
-                if (two && answer.from().equals(c.first())) trial.saw("the first server wins");
-                NodeId loser = !two ? null : answer.from().equals(c.first()) ? c.second() : c.first();
-                for (Event e : c.cancels()) {
-                    if (e.to().equals(loser) && e.time() == answer.time()) continue;
-                    throw broken("The wrong request was cancelled.", "At " + Times.text(e.time()) + " " + e.to()
-                            + " was sent a Cancel for " + c.name() + (c.to(e.to()) == null ? ", which it never had."
-                                    : answer == null ? ", which had no answer yet."
-                                    : "; the first answer came from " + answer.from() + " at " + Times.text(answer.time()) + "."))
-                            .upTo(rush.trace(), e);
-                }
-                if (!two || !c.cancels().isEmpty()) continue;
-                throw broken("A server works for nothing.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
-                        + ", and "
-                        + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
+        onEachRush(trials.ifNever("did your front end ask two servers and get an answer"), HedgeExercise::cancelled);
+    }
+
+    private static void cancelled(Trial<FrontEnd> trial, Rush rush) {
+        for (Course c : rush.courses()) {
+            Event answer = c.answeredBy(rush.end());
+            boolean two = answer != null && c.to(c.second()) != null && c.to(c.second()).time() <= answer.time();
+            if (two) trial.acted();
+            if (two && answer.from().equals(c.first())) trial.saw("the first server wins");
+            NodeId loser = !two ? null : answer.from().equals(c.first()) ? c.second() : c.first();
+            for (Event e : c.cancels()) {
+                if (e.to().equals(loser) && e.time() == answer.time()) continue;
+                throw broken("The wrong request was cancelled.", "At " + Times.text(e.time()) + " " + e.to()
+                        + " was sent a Cancel for " + c.name() + (c.to(e.to()) == null ? ", which it never had."
+                                : answer == null ? ", which had no answer yet."
+                                : "; the first answer came from " + answer.from() + " at " + Times.text(answer.time()) + "."))
+                        .upTo(rush.trace(), e);
             }
-        });
+            if (!two || !c.cancels().isEmpty()) continue;
+            throw broken("A server works for nothing.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
+                    + ", and "
+                    + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
+        }
     }
 }

@@ -1,12 +1,14 @@
 package distsys.exercise.tail;
 
 import distsys.algo.tail.FrontEnd;
+import distsys.algo.tail.FrontEnd.Answer;
 import distsys.algo.tail.FrontEnd.Asked;
+import distsys.algo.tail.FrontEnd.Cancel;
 import distsys.algo.tail.FrontEnd.Request;
-import distsys.algo.tail.Replica;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.model.Work;
 import distsys.run.Distribution;
 import distsys.run.Outcome;
 import distsys.trace.Event;
@@ -31,6 +33,9 @@ final class Rush {
 
     /** One run in eight is so much longer, in milliseconds: until there are more requests than a byte can count. */
     private static final int MORE = 750;
+
+    /** How long all servers are busy at the start of a {@link #stalled} run: longer than a front end is likely to wait for a write. */
+    private static final Duration STALL = Duration.ofMillis(2_100);
 
     private static final Pattern WANTED = Pattern.compile("(read|write) (\\d{1,9}): (\\S+), else (\\S+)");
     private static final Pattern FINISHED = Pattern.compile("finished (\\d{1,9})");
@@ -76,15 +81,56 @@ final class Rush {
         }
     }
 
+    /** Like {@link distsys.algo.tail.Replica}, but it tolerates a request that it already has, so that the check can name the mistake. */
+    private static final class Server extends Node<Object> {
+        private record Untidy() {}
+        private record Tidy() {}
+        private record Served(NodeId by, Request request) {}
+
+        private final transient Map<Integer, Served> pending = new TreeMap<>();
+        private final transient boolean stalls;
+
+        Server(boolean stalls) {
+            this.stalls = stalls;
+        }
+
+        @Override protected void start() {
+            if (stalls) after(Work.compute(STALL), new Tidy());
+            else tidyLater();
+        }
+
+        private void tidyLater() {
+            after(random().exponential(ms(60)), new Untidy());
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            switch (message) {
+                case Request request -> {
+                    var served = new Served(from, request);
+                    if (pending.putIfAbsent(request.id(), served) == null) after(Work.compute(random().exponential(ms(1))), served);
+                }
+                case Cancel(Request request) -> {
+                    if (pending.containsKey(request.id())) cancel(pending.remove(request.id()));
+                }
+                case Served(NodeId by, Request request) -> {
+                    pending.remove(request.id());
+                    send(by, new Answer(request));
+                }
+                case Untidy() -> after(Work.compute(ms(30)), new Tidy());
+                case Tidy() -> tidyLater();
+                default -> throw new IllegalArgumentException("a server does not understand " + message);
+            }
+        }
+    }
+
     private final Trace trace;
     private final long end;
     private final List<Course> courses;
 
-    private Rush(Trial<FrontEnd> trial) {
-        Duration until = Duration.ofMillis(60 + 20L * trial.length() + (trial.draws(1).nextInt(8) == 0 ? MORE : 0));
+    private Rush(Trial<FrontEnd> trial, Duration until, boolean stalls) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
-        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Replica(Duration.ofMillis(60), Duration.ofMillis(30)));
+        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Server(stalls));
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
         Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withUntil(until), nodes);
         trace = outcome.trace();
@@ -96,7 +142,13 @@ final class Rush {
     }
 
     static Rush of(Trial<FrontEnd> trial) {
-        return trial.once("rush", () -> new Rush(trial));
+        Duration until = Duration.ofMillis(60 + 20L * trial.length() + (trial.draws(1).nextInt(8) == 0 ? MORE : 0));
+        return trial.once("rush", () -> new Rush(trial, until, false));
+    }
+
+    /** A run in which no server answers for a long time, and hundreds of requests wait. */
+    static Rush stalled(Trial<FrontEnd> trial) {
+        return trial.once("stalled", () -> new Rush(trial, STALL.plusMillis(50), true));
     }
 
     /** What the front end says of its application: a learner's node may live in another process, and cannot be asked. */

@@ -152,7 +152,7 @@ final class HedgeMutants {
     static final class SameServer extends Base {
         @Override void late(Request request) {
             hedged.add(request.id());
-            send(request.first(), new Request(request.id(), true, request.first(), request.second()));
+            send(request.first(), request);
         }
     }
 
@@ -193,6 +193,16 @@ final class HedgeMutants {
     static final class HedgesWrites extends Base {
         @Override boolean mayTwice(Request request) {
             return true;
+        }
+    }
+
+    @Mutant(value = "hedges a write that has waited for a second", fails = "writes", hints = {
+            "The write had waited for a long time. Does that tell you that the first server will never execute it?",
+            "request.writes() says which requests must not be sent twice, however long they take. Set no timer for them."})
+    static final class HedgesWritesLater extends Base {
+        @Override protected void ask(Request request) {
+            super.ask(request);
+            if (request.writes()) after(seconds(1), timer(request));
         }
     }
 
