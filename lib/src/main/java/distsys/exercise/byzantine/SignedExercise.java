@@ -65,12 +65,13 @@ public final class SignedExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 5, rules = {
             @Rule(value = "An order that was held back does not count: in round r, r different generals must have signed it",
                     mutant = "TooFew"),
+            @Rule(value = "This works with any number of traitors", mutant = "ThreeAreEnough"),
             @Rule(value = "A general passes on each order that is new to him", mutant = "PassesOne"),
             @Rule(value = "With m traitors there are m + 1 rounds", mutant = "StopsEarly"),
             @Rule(value = "A general who has seen both orders does not simply follow the first", mutant = "FirstWins")})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Signer> trials) {
-        trials.each(trial -> {
+        trials.andOnce(HeldBack::unite).each(trial -> {
             Story story = of(trial, false);
             if (story.outcome().attacks().size() > 1) trial.saw("two who are loyal, and a traitor who commands");
             if (story.outcome().isUnited()) return;
@@ -79,11 +80,12 @@ public final class SignedExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.BUDGET, points = 1, rules = @Rule(value = "An order is passed on only when it is seen for the first time",
-            mutant = "PassesAll"))
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "An order is passed on only when it is seen for the first time", mutant = "PassesAll"),
+            @Rule(value = "This holds for the second order, too", mutant = "RepeatsTheSecond")})
     @DisplayName("Each general passes on an order once")
     void once(Trials<Signer> trials) {
-        trials.ifNever("did a lieutenant pass on an order").each(trial -> {
+        trials.ifNever("did a lieutenant pass on an order").andOnce(HeldBack::once).each(trial -> {
             int lieutenants = trial.size() - 1, needed = lieutenants * lieutenants;
             int letters = SignedCouncil.hold(trial.size(), trial.size() - 2, List.of(), true, trial::make, trial.draws(3),
                     _ -> { }).letters();

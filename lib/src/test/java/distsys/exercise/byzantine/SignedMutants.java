@@ -65,7 +65,7 @@ final class SignedMutants {
     }
 
     @Mutant(value = "counts a signature twice that is there twice", fails = "unite", hints = {
-            "Look at the signatures of the last order. How many different generals are there?",
+            "Look at the signatures of the orders that came late. How many different generals have signed each?",
             "A traitor can sign twice. order.hands() counts each general once; the length of signers() does not."})
     static final class CountsTwice extends Base {
         CountsTwice(Seal seal) { super(seal); }
@@ -123,6 +123,30 @@ final class SignedMutants {
             if (!isGood(round, order) || seen.contains(order.attack())) return;
             seen.add(order.attack());
             if (first && round <= last()) seal.passOn(order);
+        }
+    }
+
+    @Mutant(value = "never asks for more than three signatures", fails = "unite", hints = {
+            "How many traitors are there in this run? In which round did the late order arrive, and how many generals had signed it?",
+            "In round r an order must have gone through r hands, however large r is."})
+    static final class ThreeAreEnough extends Base {
+        ThreeAreEnough(Seal seal) { super(seal); }
+
+        @Override boolean isGood(int round, SignedOrder order) {
+            return super.isGood(Math.min(round, 3), order);
+        }
+    }
+
+    @Mutant(value = "passes on every order that differs from the first", fails = "once", hints = {
+            "This general was shown both orders several times. Which of them does he remember having passed on?",
+            "Pass an order on only when you see it for the first time: seen.add(…) returns false for one that was there already."})
+    static final class RepeatsTheSecond extends Base {
+        RepeatsTheSecond(Seal seal) { super(seal); }
+
+        @Override public void heard(int round, SignedOrder order) {
+            boolean again = seen.indexOf(order.attack()) == 1;
+            if (again && isGood(round, order) && round <= last()) seal.passOn(order);
+            else super.heard(round, order);
         }
     }
 }
