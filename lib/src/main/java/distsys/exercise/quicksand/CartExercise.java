@@ -129,9 +129,9 @@ public final class CartExercise implements Exercise {
         return story;
     }
 
-    /** An equal change that is another object, as it is when it has travelled. */
+    /** An equal change that is another object, down to its strings, as it is when it has travelled. */
     private static Change again(Change change) {
-        return new Change(change.id(), change.item(), change.count());
+        return new Change(new String(change.id()), new String(change.item()), change.count());
     }
 
     private static String text(List<Change> changes) {

@@ -159,4 +159,14 @@ final class CartMutants {
             return changes.values().stream().filter(change -> change.count() > 0).toList();
         }
     }
+
+    @Mutant(value = "compares ids with ==", fails = "once", hints = {
+            "A change arrived twice. How does your cart recognise it the second time?",
+            "A string that has travelled is another object. Compare ids with equals(…), or use them as the keys of a map."})
+    static final class SameObject extends Base {
+        @Override String key(Change change) {
+            boolean known = changes.values().stream().anyMatch(other -> other.id() == change.id());
+            return known || !changes.containsKey(change.id()) ? change.id() : change.id() + "/" + changes.size();
+        }
+    }
 }
