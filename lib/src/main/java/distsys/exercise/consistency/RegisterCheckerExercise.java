@@ -35,6 +35,9 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 60, length = 3, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 4, nodes = {2, 3}))
 public final class RegisterCheckerExercise implements Exercise {
 
+    /** Histories of up to so many calls are asked about twice: longer ones would take time, and show no more. */
+    private static final int FEW = 7;
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A call takes effect at one moment between its call and its return: concurrent calls may do so in either order",
@@ -90,7 +93,12 @@ public final class RegisterCheckerExercise implements Exercise {
             boolean truth = checker.verdict(history) == Verdict.PASS;
             trial.saw(truth ? "linearizable" : "not linearizable");
             if (calls.stream().anyMatch(c -> !c.isAnswered())) trial.saw("an unanswered write");
-            boolean said = trial.make().linearizable(calls);
+            RegisterChecker answer = trial.make();
+            boolean said = answer.linearizable(calls);
+            if (said == truth && calls.size() <= FEW && answer.linearizable(calls) != said) {
+                throw broken("The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
+                        + " when it was asked about the same calls again.").expected(truth, !said);
+            }
             if (said == truth) return;
             throw broken(truth ? "This is linearizable." : "This is not linearizable.", text(calls) + ". " + (truth
                     ? "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + "."

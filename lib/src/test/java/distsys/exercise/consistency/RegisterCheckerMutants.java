@@ -8,6 +8,7 @@ import distsys.exercise.Mutants;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Checkers of a register that are wrong about some calls. */
 @Mutants(value = "50-register-checker", shows = {"linearizable", "not linearizable", "an unanswered write"})
@@ -111,7 +112,7 @@ final class RegisterCheckerMutants {
     }
 
     @Mutant(value = "looks at each read alone", fails = "oneOrder", hints = {
-            "Each read can be explained on its own. Can they all be explained together?",
+            "Try to put these calls in one order. Which call had returned before another was made, and does your search respect that?",
             "Once a read has seen a write, that write has taken effect for every later read. Search for one order of all calls."})
     static final class ReadByRead implements RegisterChecker {
         @Override public boolean linearizable(List<Call> calls) {
@@ -196,6 +197,17 @@ final class RegisterCheckerMutants {
                 return calls.stream().noneMatch(c -> c.write() && c.called() > write.returned() && c.returned() < read.called()
                         && !c.value().equals(read.value()));
             });
+        }
+    }
+
+    @Mutant(value = "remembers what it has tried from one history to the next", fails = "right", hints = {
+            "Your checker was asked twice. What did it still remember from the first time?",
+            "If you remember what you have tried, start afresh in each call of linearizable(…)."})
+    static final class KeepsNotes extends Search {
+        private final Set<String> tried = new HashSet<>();
+
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            return tried.add(left + " " + held) && super.goesOn(left, held, end);
         }
     }
 }

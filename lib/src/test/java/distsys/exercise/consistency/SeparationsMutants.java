@@ -89,7 +89,7 @@ final class SeparationsMutants {
     }
 
     @Mutant(value = "a reader goes back on one key", fails = "monotonicReads", hints = {
-            "A client read a value, and later an older one. What do monotonic reads say about that?",
+            "Look at each read in your history. Who wrote that value, and had the reader already seen a newer one?",
             "Monotonic reads concern one key at a time. To keep them, and still break PRAM, use two keys."})
     static final class BackOnOneKey extends Wrong {
         BackOnOneKey() {
