@@ -147,10 +147,11 @@ hasty.spaceTime("all read the same")
 //
 // Write what the primary does. Your class is a chunkserver; everything else in it is already written. `append` is called when a client wants to append something to a chunk:
 //
-// - If the lease has expired, nothing is written, and the answer is `Failed(data)`.
-// - If the chunk has no room for the record, the rest of the chunk, if there is any, is padded on all three replicas. The answer is `NextChunk(data)`, without waiting for the others, and the client continues in the next chunk.
-// - Otherwise the record goes to the end of your replica, and to the same place on the two others. The answer is `Done(data, offset)` when all three have it, and `Failed(data)` if one of the disks refused. If your own disk refuses, the others need not be told about the record.
-// - A second attempt is treated like any other record, even if the first one succeeded: the client may not have received its answer.
+// - If the lease has expired when the request arrives, nothing is written, and the answer is `Failed(data)`.
+// - If the chunk has no room for the record, the rest of the chunk, if there is any, is padded on all three replicas. The answer is `NextChunk(data)`, without waiting for the others and even if a disk refuses the padding. The client continues in the next chunk.
+// - Otherwise the record goes to the end of your replica, and to the same place on the two others. The answer is `Done(data, offset)` when all three have it, and `Failed(data)` if one of the disks refused.
+// - If your own disk refuses a record or the padding, the others need not be told about it.
+// - A second attempt is treated like any other record, even if the first one succeeded or is still in progress: the client may not have received its answer.
 //
 // | call | and |
 // |---|---|

@@ -17,6 +17,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import distsys.trace.Times;
@@ -46,36 +47,41 @@ public final class AppendExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Each append gets exactly one answer", mutant = "Twice"),
             @Rule(value = "Done(data, offset) when all three have the record, whatever else is being written", mutant = "OneByOne"),
+            @Rule(value = "The lease decides when the request arrives, not when the others answer", mutant = "LeaseAgain"),
+            @Rule(value = "A second attempt is answered even if the first is still in progress", mutant = "IgnoresRepeat"),
+            @Rule(value = "There is one answer even if both other disks refuse", mutant = "FailsTwice"),
             @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")})
     @DisplayName("Each append gets one answer: Done if the record fits and all disks write")
     void answers(Trials<Primary> trials) {
-        trials.each(trial -> {
-            var run = Appends.of(trial);
-            if (trial.size() > 1) trial.saw("several clients");
-            for (Attempt a : run.attempts) {
-                if (a.answers().size() != 1) {
-                    boolean none = a.answers().isEmpty();
-                    throw broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
-                            + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
-                            : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
-                            .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
-                            .toNanos()));
-                }
-                Answer answer = a.answers().getFirst();
-                if (!a.data().equals(named(answer.message()))) {
-                    throw broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
-                            + " to append " + a.data().name() + ", and got " + answer.message() + ".")
-                            .expected(a.data(), named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
-                }
-                if (!(answer.message() instanceof Failed)) continue;
-                boolean led = run.leads(a.primary(), a.at()) && run.leads(a.primary(), answer.at());
-                trial.saw(led ? "a disk that refuses" : "a primary without a lease");
-                if (!led || run.refuses(null, a.at(), answer.at())) continue;
-                throw broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
-                        + " to append " + a.data().name() + ". It had the lease, and no disk refused to write, but the answer was Failed.")
-                        .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+        trials.andOnce(trial -> answered(trial, Appends.overlapping(trial))).each(trial -> answered(trial, Appends.of(trial)));
+    }
+
+    private static void answered(Trial<Primary> trial, Appends run) {
+        if (trial.size() > 1) trial.saw("several clients");
+        for (Attempt a : run.attempts) {
+            if (a.answers().size() != 1) {
+                boolean none = a.answers().isEmpty();
+                throw broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
+                        + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
+                        : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
+                        .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
+                        .toNanos()));
             }
-        });
+            Answer answer = a.answers().getFirst();
+            if (!a.data().equals(named(answer.message()))) {
+                throw broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                        + " to append " + a.data().name() + ", and got " + answer.message() + ".")
+                        .expected(a.data(), named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+            }
+            if (!(answer.message() instanceof Failed)) continue;
+            boolean led = run.leads(a.primary(), run.came(a));
+            trial.saw(led ? "a disk that refuses" : "a primary without a lease");
+            if (!led || run.refuses(null, a.at(), answer.at())) continue;
+            throw broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                    + " to append " + a.data().name() + ". It had the lease when the request arrived, and no disk refused to write, "
+                    + "but the answer was Failed.")
+                    .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+        }
     }
 
     /** The record that an answer is about; null if it says none. */
@@ -126,37 +132,41 @@ public final class AppendExercise implements Exercise {
             @Rule(value = "A second attempt is treated like any other record, even if the first one succeeded", mutant = "Remembers")})
     @DisplayName("Whatever the primary writes goes to the end of its replica, even a second attempt")
     void end(Trials<Primary> trials) {
-        trials.ifNever(WROTE).each(trial -> {
-            var run = Appends.of(trial);
-            for (Wrote w : run.writes) {
-                if (!w.orders()) continue;
-                trial.acted();
-                if (w.offset() == w.length()) continue;
-                throw broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
-                        + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event());
-            }
-            for (Attempt a : run.attempts) {
-                if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof Done(_, int offset))) continue;
-                Duration sent = run.sent(a, a.answers().getFirst());
-                if (!has(run, a.primary(), a, offset, a.at()) || run.appended(a, offset, sent)) continue;
-                throw broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
-                        + a.data().name() + ". The answer was Done, at block " + offset + " of chunk " + a.chunk()
-                        + ", but there it had been before, and " + a.primary() + " wrote nothing.")
-                        .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
-            }
-        });
+        trials.ifNever(WROTE).andOnce(trial -> atTheEnd(trial, Appends.overlapping(trial)))
+                .each(trial -> atTheEnd(trial, Appends.of(trial)));
+    }
+
+    private static void atTheEnd(Trial<Primary> trial, Appends run) {
+        for (Wrote w : run.writes) {
+            if (!w.orders()) continue;
+            trial.acted();
+            if (w.offset() == w.length()) continue;
+            throw broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
+                    + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event());
+        }
+        for (Attempt a : run.attempts) {
+            if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof Done(_, int offset))) continue;
+            Duration sent = run.sent(a, a.answers().getFirst());
+            if (!has(run, a.primary(), a, offset, a.at()) || run.appended(a, offset, sent)) continue;
+            throw broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
+                    + a.data().name() + ". The answer was Done, at block " + offset + " of chunk " + a.chunk()
+                    + ", but there it had been before, and " + a.primary() + " wrote nothing.")
+                    .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+        }
     }
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "NextChunk(data) is only for a record that does not fit", mutant = "OffByOne"),
             @Rule(value = "The rest of the chunk is padded on all three replicas", mutant = "PadsAlone"),
+            @Rule(value = "The answer is NextChunk(data) even if a disk refuses the padding", mutant = "PaddingFails"),
             @Rule(value = "NextChunk(data) does not wait for the others", mutant = "WaitsForPadding")})
     @DisplayName("NextChunk is the immediate answer if a record does not fit, and all three replicas are padded to the end")
     void fills(Trials<Primary> trials) {
         trials.ifNever("did your primary say NextChunk").each(trial -> {
             var run = Appends.of(trial);
             for (Attempt a : run.attempts) {
+                if (!a.answers().isEmpty() && a.answers().getFirst().message() instanceof Failed) hadRoom(run, a);
                 if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
                 trial.acted();
                 trial.saw("a record that does not fit");
@@ -182,6 +192,16 @@ public final class AppendExercise implements Exercise {
                 }
             }
         });
+    }
+
+    /** A primary with a lease says Failed only of a record that fits. */
+    private static void hadRoom(Appends run, Attempt a) {
+        Duration came = run.came(a);
+        int before = run.at(a.primary(), a.chunk(), came.minusNanos(1)).length();
+        if (before + a.data().blocks() <= Chunk.BLOCKS || !run.leads(a.primary(), came)) return;
+        throw broken("The client was not sent to the next chunk.", a.data().name() + " has " + a.data().blocks() + " blocks, and "
+                + a.primary() + ", which had the lease, had " + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ".")
+                .expected("NextChunk", "Failed").upTo(run.trace, run.trace.lastBy(a.answers().getFirst().at().toNanos()));
     }
 
     @Order(5)

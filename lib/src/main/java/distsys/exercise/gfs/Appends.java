@@ -28,8 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A few clients append to the same file on three chunkservers of the learner's class, one of which has a disk that is full for a while. The
- * first is the primary of all chunks until its lease expires, then the second is. Now and then a client appends a record again that is
+ * A few clients append to the same file on three chunkservers of the learner's class, of which one or two have a full disk for a while.
+ * The first is the primary of all chunks until its lease expires, then the second is. Now and then a client appends a record again that is
  * there already. Who wrote what and when is read off the trace.
  */
 final class Appends {
@@ -135,31 +135,82 @@ final class Appends {
         }
     }
 
+    /** Sends a record again while the primary still waits for the others to store it. Answers come in the order of the attempts. */
+    private static final class Impatient extends Node<Object> {
+        private record Next() {}
+
+        private final List<Attempt> attempts = new ArrayList<>();
+        private int answers;
+
+        @Override protected void start() {
+            after(ms(10), new Next());
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (!(message instanceof Next)) {
+                attempts.get(Math.min(answers++, attempts.size() - 1)).answers.add(new Answer(message, now()));
+                return;
+            }
+            var data = new Data(id() + "-1", 5);
+            attempts.add(new Attempt(id(), members().get(1), 0, data, now(), new ArrayList<>(1)));
+            send(members().get(1), new Append(0, data));
+            if (attempts.size() == 1) after(micros(1_500), new Next());
+        }
+    }
+
     final Trace trace;
     final List<Attempt> attempts = new ArrayList<>();
     final List<Wrote> writes = new ArrayList<>();
     /** When the first primary's lease runs out at the latest, and when the second may begin. */
     final Duration changes;
-    final Fault.DiskFull full;
+    private final List<Fault.DiskFull> full = new ArrayList<>();
 
     private Appends(Trial<Primary> trial) {
         Keyed draws = trial.draws(1);
         int first = draws.chance(0.5) ? LARGE : 0;
         changes = Duration.ofMillis(20 + draws.nextInt(15 * trial.length()));
         Duration fills = Duration.ofMillis(10 + draws.nextInt(15 * trial.length()));
-        full = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        nodes.add(() -> new Granter(first, changes));
-        for (int i = 0; i < 3; i++) nodes.add(trial.nodes());
+        var disk = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
+        full.add(disk);
+        var nodes = servers(trial, first);
         for (int i = 0; i < trial.size(); i++) {
             Duration moves = changes.plusMillis(draws.nextInt(50) - 10);
             nodes.add(() -> new Customer(first, trial.length(), moves));
         }
-        var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3));
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFaults(List.of(full)).withUntil(END), nodes);
-        trace = outcome.trace();
-        for (Node<?> node : outcome.nodes()) if (node instanceof Customer customer) attempts.addAll(customer.attempts);
+        // The third chunkserver is always a secondary, so now and then both secondaries refuse the same record.
+        if (disk.node() != 3 && draws.chance(0.5)) full.add(new Fault.DiskFull(disk.at(), disk.until(), 3));
+        trace = run(trial, Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3)), nodes);
         read();
+    }
+
+    /** One client, and nothing goes wrong. */
+    private Appends(Trial<Primary> trial, Supplier<? extends Node<?>> client) {
+        changes = Duration.ofSeconds(1);
+        var nodes = servers(trial, 0);
+        nodes.add(client);
+        trace = run(trial, Distribution.constant(Duration.ofMillis(1)), nodes);
+        read();
+    }
+
+    private List<Supplier<? extends Node<?>>> servers(Trial<Primary> trial, int first) {
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>();
+        nodes.add(() -> new Granter(first, changes));
+        for (int i = 0; i < 3; i++) nodes.add(trial.nodes());
+        return nodes;
+    }
+
+    private Trace run(Trial<Primary> trial, Distribution latency, List<Supplier<? extends Node<?>>> nodes) {
+        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(latency).withFaults(List.copyOf(full)).withUntil(END), nodes);
+        for (Node<?> node : outcome.nodes()) {
+            if (node instanceof Customer customer) attempts.addAll(customer.attempts);
+            if (node instanceof Impatient impatient) attempts.addAll(impatient.attempts);
+        }
+        return outcome.trace();
+    }
+
+    /** A run in which a second attempt arrives before the first has been answered. */
+    static Appends overlapping(Trial<Primary> trial) {
+        return trial.once("overlapping", () -> new Appends(trial, Impatient::new));
     }
 
     static Appends of(Trial<Primary> trial) {
@@ -200,8 +251,8 @@ final class Appends {
 
     /** Whether some disk, or this one, refused to write between these times, or may have. */
     boolean refuses(NodeId node, Duration from, Duration to) {
-        boolean here = node == null || node.index() == full.node();
-        return here && full.at().compareTo(to) <= 0 && full.until().compareTo(from) >= 0;
+        return full.stream().anyMatch(disk -> (node == null || node.index() == disk.node())
+                && disk.at().compareTo(to) <= 0 && disk.until().compareTo(from) >= 0);
     }
 
     /** Whether this chunkserver is surely the primary at this time; a lease takes up to 3 ms to arrive. */

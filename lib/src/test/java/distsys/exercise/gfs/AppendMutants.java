@@ -317,4 +317,46 @@ final class AppendMutants {
             else super.append(client, chunk, data);
         }
     }
+
+    @Mutant(value = "asks for its lease again when the others have answered", fails = "answers", hints = {
+            "All three replicas have the record, and the client got Failed. What changed while your primary waited for the others?",
+            "Ask leads(chunk) only before you write. Once all three have the record, the answer is Done."})
+    static final class LeaseAgain extends Base {
+        @Override void answer(Open all) {
+            if (leads(all.chunk)) super.answer(all);
+            else send(all.client, new Failed(all.data));
+        }
+    }
+
+    @Mutant(value = "ignores a second attempt while the first is in progress", fails = "answers", hints = {
+            "The client sent the same record again before it had an answer. What did your primary do with the second attempt?",
+            "Do not look for duplicates: each attempt is appended, and gets its own answer."})
+    static final class IgnoresRepeat extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            if (open.values().stream().noneMatch(other -> other.data.equals(data))) super.write(client, chunk, data, offset);
+        }
+    }
+
+    @Mutant(value = "says Failed for each secondary that refuses", fails = "answers", hints = {
+            "The client got Failed twice. How many disks refused this record?",
+            "When you have answered the client, remove the Mutation from your map, so that a later call of stored(…) finds nothing."})
+    static final class FailsTwice extends Base {
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            Open known = open.get(mutation);
+            if (ok || known == null) super.stored(mutation, ok);
+            else send(known.client, new Failed(known.data));
+        }
+    }
+
+    @Mutant(value = "says Failed if its disk refuses the padding", fails = "fills", hints = {
+            "The record did not fit, and the client got Failed. Would another attempt in this chunk be of any use?",
+            "If the record does not fit, the answer is NextChunk, whatever put(…) returns for the padding."})
+    static final class PaddingFails extends Base {
+        @Override void fill(NodeId client, int chunk, Data data) {
+            int offset = length(chunk), left = Chunk.BLOCKS - offset;
+            boolean ok = left == 0 || put(chunk, offset, Data.padding(left));
+            if (ok && left > 0) forward(chunk, offset, Data.padding(left));
+            send(client, ok ? new NextChunk(data) : new Failed(data));
+        }
+    }
 }
