@@ -167,7 +167,8 @@ final class Index {
             String before = first.putIfAbsent(add.to() + " " + ticket, told);
             if (before == null || !(before + told).contains("“" + word + "”")) continue;
             String shown = ticket.length() > LONGEST ? ticket.substring(0, LONGEST) + " …" : ticket;
-            return " Two deltas had the ticket “" + shown + "”: " + before + " and " + told + ".";
+            return " Two deltas had the ticket “" + shown + "”: " + before + " and " + told + "."
+                    + (before.startsWith("“" + delta.text("word") + "”") ? "" : " That matters if only the ticket tells them apart.");
         }
         return "";
     }

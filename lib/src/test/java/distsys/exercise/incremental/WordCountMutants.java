@@ -150,8 +150,8 @@ final class WordCountMutants {
     }
 
     @Mutant(value = "does not note a new version whose text is the old one", fails = "again", hints = {
-            "Two versions of a page have the same text. Which one do you remember after the second?",
-            "Remember the newest version even if its text is not new. Otherwise an older one may pass for news later."})
+            "An older version of a page arrived late, and was counted. Which version did your machine remember at that moment?",
+            "Remember the newest version even if its text is empty or unchanged. Otherwise an older one may pass for news later."})
     static final class SameText extends Base {
         @Override boolean isNew(Page page, Page old) {
             return super.isNew(page, old) && !page.text().equals(old.text());
