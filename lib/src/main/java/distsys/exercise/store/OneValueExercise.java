@@ -36,12 +36,16 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "Every request is answered immediately", mutant = "AnswersLater"),
             @Rule(value = "If each write had reached every server before the next one, all show the one written last",
                     mutant = "ForgetsTheGeneration"),
+            @Rule(value = "Fifteen seconds are enough, even among many servers", mutant = "TellsItsNeighbour"),
             @Rule(value = "Clocks may be a minute apart", mutant = "WallClock"),
             @Rule(value = "null means that there is no value, and 0 is a value", mutant = "ZeroIsNone"),
             @Rule(value = "A value can be written again after it was removed", mutant = "RemovedForever")})
     @DisplayName("If each write has reached every server before the next one, all show the last one after 15 seconds")
     void turns(Trials<Node<?>> trials) {
-        trials.each(trial -> Written.of(trial, World.TURNS).showLast("The last write is not everywhere."));
+        trials.each(trial -> {
+            Written.of(trial, World.TURNS).showLast("The last write is not everywhere.");
+            if (Written.hasMany(trial)) Written.of(trial, World.MANY).mostShowLast();
+        });
     }
 
     @Order(2)
@@ -81,7 +85,7 @@ public final class OneValueExercise implements Exercise {
     @DisplayName("When nothing is new, a server sends at most " + BUDGET + " messages a second, however many servers there are")
     void quiet(Trials<Node<?>> trials) {
         trials.ifNever("did your server send another one anything").each(trial -> {
-            for (World world : List.of(World.REMOVED, World.MANY)) {
+            for (World world : Written.hasMany(trial) ? List.of(World.REMOVED, World.MANY) : List.of(World.REMOVED)) {
                 var run = Written.of(trial, world);
                 if (run.isShared()) trial.acted();
                 run.ends();

@@ -49,7 +49,9 @@ final class Written {
     private static final Duration LISTEN = Duration.ofSeconds(5);
     /** A message takes up to 20 ms. */
     private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
-    private static final int MANY = 12;
+    private static final int MANY = 32;
+    /** Enough for so many servers that all tell each other every second: then the report can say how much they send. */
+    private static final int EVENTS_OF_MANY = 40_000;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINS = 60;
     /** The number of the request to read before anything is written. */
@@ -77,8 +79,10 @@ final class Written {
             }
             case TOGETHER -> {
                 Duration time = turns(trial.length(), false, draws);
-                write(time, chosen, value(draws));
-                write(time, other, draws.chance(0.3) ? null : value(draws));
+                boolean isRemoval = draws.chance(0.5);
+                // A comparison that lets 0 or -1 stand for no value cannot tell these from a removal.
+                write(time, chosen, isRemoval && draws.chance(0.7) ? Integer.valueOf(-draws.nextInt(3) / 2) : value(draws));
+                write(time, other, isRemoval ? null : value(draws));
                 yield time;
             }
             case REMOVED -> {
@@ -104,11 +108,16 @@ final class Written {
         for (int i = 0; i < size; i++) all.add(new Question(asked, i, new Read(-i - 1)));
         var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), SLOWEST)).withSkew(SKEW).withFaults(faults)
                 .withUntil(asked.plusSeconds(1));
-        interview = new Interview(trial, size, settings, all);
+        interview = new Interview(trial, size, world == World.MANY ? settings.withEvents(EVENTS_OF_MANY) : settings, all);
     }
 
     static Written of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Written(trial, world));
+    }
+
+    /** A run of {@link World#MANY} costs several others, so only some trials have one. */
+    static boolean hasMany(Trial<Node<?>> trial) {
+        return trial.draws(1 + World.values().length).chance(0.2);
     }
 
     /** So many writes, and perhaps a removal among them. Gives the time of the next one. */
@@ -219,6 +228,17 @@ final class Written {
                     + Times.text(asked.toNanos()) + " n" + s.node() + " shows " + text(s.value()) + ".")
                     .expected(text(expected), text(s.value())).upTo(trace(), s.heard());
         }
+    }
+
+    /** Most servers show what was written last. Not all: among so many, gossip may miss a few by bad luck. */
+    void mostShowLast() {
+        if (interview.isEndless()) return;                                  // that is for the budget to judge
+        long reached = shown().stream().filter(s -> Objects.equals(s.value(), written.getLast())).count();
+        if (4 * reached >= 3L * size) return;
+        Question write = questions.getLast();
+        throw broken("The news travels too slowly.", "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent "
+                + write.said() + ". At " + Times.text(asked.toNanos()) + " the value has reached " + reached + " of " + size + " servers.")
+                .expected(size + " servers", reached).in(trace());
     }
 
     /** All servers show the same: one of the two last writes, or after a partition the last one of either side. */

@@ -246,4 +246,35 @@ final class OneValueMutants {
             return theirs.generation() >= now.generation();
         }
     }
+
+    @Mutant(value = "tells only the next server, once a second", fails = "turns", hints = {
+            "How many more servers know the value after each second? How long does that take with thirty servers?",
+            "Tell servers that are chosen at random: then the number that know grows exponentially."})
+    static final class TellsItsNeighbour extends Base {
+        @Override void tell() {
+            send(group().get((id().index() + 1) % group().size()), now);
+        }
+    }
+
+    @Mutant(value = "tells all others every two seconds", fails = "quiet", hints = {
+            "How many messages does your server send every second, and how many would it be with a hundred servers?",
+            "Tell one or two others, chosen at random: the news spreads all the same."})
+    static final class TellsAllLessOften extends Base {
+        private int ticks;
+
+        @Override void tell() {
+            ticks++;
+            if (ticks % 2 == 0) for (NodeId other : known()) send(other, now);
+        }
+    }
+
+    @Mutant(value = "compares a removal as if it were the value 0", fails = "together", hints = {
+            "At the same moment one server wrote a value and another one removed it. Which of the two does each server keep?",
+            "Any int can be a value, so none of them can stand for a removal. Treat null as a case of its own."})
+    static final class RemovalIsZero extends Base {
+        @Override boolean isAfter(Version theirs) {
+            if (theirs.generation() != now.generation()) return theirs.generation() > now.generation();
+            return (theirs.value() == null ? 0 : theirs.value()) > (now.value() == null ? 0 : now.value());
+        }
+    }
 }
