@@ -62,7 +62,10 @@ final class Deliveries {
             var settings = trial.settings().withUntil(END)
                     .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(40)));
             if (crashes >= 0) {
-                settings = settings.withFaults(List.of(new Fault.Crash(Duration.ofMillis(5 + draws.nextInt(120)), null, crashes)));
+                var faults = new ArrayList<Fault>(List.of(new Fault.Crash(Duration.ofMillis(5 + draws.nextInt(120)), null, crashes)));
+                // The others hear of its texts only when no decision is still to come that would make them propose.
+                if (draws.chance(0.4)) faults.add(new Fault.Late(Duration.ZERO, END, "Told", Duration.ofSeconds(1)));
+                settings = settings.withFaults(faults);
             }
             return new Deliveries(trial.run(settings, nodes), trial.size(), crashes);
         });

@@ -128,4 +128,18 @@ final class OrderMutants {
 
         @Override void again() {}
     }
+
+    @Mutant(value = "notes what it is told, and proposes it only after the next decision", fails = "all", hints = {
+            "A server crashed before its text had a place. Which other servers know the text, and when do they propose it?",
+            "There may be no further decision. In told(…), propose the text if you are not waiting for one."})
+    static final class WaitsForADecision extends Base {
+        @Override protected void wanted(String text) {
+            super.wanted(text);
+            again();
+        }
+
+        @Override protected void told(String text) {
+            if (!done.contains(text)) open.add(text);
+        }
+    }
 }
