@@ -170,7 +170,7 @@ public final class TabletExercise implements Exercise {
                 if (!said.matches()) continue;
                 trial.acted();
                 int now = Integer.parseInt(said.group(1)), filesNow = Integer.parseInt(said.group(2));
-                String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " there were "
+                String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " the disk held "
                         + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + ". ";
                 if (all && (now > live.size() || filesNow > 1)) {
                     throw broken("A major compaction leaves too much.", when + Plural.of(live.size(), "key") + " had a value.")
