@@ -49,7 +49,7 @@ public final class AdversaryExercise implements Exercise {
      * too soon.
      */
     private static final int PROTOCOLS = 4, ASKED = 8, RARE = 6_000;
-    private static final String[] NAMES = {"A", "B", "C"};
+    private static final int PROCESSES = 3;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
@@ -120,13 +120,13 @@ public final class AdversaryExercise implements Exercise {
     void fair(Trials<Adversary> trials) {
         trials.each(trial -> {
             Game game = game(trial);
-            var last = new int[NAMES.length];
+            var last = new int[PROCESSES];
             for (int step = 1; step <= game.processes().size(); step++) {
                 last[game.processes().get(step - 1)] = step;
                 for (int i = 0; i < last.length; i++) {
                     if (step - last[i] < PATIENCE) continue;
-                    throw broken("A process is starved.", NAMES[i] + " had no move from move " + (last[i] + 1) + " to move " + step + ".")
-                            .expected("a move for each in " + PATIENCE, "none for " + NAMES[i]);
+                    throw broken("A process is starved.", "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
+                            + ".").expected("a move for each in " + PATIENCE, "none for process " + i);
                 }
             }
             if (!game.problem().isEmpty()) {

@@ -251,7 +251,7 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "stops looking after 300 configurations", fails = "valence", hints = {
-            "A value is decided in one configuration only, far away. Does your search get there?",
+            "Compare your list with the expected one: is the order different, or is a value missing that is decided far away?",
             "Search until no configuration is left that you have not visited, however many there are."})
     static final class CutOffAt300 extends CutOff {
         CutOffAt300(Protocol protocol) {
@@ -260,7 +260,7 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "stops looking after 2,000 configurations", fails = "valence", hints = {
-            "A value is decided in one configuration only, far away. Does your search get there?",
+            "Compare your list with the expected one: is the order different, or is a value missing that is decided far away?",
             "Search until no configuration is left that you have not visited, however many there are."})
     static final class CutOffAt2000 extends CutOff {
         CutOffAt2000(Protocol protocol) {
