@@ -109,7 +109,7 @@ public final class SnapshotExercise implements Exercise {
                 int times = picture.finished(branch);
                 if (times != 1) {
                     throw broken(times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
-                            + branch + " has called finish() " + (times == 0 ? "not even once." : times + " times."))
+                            + branch + (times == 0 ? " has not called finish()." : " has called finish() " + times + " times."))
                             .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
                 }
                 if (picture.missing(branch).isEmpty()) continue;
