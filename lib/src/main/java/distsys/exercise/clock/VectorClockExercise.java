@@ -6,6 +6,7 @@ import distsys.algo.clock.CausalClock;
 import distsys.exercise.clock.Conversation.Stamped;
 import distsys.exercise.EveryOrder;
 import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Order;
  * <p>before(V(a), V(b)) if and only if a happened before b: Mattern 1989, theorem 10; and a stamp stays what it was.
  */
 @Asks(id = "15-vector-clock", title = "15 · the vector clock", type = CausalClock.class, constructor = {int.class, int.class},
-        answer = "VectorClock",
+        answer = "VectorClock", visible = @Runs(seeds = 18, length = 6, nodes = {2, 3, 5}),
         explanation = "A stamp lists how many events of each process are known, so a's stamp is less than b's exactly if b's process "
                 + "had heard of a. The price is one number per process in every message; no smaller stamp can do it (Charron-Bost 1991).")
 public final class VectorClockExercise implements Exercise {
@@ -70,6 +71,7 @@ public final class VectorClockExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A process counts its own events, and no others", mutant = "CountsAll"),
             @Rule(value = "before(a, b) is false if neither event led to the other", mutant = "Sums"),
+            @Rule(value = "There can be any number of processes", mutant = "ThreeProcesses"),
             @Rule(value = "No event happened before itself", mutant = "AllowsEqual")})
     @DisplayName("If before(V(a), V(b)) is true, then a happened before b")
     void lessIsCaused(Trials<CausalClock> trials) {

@@ -138,7 +138,7 @@ final class LamportClockMutants {
     }
 
     @Mutant(value = "an arrival counts two", fails = "onlyThePast", hints = {
-            "Look at the two stamps in the sentence: by how much may the second one be larger, at most?",
+            "Compare the stamp with the number of events that happened before it. How much does each event add?",
             "tick() adds one. receive(stamp) takes the larger of the two stamps and adds one."})
     static final class CountsTwo extends Base {
         @Override public long receive(long stamp) {

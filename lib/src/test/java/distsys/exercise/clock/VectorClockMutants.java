@@ -236,4 +236,18 @@ final class VectorClockMutants {
             return known;
         }
     }
+
+    @Mutant(value = "before looks at three components only", fails = "lessIsCaused", hints = {
+            "How many processes are there in this run? In which components do the two stamps differ?",
+            "Compare all components: a stamp has size of them, however many the lesson's pictures had."})
+    static final class ThreeProcesses extends Base {
+        ThreeProcesses(int size, int me) {
+            super(size, me);
+        }
+
+        @Override public boolean before(List<Integer> a, List<Integer> b) {
+            for (int i = 0; i < Math.min(3, a.size()); i++) if (a.get(i) > b.get(i)) return false;
+            return !a.equals(b);
+        }
+    }
 }
