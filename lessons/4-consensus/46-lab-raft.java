@@ -150,7 +150,7 @@ predict(missing, "", "more than one vote a server and term", "a heartbeat every 
 // 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. What they contain is up to you: use records, with `List.copyOf(…)` for lists. `Plausible` shows the form: a `switch` with a `case` for each
 // message and timer.
 //
-// The checks measure the rules of the paper, and this:
+// The checks use three, four or five servers. From part C on, a server may crash between any two lines of your code. The checks measure the rules of the paper, and this:
 //
 // | part | while a majority can be reached | while nothing new is asked for |
 // |---|---|---|

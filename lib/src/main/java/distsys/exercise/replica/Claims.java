@@ -58,11 +58,38 @@ final class Claims {
     }
 
     /** In this run no server could ever reach a majority. */
-    static void leaderless(Seen run, String why) {
+    static void leaderless(Seen run, String headline, String why) {
         if (run.leaders().isEmpty()) return;
         Led led = run.leaders().getFirst();
         String detail = "At %s %s won term %d. %s".formatted(at(led.at()), led.who(), led.term(), why);
-        throw shown("A server leads without a majority.", detail, run, led.at());
+        throw shown(headline, detail, run, led.at());
+    }
+
+    /** In this run no leader could reach a majority with a note. */
+    static void uncommitted(Seen run, String why) {
+        for (Committed c : run.commits()) {
+            if (!isNote(c.command())) continue;
+            String detail = "At %s %s committed “%s”. %s".formatted(at(c.at()), c.who(), c.command(), why);
+            throw shown("A note is committed without a majority.", detail, run, c.at());
+        }
+    }
+
+    /** Servers may commit commands of their own, too. */
+    private static boolean isNote(String command) {
+        return command.matches("[a-z]\\d*");
+    }
+
+    /** In this run each note was proposed once, so it has one index. */
+    static Seen notedOnce(Seen run) {
+        Map<String, Committed> first = new HashMap<>();
+        for (Committed c : run.commits()) {
+            Committed before = first.putIfAbsent(c.command(), c);
+            if (before == null || before.index() == c.index() || !isNote(c.command())) continue;
+            String detail = "The client asked for “%s” once. %s committed it at index %d, and at %s %s committed it at index %d."
+                    .formatted(c.command(), before.who(), before.index(), at(c.at()), c.who(), c.index());
+            throw shown("A note has two indexes.", detail, run, before.at(), c.at());
+        }
+        return run;
     }
 
     /** Election safety, §5.2: at most one leader in a term. */
@@ -118,8 +145,8 @@ final class Claims {
             int last = applied.getOrDefault(new Life(c.who(), c.life()), 0);
             if (c.index() != last + 1) {
                 throw shown(c.index() <= last ? "A command is applied twice." : "A command is left out.",
-                        "%s committed %d at %s, and the last before it was %d.".formatted(c.who(), c.index(), at(c.at()), last), run,
-                                c.at());
+                        "At %s %s committed index %d, when the next index for its service was %d."
+                                .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at());
             }
             applied.put(new Life(c.who(), c.life()), c.index());
         }
@@ -134,7 +161,7 @@ final class Claims {
             var notes = new StringBuilder("[");
             for (int index = 1; index <= i.index(); index++) {
                 String command = commands.getOrDefault(index, "");
-                if (!command.matches("[a-z]\\d*")) continue;                // a command of the servers' own is no note
+                if (!isNote(command)) continue;
                 notes.append(notes.length() == 1 ? "\"" : ", \"").append(command).append('"');
             }
             String right = notes.append(']').toString();

@@ -14,7 +14,8 @@ final class Crashes {
     static List<Seen> all(Trial<Node<?>> trial) {
         return List.of(LogExercise.once(trial, "all", Crashes::everybody), LogExercise.once(trial, "followers", Crashes::followers),
                 LogExercise.once(trial, "inside", Crashes::confirming), LogExercise.once(trial, "weather", Crashes::weather),
-                LogExercise.once(trial, "cut off", Crashes::cutOff));
+                LogExercise.once(trial, "cut off", Crashes::cutOff),
+                LogExercise.once(trial, "on two", trial.size() == 3 ? Crashes::replaced : Crashes::proposed));
     }
 
     /** Those who have voted crash and are back at once; a candidate that does not hear of the winner asks them, too. */
@@ -119,6 +120,34 @@ final class Crashes {
         return play.pass(60).seen();
     }
 
+    /**
+     * A server restarts with notes that were never committed, and a new leader replaces them with one: its log does not grow. It restarts
+     * again, and is then the only one to have that note.
+     */
+    private static Seen replaced(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 3, trial.settings());
+        int old = play.leader();
+        if (old < 0) return play.seen();
+        play.cut(old).ask(old);
+        if (trial.draws(5).nextInt(3) == 0) play.ask(old);
+        int next = play.pass(12).crash(old).heal().leader();
+        if (next < 0) return play.seen();
+        if (!Logs.note(play.cut(play.others(old, next).getFirst()).restart(old), next)) return play.seen();
+        Logs.note(play, play.heal().cut(next).reboot(old).leader());
+        return play.pass(60).seen();
+    }
+
+    /** A leader has counted its own copy of a note, and restarts. The only other server that has the note is isolated. */
+    private static Seen proposed(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 3, trial.settings());
+        int leader = play.leader();
+        if (leader < 0) return play.seen();
+        List<Integer> others = play.others(leader);
+        if (!Logs.note(play.cut(others.getFirst()), leader)) return play.seen();
+        Logs.note(play, play.heal().cut(others.getLast()).reboot(leader).leader());
+        return play.pass(60).seen();
+    }
+
     /** Crashes, cuts and notes at random moments. */
     static Seen weather(Trial<Node<?>> trial) {
         Play play = Play.calm(trial).pass(250);
@@ -139,10 +168,13 @@ final class Crashes {
         return play.pass(200).seen();
     }
 
-    /** All crash, not all at once, and are back. */
+    /** One follower crashes and is back; then all do, not all at once. */
     static void back(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
-        if (!Logs.note(play, play.leader())) return;
+        int leader = play.leader();
+        if (!Logs.note(play, leader)) return;
+        int follower = play.others(leader).getFirst();
+        Progress.recovers(play.pass(60).reboot(follower), follower, 1);
         for (int server : play.others()) play.pass(7).crash(server);
         for (int server : play.others()) play.pass(7).restart(server);
         Progress.insist(play, play.others());

@@ -27,6 +27,7 @@ public final class ElectionExercise implements Exercise {
 
     /** A heartbeat every 50 ms and its answer are 40. */
     private static final int BUDGET = 50;
+    private static final String MINORITY = "A server leads without a majority.";
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
@@ -41,13 +42,11 @@ public final class ElectionExercise implements Exercise {
     @DisplayName("No term has two leaders")
     void oneLeader(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers call leads(…)").each(trial -> {
-            Seen halves = once(trial, "halves", Elections::halves);
-            Claims.leaderless(halves, "The network was split into two halves of " + halves.size() / 2
-                    + " servers each, and every message arrived twice.");
+            halves(trial);
             Claims.oneLeader(once(trial, "rivals", Elections::rivals));
             Claims.oneLeader(once(trial, "late", Elections::late));
             Claims.oneLeader(once(trial, "slow", Elections::slow));
-            Claims.leaderless(once(trial, "turns", Elections::turns),
+            Claims.leaderless(once(trial, "turns", Elections::turns), MINORITY,
                     "Of five servers, n0 and n1 could hear each other at first, and n0 and n2 after 600 ms: never three.");
         });
     }
@@ -85,13 +84,13 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "A heartbeat puts off the next election", mutant = "Impatient"),
             @Rule(value = "So does a vote that a server gives", mutant = "VotesAndStands"),
             @Rule(value = "A candidate that hears from the leader of its term follows it", mutant = "KeepsCampaigning"),
-            @Rule(value = "A leader that steps down waits for a whole election timeout", mutant = "StandsAtOnce")})
+            @Rule(value = "A leader that steps down does not stand for election at once", mutant = "StandsAtOnce")})
     @DisplayName("While nothing goes wrong, the leader stays")
     void stays(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers call leads(…)").each(trial -> {
             Elections.stays(once(trial, "calm", Elections::quiet));
             Elections.waits(once(trial, "slow", Elections::slow));
-            Elections.notAgain(once(trial, "back", Elections::back));
+            Elections.notAgain(trial, once(trial, "back", Elections::back));
         });
     }
 
@@ -108,6 +107,16 @@ public final class ElectionExercise implements Exercise {
             few(trial, once(trial, "back", Elections::back));
             Elections.answered(trial);
         });
+    }
+
+    /** If half of the servers elect a leader, a second run without duplicates tells a wrong threshold from a vote counted twice. */
+    private static void halves(Trial<Node<?>> trial) {
+        Seen twice = once(trial, "halves", t -> Elections.halves(t, 1));
+        if (twice.leaders().isEmpty()) return;
+        String split = "This run has %d servers, split into two halves of %d".formatted(twice.size(), twice.size() / 2);
+        Claims.leaderless(once(trial, "plain halves", t -> Elections.halves(t, 0)), "Half of the servers are enough to elect a leader.",
+                split + ". Neither half is a majority.");
+        Claims.leaderless(twice, MINORITY, split + ", and every message arrived twice.");
     }
 
     /** The same run for several properties. */

@@ -27,12 +27,12 @@ final class Elections {
 
     // ------------------------------------------------------------------ nobody may lead, or only one
 
-    /** Two halves that do not hear each other, and every message comes twice. None of them is a majority. */
-    static Seen halves(Trial<Node<?>> trial) {
+    /** Two halves that do not hear each other; this share of the messages comes twice. None of them is a majority. */
+    static Seen halves(Trial<Node<?>> trial, double duplication) {
         int size = trial.size() + 1;
-        Settings twice = trial.settings().withDuplication(1);
+        Settings settings = trial.settings().withDuplication(duplication);
         Integer[] half = IntStream.range(0, size / 2).boxed().toArray(Integer[]::new);
-        return new Play(trial, size, twice).cut(half).pass(700).seen();
+        return new Play(trial, size, settings).cut(half).pass(700).seen();
     }
 
     /** One of five servers hears one other, and later another one instead: never two at a time. */
@@ -75,12 +75,16 @@ final class Elections {
 
     /** A leader was cut off, and is back. */
     static Seen back(Trial<Node<?>> trial) {
+        return back(trial, 20);
+    }
+
+    private static Seen back(Trial<Node<?>> trial, int millisAfterElection) {
         Play play = Play.calm(trial);
         int first = play.leader();
         if (first < 0) return play.seen();
         play.cut(first);
         play.leader();
-        return play.pass(20).heal().pass(1500).seen();
+        return play.pass(millisAfterElection).heal().pass(1500).seen();
     }
 
     /** Nobody follows the first leader of a calm run. There may be one more election, in which two were quick. */
@@ -104,14 +108,18 @@ final class Elections {
         }
     }
 
-    /** The old leader wins again as soon as it is {@link #back}, though another one leads. */
-    static void notAgain(Seen run) {
+    /**
+     * The old leader wins again as soon as it is {@link #back}, though another one leads. A timer that has kept running may fire just then,
+     * which the paper allows; so it counts only if the same happens when the server is back two heartbeats later.
+     */
+    static void notAgain(Trial<Node<?>> trial, Seen run) {
         List<Event> cut = run.trace().ofKind(Kind.CUT), healed = run.trace().ofKind(Kind.HEAL);
         if (run.leaders().size() < 3 || healed.isEmpty()) return;
         long away = healed.getFirst().time() - cut.getFirst().time();
         Led old = run.leaders().getFirst(), next = run.leaders().get(1);
         for (Led led : run.leaders()) {
             if (away > SHORT.toNanos() || led.at().time() < healed.getFirst().time() || !led.who().equals(old.who())) continue;
+            if (back(trial, 120).leaders().stream().skip(2).noneMatch(again -> again.who().equals(old.who()))) return;
             String detail = "%s had led and was isolated, so %s leads since %s. At %s the network healed, and at %s %s won term %d."
                     .formatted(old.who(), next.who(), Claims.at(next.at()), Claims.at(healed.getFirst()), Claims.at(led.at()), led.who(),
                             led.term());
@@ -176,7 +184,8 @@ final class Elections {
         Duration back = play.pass(20).heal().cut(List.of(first), List.of(second), false).now();
         int other = play.others(first, second).getFirst();
         Seen run = Claims.notEndless(play.pass(1_200).seen());
-        if (run.leaders().stream().anyMatch(led -> led.who().index() == first && led.at().time() > back.toNanos())) return;
+        // If it leads again, or replies to a leader that it can hear, it rightly sends as many messages.
+        if (run.leaders().stream().anyMatch(led -> led.who().index() != second && led.at().time() > back.toNanos())) return;
         List<Event> sent = run.sent(play.now().minusSeconds(1)).stream()
                 .filter(e -> e.from().index() == first && e.to().index() == other).toList();
         if (sent.size() <= LEADERS) return;

@@ -32,6 +32,7 @@ public final class LogExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "An entry is committed when a majority has it", mutant = "CommitsAtOnce"),
+            @Rule(value = "Half of the servers are no majority", mutant = "CommitsWithHalf"),
             @Rule(value = "The leader counts only for entries of its own term; those before come along", mutant = "CountsOldTerms"),
             @Rule(value = "A server votes only for logs that are at least as up to date as its own", mutant = "VotesForStaleLogs"),
             @Rule(value = "The log whose last entry has the later term is more up to date", mutant = "ComparesLengths"),
@@ -52,6 +53,8 @@ public final class LogExercise implements Exercise {
     void agree(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             for (Seen run : Logs.all(trial)) Claims.agree(run);
+            Claims.uncommitted(once(trial, "half", Logs::half),
+                    "This run has 4 servers, and the leader could reach only one of the others. Every message arrived twice.");
         });
     }
 
@@ -90,6 +93,7 @@ public final class LogExercise implements Exercise {
             @Rule(value = "It goes back no further than the first entry, even if a refusal arrives twice", mutant = "GoesBackTooFar"),
             @Rule(value = "A log with a later last term wins, even if it is shorter", mutant = "RefusesShorterLogs"),
             @Rule(value = "A request that a server refuses does not put off its own election", mutant = "PutOffByAnyRequest"),
+            @Rule(value = "A leader that steps down sets its election timeout again", mutant = "StepsDownForGood"),
             @Rule(value = "A leader that hears of a later term steps down, even if it hears of it in an answer",
                     mutant = "IgnoresTermsInAnswers")})
     @DisplayName("When links work again, every server has all that was committed within 2 s, and no old leader keeps a client waiting")
@@ -100,6 +104,7 @@ public final class LogExercise implements Exercise {
             Progress.hasty(trial);
             Progress.shorter(trial);
             Progress.deposed(trial);
+            if (trial.size() == 3) Progress.indispensable(trial);
         });
     }
 

@@ -100,7 +100,9 @@ final class Logs {
         play.ask(five);                                                     // (b): another one at the same index, on one server
         // (c): only the first two can win, and bring theirs to a majority.
         play.leader();
-        play.pass(120).heal().cut(one, two);
+        // No follower may hear that it is committed: one that has might never let it be overwritten.
+        play.within(220, e -> Seen.line(e).startsWith("committed "));
+        play.heal().cut(one, two);
         note(play, play.leader());                                          // (d): only the fifth can win
         return play.pass(60).seen();
     }
@@ -126,7 +128,7 @@ final class Logs {
         int three = play.others(one, two, next).getFirst();
         play.cut(List.of(one), play.others(one, three), true);
         play.ask(one);                                                      // on two servers, and the answers of old spoke of as many notes
-        play.pass(20).release().pass(20).heal().cut(one, three);
+        play.pass(20).release(two).pass(20).heal().cut(one, three);
         note(play, play.leader());
         return play.pass(60).seen();
     }
@@ -174,6 +176,14 @@ final class Logs {
         play.cut(next).pass(350).heal().cut(old);
         note(play, play.leader());
         return play.pass(60).seen();
+    }
+
+    /** A leader of four servers reaches only one of the others, and every message comes twice. */
+    static Seen half(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 4, trial.settings().withDuplication(1));
+        int leader = play.leader();
+        if (leader >= 0) play.cut(leader, play.others(leader).getFirst()).ask(leader);
+        return play.pass(120).seen();
     }
 
     /** A few notes, and then nothing for a while. */

@@ -6,6 +6,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -26,10 +27,10 @@ public final class PersistenceExercise implements Exercise {
     private static final int SYNCS = 2;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A server votes, crashes, and is back within a millisecond. Then another candidate of the same term asks it.",
-            "disk().write(…) alone may be lost in a crash. When must disk().sync() have been called?",
-            "A server may crash between any two lines. What does it still know if it sends its vote first and saves it afterwards?"})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The vote survives a crash", mutant = "ForgetsItsVote"),
+            @Rule(value = "So does the term", mutant = "ForgetsItsTerm"),
+            @Rule(value = "Both are on disk before the reply is sent", mutant = "VotesFirst")})
     @DisplayName("No term has two leaders, though servers crash and come back")
     void oneLeader(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers call leads(…)").each(trial -> {
@@ -41,20 +42,24 @@ public final class PersistenceExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "All servers crash right after a client was told that its note is there. Who still has it?",
-            "A follower says that it has an entry, and crashes. The leader has counted it.",
-            "What does begin() read, and does anything write to the disk before that?"})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "The log survives a crash", mutant = "ForgetsItsLog"),
+            @Rule(value = "What is written is synced", mutant = "NeverSyncs"),
+            @Rule(value = "A follower saves entries before it confirms them", mutant = "ConfirmsFirst"),
+            @Rule(value = "A leader saves its own entries", mutant = "SavesOnlyAsFollower"),
+            @Rule(value = "An entry that replaces another one is saved, too", mutant = "SavesWhenLengthChanges"),
+            @Rule(value = "Deleted entries stay deleted", mutant = "NeverDeletes"),
+            @Rule(value = "An entry on disk need not be committed", mutant = "CommitsWhatItReads")})
     @DisplayName("What was acknowledged stays, though servers crash and come back")
     void agree(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
-            for (Seen run : Crashes.all(trial)) Claims.agree(run);
+            for (Seen run : Crashes.all(trial)) Claims.notedOnce(Claims.agree(run));
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {
-            "After a restart the service has nothing. Which commands must it be given again?"})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "After a restart every command is committed again, from 1 on", mutant = "GoesOnFromCommitIndex")})
     @DisplayName("A server that is back commits everything again, from 1 on, in order")
     void inOrder(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
@@ -63,27 +68,29 @@ public final class PersistenceExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "What does a server do first when it is back: which timer runs?"})
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A restarted server sets its election timeout", mutant = "WaitsForOthers")})
     @DisplayName("When all are back, notes are committed everywhere within 2 s")
     void back(Trials<Node<?>> trials) {
         trials.each(Crashes::back);
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 1, hints = {
-            "What is new on a heartbeat without entries? Write only when something has changed."})
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "While nothing new is asked for, each server syncs at most twice per second", mutant = "SavesAlways")})
     @DisplayName("When nothing new is asked for, nobody writes to the disk")
     void few(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             Seen run = LogExercise.once(trial, "quiet", Logs::quiet);
             long since = run.trace().end() - Duration.ofSeconds(1).toNanos();
             List<Event> syncs = run.trace().ofKind(distsys.trace.Kind.SYNC).stream().filter(e -> e.time() >= since).toList();
-            if (syncs.size() <= SYNCS * trial.size()) return;
-            String detail = "In the last second nobody asked for anything, and the servers called disk().sync() %d times."
-                    .formatted(syncs.size());
-            throw Claims.shown("The disk is never at rest.", detail, run, syncs.getFirst())
-                    .expected("at most " + SYNCS * trial.size(), syncs.size());
+            for (Event sync : syncs) {
+                long times = syncs.stream().filter(e -> e.node().equals(sync.node())).count();
+                if (times <= SYNCS) continue;
+                String detail = "In the last second nobody asked for anything, and %s called disk().sync() %d times."
+                        .formatted(sync.node(), times);
+                throw Claims.shown("The disk is never at rest.", detail, run, sync).expected("at most " + SYNCS, times);
+            }
         });
     }
 }

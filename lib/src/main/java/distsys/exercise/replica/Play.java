@@ -88,11 +88,11 @@ final class Play {
 
     /** From now on what this server sends to that one is on its way, and arrives when the links are {@linkplain #release released}. */
     Play clog(int from, int to) {
-        return begin("clog", new Fault.Clog(now, OPEN, List.of(from), List.of(to)));
+        return begin("clog " + from, new Fault.Clog(now, OPEN, List.of(from), List.of(to)));
     }
 
-    Play release() {
-        return end("clog");
+    Play release(int from) {
+        return end("clog " + from);
     }
 
     /** Every server for itself. */
@@ -189,6 +189,26 @@ final class Play {
         }
         now = now.plus(PATIENCE);
         return null;
+    }
+
+    /** Waits for such an event, but no longer than this. Returns whether there was one; then it is just over. */
+    boolean within(int millis, Predicate<Event> what) {
+        Duration since = now, end = now.plusMillis(millis);
+        Optional<Event> found = seen(end).trace().events().stream()
+                .filter(e -> e.time() > since.toNanos() && e.time() <= end.toNanos() && what.test(e)).findFirst();
+        now = found.map(Play::just).orElse(end);
+        return found.isPresent();
+    }
+
+    /** Goes back to the moment before the event that is just over. */
+    Play justBefore() {
+        now = now.minusNanos(2_000);
+        return this;
+    }
+
+    /** The server crashes, and is back 5 ms later. */
+    Play reboot(int server) {
+        return crash(server).pass(5).restart(server);
     }
 
     /** The moment after it. */

@@ -143,6 +143,27 @@ final class Progress {
                         .formatted(leader, behind), play);
     }
 
+    /** A leader is deposed by a server that cannot win. The third one has crashed, so the same server has to lead again. */
+    static void indispensable(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 3, trial.settings());
+        int leader = play.leader();
+        if (leader < 0) return;
+        List<Integer> others = play.others(leader);
+        if (!Logs.note(play.cut(others.getFirst()), leader)) return;
+        insist(play.pass(350).crash(others.getLast()).heal(), List.of(leader, others.getFirst()));
+    }
+
+    /** This server has just restarted. It commits up to this index again, though nothing new is asked for. */
+    static void recovers(Play play, int server, int index) {
+        Duration since = play.now();
+        for (int wait : List.of(130, 370, 1_500)) {
+            if (Claims.notEndless(play.pass(wait).seen()).reached(server, index, since)) return;
+        }
+        String detail = "Everything up to index %d is committed, and n%d has been running again since %s. 2 s later it has neither "
+                + "committed that index nor installed a snapshot that contains it.";
+        throw Claims.missing("A restarted server does not catch up.", detail.formatted(index, server, Claims.at(since)), play);
+    }
+
     // ------------------------------------------------------------------ what is asked for is committed
 
     /**
@@ -169,7 +190,7 @@ final class Progress {
     }
 
     /** The leader notes something, and these servers commit it. */
-    private static void noted(Play play, int leader, List<Integer> servers) {
+    static void noted(Play play, int leader, List<Integer> servers) {
         String text = play.ask(leader);
         committed(play, leader, text, play.now(), servers);
     }

@@ -136,6 +136,17 @@ final class Seen {
                 || installs.stream().anyMatch(i -> i.who().index() == server && i.snapshot().contains('"' + text + '"'));
     }
 
+    /** Whether this server has committed the index since then, or has it from a snapshot. */
+    boolean reached(int server, int index, Duration since) {
+        return commits.stream().anyMatch(c -> c.who().index() == server && c.index() >= index && c.at().time() >= since.toNanos())
+                || installs.stream().anyMatch(i -> i.who().index() == server && i.index() >= index && i.at().time() >= since.toNanos());
+    }
+
+    /** Whether with this event this server commits this index. */
+    static boolean commits(Event e, int server, int index) {
+        return line(e).startsWith("committed " + index + ":") && e.node().index() == server;
+    }
+
     /** What the client was told, by index; the first time. */
     Map<Integer, Answer> acknowledged() {
         Map<Integer, Answer> all = new TreeMap<>();

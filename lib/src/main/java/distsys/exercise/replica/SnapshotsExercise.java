@@ -6,6 +6,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -26,9 +27,8 @@ public final class SnapshotsExercise implements Exercise {
     private static final int ROOM = 1_800;
 
     @Order(1)
-    @Property(kind = Kind.BUDGET, points = 3, hints = {
-            "compact(index, snapshot) says: everything up to index is in there. What can your log forget, and what must be on disk "
-                    + "instead?"})
+    @Property(kind = Kind.BUDGET, points = 3, rules = {
+            @Rule(value = "compact(…) removes from the disk what the snapshot contains", mutant = "KeepsBoth")})
     @DisplayName("However much was noted, the disk holds a snapshot and little more")
     void bounded(Trials<Node<?>> trials) {
         trials.ifNever("did your servers commit as much as a snapshot takes").each(trial -> {
@@ -44,30 +44,43 @@ public final class SnapshotsExercise implements Exercise {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 3, hints = {
-            "A server is back. Its service has nothing, and its log begins behind the snapshot. Who calls install(…)?",
-            "An old snapshot comes late, or twice. Does it bring anything new?",
-            "Of the entries behind the snapshot some may stay. Which index has the first one in your list now?"})
+    @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "It keeps the entries after the snapshot", mutant = "ForgetsTooMuch"),
+            @Rule(value = "The term of the snapshot's last entry survives a crash", mutant = "KeepsNoTerm"),
+            @Rule(value = "A crash inside compact(…) loses nothing", mutant = "ShortensFirst"),
+            @Rule(value = "After a restart the service continues from the snapshot", mutant = "LeavesTheServiceEmpty"),
+            @Rule(value = "An old snapshot changes nothing", mutant = "TakesOldSnapshots"),
+            @Rule(value = "A follower keeps the entries after a snapshot that matches its log", mutant = "DropsWhatFollows"),
+            @Rule(value = "Entries that conflict with a snapshot are not committed", mutant = "TrustsItsOwnEntries"),
+            @Rule(value = "A follower that confirms a snapshot confirms nothing after it", mutant = "CountsMoreThanTheSnapshot")})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
     void inOrder(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
-            for (Seen run : all(trial)) Claims.snapshots(Claims.inOrder(Claims.agree(run)));
+            for (Seen run : all(trial)) Claims.snapshots(Claims.notedOnce(Claims.inOrder(Claims.agree(run))));
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 4, hints = {
-            "A follower needs entry 3, and the leader's log begins at 9. What can the leader send instead?",
-            "The follower has the snapshot. Which entry does it need next, and how does the leader learn that?",
-            "And the second time?"})
+    @Property(kind = Kind.LIVENESS, points = 4, rules = {
+            @Rule(value = "A follower that needs discarded entries is sent the snapshot", mutant = "SendsNoSnapshots"),
+            @Rule(value = "It confirms the snapshot", mutant = "DoesNotSaySo"),
+            @Rule(value = "It saves the snapshot first", mutant = "InstallsWithoutSaving"),
+            @Rule(value = "A snapshot has the term of its last entry, not the current one", mutant = "StampsCurrentTerm")})
     @DisplayName("A server that lacks what all others have forgotten has everything again within 2 s, every time")
     void catchesUp(Trials<Node<?>> trials) {
-        trials.each(Snapshots::behind);
+        trials.each(trial -> {
+            Snapshots.behind(trial);
+            Snapshots.laterTerm(trial);
+        });
     }
 
+    /** Runs that always have three servers are shared out between the trials, so that the check stays quick. */
     private static List<Seen> all(Trial<Node<?>> trial) {
-        return List.of(LogExercise.once(trial, "long", Snapshots::longRun), LogExercise.once(trial, "restart", Snapshots::restart),
-                LogExercise.once(trial, "old", Snapshots::old), LogExercise.once(trial, "weather", Crashes::weather),
-                LogExercise.once(trial, "nothing behind", Snapshots::nothingBehind));
+        boolean isSmall = trial.size() == 3;
+        return List.of(LogExercise.once(trial, "long", Snapshots::longRun), LogExercise.once(trial, "old", Snapshots::old),
+                LogExercise.once(trial, "nothing behind", Snapshots::nothingBehind),
+                LogExercise.once(trial, "restart", isSmall ? Snapshots::restart : Snapshots::interrupted),
+                LogExercise.once(trial, "weather", isSmall ? Crashes::weather : Snapshots::overtaken),
+                LogExercise.once(trial, "sent", isSmall ? Snapshots::astray : Snapshots::snapshotOnly));
     }
 }

@@ -32,6 +32,15 @@ final class ElectionMutants {
         }
     }
 
+    @Mutant(value = "rounds half of the servers up: right for three and five, not for four", fails = "oneLeader", hints = {
+            "How many of the servers voted for this leader, and could the others have elected one, too?",
+            "A majority is more than half: votes > servers().size() / 2."})
+    static class RoundsUp extends Right {
+        @Override boolean isMajority(int servers) {
+            return servers >= (servers().size() + 1) / 2;
+        }
+    }
+
     @Mutant(value = "counts answers instead of voters: a vote that comes twice counts twice", fails = "oneLeader", hints = {
             "Look at the votes that this leader received. Are they from different servers?",
             "A message may arrive twice. Collect the voters in a set, and count its elements."})

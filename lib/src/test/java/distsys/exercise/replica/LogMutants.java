@@ -43,6 +43,15 @@ final class LogMutants {
         }
     }
 
+    @Mutant(value = "commits what half of the servers have", fails = "agree", hints = {
+            "How many servers are there in this run, and how many of them have the note?",
+            "Count each server once, the leader included. A majority is more than half: count > servers().size() / 2."})
+    static class CommitsWithHalf extends Whole {
+        @Override boolean mayCommit(int index) {
+            return termAt(index) == currentTerm && holders(index) >= (servers().size() + 1) / 2;
+        }
+    }
+
     @Mutant(value = "votes for anybody, whatever is in the logs", fails = "agree", hints = {
             "The last leader did not have the note that was lost. Which servers voted for it?",
             "Refuse your vote to a candidate whose log is less up to date than yours: compare the term of the last entry, then its index."})
@@ -372,6 +381,16 @@ final class LogMutants {
         @Override void vote(NodeId candidate, RequestVote m) {
             waitForLeader();
             super.vote(candidate, m);
+        }
+    }
+
+    @Mutant(value = "sets no election timeout when it steps down", fails = "repair", hints = {
+            "Only the former leader has a log that can win. When does it ask for votes?",
+            "A leader that steps down is a follower again: set its election timeout, even if it refuses its vote."})
+    static class StepsDownForGood extends Whole {
+        @Override void adopt(int term) {
+            role = Role.FOLLOWER;
+            super.adopt(term);
         }
     }
 

@@ -9,14 +9,23 @@ import java.util.List;
 @Mutants(value = "46-raft-persistence", mechanical = false, seeds = 100)
 final class PersistenceMutants {
 
+    // Many of these mistakes look alike from outside, so they share their hints.
+    private static final String PROMISED = "Look at the servers that crashed. What had they promised, and what do they find on disk?",
+            VOTE = "Save the term and the vote whenever they change, a candidate's own vote included. In begin(), read before you write.",
+            LOG = "Look at the servers that crashed. What was in their logs before the crash, and what is in them afterwards?",
+            EVERY_CHANGE = "Every change to the log must reach the disk: in propose(…), and when a follower appends, replaces or deletes.",
+            IN_TIME = "A server may crash between any two lines. Call disk().write(…), then disk().sync(), and only then send(…).";
+
     private PersistenceMutants() {}
 
-    @Mutant(value = "keeps nothing on disk", fails = "agree")
+    @Mutant(value = "keeps nothing on disk", fails = "agree",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class KeepsNothing extends LogMutants.Whole {
         @Override void save() { }
     }
 
-    @Mutant(value = "does not keep its vote", fails = "oneLeader")
+    @Mutant(value = "does not keep its vote", fails = "oneLeader",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class ForgetsItsVote extends LogMutants.Whole {
         @Override void save() {
             disk().write("saved", new Saved(currentTerm, null, List.copyOf(log), 0, 0, null));
@@ -24,7 +33,8 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "does not keep its term", fails = "oneLeader")
+    @Mutant(value = "does not keep its term", fails = "oneLeader",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class ForgetsItsTerm extends LogMutants.Whole {
         @Override void save() {
             disk().write("saved", new Saved(0, null, List.copyOf(log), 0, 0, null));
@@ -32,7 +42,8 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "does not keep its log", fails = "agree")
+    @Mutant(value = "does not keep its log", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
     static class ForgetsItsLog extends LogMutants.Whole {
         @Override void save() {
             disk().write("saved", new Saved(currentTerm, votedFor, List.of(), 0, 0, null));
@@ -40,14 +51,16 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "writes, and never calls sync()", fails = "agree")
+    @Mutant(value = "writes, and never calls sync()", fails = "agree",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class NeverSyncs extends LogMutants.Whole {
         @Override void save() {
             disk().write("saved", new Saved(currentTerm, votedFor, List.copyOf(log), 0, 0, null));
         }
     }
 
-    @Mutant(value = "tells its vote at once and saves it with the next heartbeat", fails = "oneLeader")
+    @Mutant(value = "tells its vote at once and saves it with the next heartbeat", fails = "oneLeader",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class SavesLater extends LogMutants.Whole {
         @Override void save() { }
 
@@ -82,21 +95,24 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "sends its vote first, and saves it then", fails = "oneLeader")
+    @Mutant(value = "sends its vote first, and saves it then", fails = "oneLeader",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class VotesFirst extends SaysFirst {
         @Override boolean isLate(Msg msg) {
             return msg instanceof RequestVote;
         }
     }
 
-    @Mutant(value = "says first that it has an entry, and saves it then", fails = "agree")
+    @Mutant(value = "says first that it has an entry, and saves it then", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
     static class ConfirmsFirst extends SaysFirst {
         @Override boolean isLate(Msg msg) {
             return msg instanceof AppendEntries;
         }
     }
 
-    @Mutant(value = "saves only what it proposes itself, not what a leader tells it", fails = "agree")
+    @Mutant(value = "saves only what it proposes itself, not what a leader tells it", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
     static class SavesOnlyAsLeader extends LogMutants.Whole {
         @Override int store(AppendEntries m) {
             int index = m.prevLogIndex();
@@ -110,7 +126,42 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "keeps each entry by itself, and never deletes one: what was cut off is back after a restart", fails = "agree")
+    @Mutant(value = "saves what a leader tells it, not what it proposes itself", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
+    static class SavesOnlyAsFollower extends LogMutants.Whole {
+        @Override void save() {
+            if (role != Role.LEADER || votedFor == null) super.save();
+        }
+    }
+
+    @Mutant(value = "saves a leader's entries only if they change the length of its log", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
+    static class SavesWhenLengthChanges extends LogMutants.Whole {
+        private int before = -1;
+
+        @Override int store(AppendEntries m) {
+            before = log.size();
+            int last = super.store(m);
+            before = -1;
+            return last;
+        }
+
+        @Override void save() {
+            if (log.size() != before) super.save();
+        }
+    }
+
+    @Mutant(value = "commits its whole log when it is back", fails = "agree", hints = {
+            "A server committed a note as soon as it had restarted. Had a majority ever stored that note?",
+            "An entry on disk may still be overwritten. After a restart commitIndex is 0, until a leader says more."})
+    static class CommitsWhatItReads extends LogMutants.Whole {
+        @Override void startFrom() {
+            commitUpTo(lastIndex());
+        }
+    }
+
+    @Mutant(value = "keeps each entry by itself, and never deletes one: what was cut off is back after a restart", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
     static class NeverDeletes extends LogMutants.Whole {
         @Override protected void begin() {
             super.begin();
@@ -124,7 +175,8 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "saves its fields as they are at first, and then reads", fails = "agree")
+    @Mutant(value = "saves its fields as they are at first, and then reads", fails = "agree",
+            hints = {PROMISED, VOTE, IN_TIME})
     static class SavesBeforeItReads extends LogMutants.Whole {
         @Override protected void begin() {
             save();
@@ -132,7 +184,9 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "keeps how far it has committed, and goes on from there: the service lacks what was before", fails = "inOrder")
+    @Mutant(value = "keeps how far it has committed, and goes on from there: the service lacks the rest", fails = "inOrder", hints = {
+            "After a restart the service has nothing. Which commands must it be given again?",
+            "Do not restore commitIndex from the disk: begin at 0, and commit everything again."})
     static class GoesOnFromCommitIndex extends LogMutants.Whole {
         @Override void startFrom() {
             commitIndex = Math.min(disk().read("commitIndex", 0), lastIndex());
@@ -149,7 +203,9 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "sets no timer when it is back: it only follows", fails = "back")
+    @Mutant(value = "sets no timer when it is back: it only follows", fails = "back", hints = {
+            "All servers have restarted. Which of them asks for votes, and when?",
+            "begin() sets the election timeout, whatever it finds on the disk."})
     static class WaitsForOthers extends LogMutants.Whole {
         @Override protected void begin() {
             boolean isBack = !disk().keys().isEmpty();
@@ -158,7 +214,9 @@ final class PersistenceMutants {
         }
     }
 
-    @Mutant(value = "saves with every message that it hears", fails = "few")
+    @Mutant(value = "saves with every message that it hears", fails = "few", hints = {
+            "Only heartbeats and their replies are sent. What do they change that belongs on the disk?",
+            "Save only when the term, the vote or the log has changed."})
     static class SavesAlways extends LogMutants.Whole {
         @Override void handle(NodeId from, Msg msg) {
             super.handle(from, msg);

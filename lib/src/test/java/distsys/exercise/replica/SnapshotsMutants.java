@@ -9,9 +9,20 @@ import java.util.List;
 @Mutants(value = "46-raft-snapshots", mechanical = false, seeds = 100)
 final class SnapshotsMutants {
 
+    // Many of these mistakes look alike from outside, so they share their hints.
+    private static final String FOLLOWING = "A server made or received a snapshot. What became of the entries after it in its log?",
+            KEEP = "Keep the entries after the snapshot: always in compact(…), and for a leader's snapshot if its last entry is yours.",
+            RESTARTED = "A server crashed during or after compact(…). What does it know about the end of its log when it is back?",
+            TOGETHER = "Save the snapshot, its index, the term of its last entry and the shorter log together, and read all of them back.",
+            STUCK = "A follower does not get past a snapshot. What does the leader send it again and again, and what does it reply?",
+            SEND = "If the entries that a follower needs are gone, send the snapshot. It installs every newer one, and confirms its index.",
+            LAST_TERM = "The next entry is checked against the snapshot's last entry. Keep that entry's term, not the current one.";
+
     private SnapshotsMutants() {}
 
-    @Mutant(value = "keeps the snapshot and the whole log", fails = "bounded")
+    @Mutant(value = "keeps the snapshot and the whole log", fails = "bounded", hints = {
+            "What is on the disk after compact(…), besides the snapshot?",
+            "Everything up to index is in the snapshot. Remove those entries from the log and from the disk."})
     static class KeepsBoth extends Right {
         @Override void save() {
             disk().write("all", List.copyOf(everything));
@@ -26,7 +37,8 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "forgets its whole log for a snapshot, also what comes after it", fails = "inOrder")
+    @Mutant(value = "forgets its whole log for a snapshot, also what comes after it", fails = "inOrder",
+            hints = {FOLLOWING, KEEP})
     static class ForgetsTooMuch extends Right {
         @Override protected void compact(int index, Object newer) {
             int term = termAt(index);
@@ -38,7 +50,8 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "does not keep the term of the snapshot's last entry: after a restart any log is no worse", fails = "inOrder")
+    @Mutant(value = "does not keep the term of the snapshot's last entry: after a restart any log is no worse", fails = "inOrder",
+            hints = {RESTARTED, TOGETHER})
     static class KeepsNoTerm extends Right {
         @Override void save() {
             disk().write("saved", new Saved(currentTerm, votedFor, List.copyOf(log), snapshotIndex, 0, snapshot));
@@ -46,14 +59,18 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "does not give the snapshot back to the service after a restart", fails = "inOrder")
+    @Mutant(value = "does not give the snapshot back to the service after a restart", fails = "inOrder", hints = {
+            "A server has restarted. What does its service have, and which index does it expect next?",
+            "In begin(), call install(…) with the saved snapshot, and go on committing after its index."})
     static class LeavesTheServiceEmpty extends Right {
         @Override void startFrom() {
             commitIndex = snapshotIndex;
         }
     }
 
-    @Mutant(value = "crashes between saving the snapshot and the shorter log: what is in the snapshot is applied again", fails = "inOrder")
+    @Mutant(value = "keeps old entries beside the snapshot, and applies them again after a restart", fails = "inOrder", hints = {
+            "A server has restarted. What does its service have, and which index does it expect next?",
+            "In begin(), call install(…) with the saved snapshot, and go on committing after its index."})
     static class AppliesAgain extends Right {
         @Override protected void begin() {
             super.begin();
@@ -67,7 +84,9 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "takes over every snapshot that it is sent, also an old one", fails = "inOrder")
+    @Mutant(value = "takes over every snapshot that it is sent, also an old one", fails = "inOrder", hints = {
+            "A snapshot arrived late. What had the server already committed?",
+            "Install a snapshot only if its index is greater than commitIndex. Reply in any case."})
     static class TakesOldSnapshots extends Right {
         @Override void takeOver(NodeId leader, InstallSnapshot m) {
             if (m.term() == currentTerm) replace(m);
@@ -75,7 +94,8 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "has no snapshot to send: who needs an old entry asks for it for ever", fails = "catchesUp")
+    @Mutant(value = "has no snapshot to send: who needs an old entry asks for it for ever", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
     static class SendsNoSnapshots extends Right {
         @Override void replicate(NodeId to) {
             int prev = Math.max(snapshotIndex, nextIndex.get(to) - 1);
@@ -83,7 +103,8 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "takes over one snapshot in its life: the second never reaches the service", fails = "catchesUp")
+    @Mutant(value = "takes over one snapshot in its life: the second never reaches the service", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
     static class TakesOneSnapshot extends Right {
         boolean hasOne;
 
@@ -93,7 +114,8 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "does not say that it has the snapshot: it is sent again and again", fails = "catchesUp")
+    @Mutant(value = "does not say that it has the snapshot: it is sent again and again", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
     static class DoesNotSaySo extends Right {
         @Override void takeOver(NodeId leader, InstallSnapshot m) {
             super.takeOver(leader, m);
@@ -105,10 +127,79 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "forgets the term of the last entry in the snapshot: the next one never fits", fails = "catchesUp")
+    @Mutant(value = "forgets the term of the last entry in the snapshot: the next one never fits", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
     static class ForgetsTheTerm extends Right {
         @Override void replace(InstallSnapshot m) {
             super.replace(new InstallSnapshot(m.term(), m.lastIncludedIndex(), 0, m.snapshot()));
+        }
+    }
+
+    @Mutant(value = "syncs the shorter log first, and the snapshot afterwards", fails = "inOrder",
+            hints = {RESTARTED, TOGETHER})
+    static class ShortensFirst extends Right {
+        @Override protected void compact(int index, Object newer) {
+            disk().write("saved", new Saved(currentTerm, votedFor, entriesAfter(index), snapshotIndex, snapshotTerm, snapshot));
+            disk().sync();
+            super.compact(index, newer);
+        }
+    }
+
+    @Mutant(value = "discards its whole log for a leader's snapshot, also entries after it that it has confirmed", fails = "inOrder",
+            hints = {FOLLOWING, KEEP})
+    static class DropsWhatFollows extends Right {
+        @Override void replace(InstallSnapshot m) {
+            log.clear();
+            super.replace(m);
+        }
+    }
+
+    @Mutant(value = "commits its own entries instead of a snapshot, if it has enough of them", fails = "inOrder", hints = {
+            "An old leader was sent a snapshot. Where did the notes come from that it then committed?",
+            "Unless your entry at the snapshot's index has the snapshot's term, discard your log and install the snapshot."})
+    static class TrustsItsOwnEntries extends Right {
+        @Override void replace(InstallSnapshot m) {
+            if (m.lastIncludedIndex() <= lastIndex()) commitUpTo(m.lastIncludedIndex());
+            else super.replace(m);
+        }
+    }
+
+    @Mutant(value = "takes the reply to a snapshot for one to its whole log", fails = "inOrder", hints = {
+            "The leader committed an entry after the snapshot. Which follower had that entry?",
+            "After a snapshot, the follower's matchIndex is the index of that snapshot."})
+    static class CountsMoreThanTheSnapshot extends Right {
+        @Override void appended(NodeId from, Appended m) {
+            if (role == Role.LEADER && m.success() && m.index() == snapshotIndex && nextIndex.get(from) <= snapshotIndex) {
+                matchIndex.put(from, lastIndex());
+            }
+            super.appended(from, m);
+        }
+    }
+
+    @Mutant(value = "does not save a snapshot that it is sent", fails = "catchesUp", hints = {
+            "The follower had a snapshot before it crashed. What does it have afterwards, and what does the leader think it has?",
+            "Save a snapshot that you are sent, with its index and term, before you reply."})
+    static class InstallsWithoutSaving extends Right {
+        private boolean isInstalling;
+
+        @Override void replace(InstallSnapshot m) {
+            isInstalling = true;
+            super.replace(m);
+            isInstalling = false;
+        }
+
+        @Override void save() {
+            if (!isInstalling) super.save();
+        }
+    }
+
+    @Mutant(value = "gives its snapshot the current term, not that of the last entry in it", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
+    static class StampsCurrentTerm extends Right {
+        @Override protected void compact(int index, Object newer) {
+            super.compact(index, newer);
+            snapshotTerm = currentTerm;
+            save();
         }
     }
 }
