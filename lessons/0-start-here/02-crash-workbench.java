@@ -511,15 +511,15 @@ behindBy
 //
 // | what comes | what must go out |
 // |---|---|
-// | the first `init` | `init_ok`; from then on `me` is the node's name, which `node_id` says. Any later `init` is malformed: error 12 |
-// | `echo` | `echo_ok` with the same `echo`; if there is none, the request is malformed: error 12 |
+// | the first `init` | `init_ok`; from then on `me` is the node's name, which `node_id` says. Any later `init` is malformed and changes nothing: error 12 |
+// | `echo` | `echo_ok` with the same `echo`, which may be `null`; if the key is missing, the request is malformed: error 12 |
 // | a type that it does not know; no type | error 10; error 12 |
 // | no envelope at all; a request without `msg_id` | nothing |
 // | the store's `cas_ok`, or its error | to the client: `cas_ok`, or an error with the store's code |
 // | `late(msgId)` | to the client: an error with a code that is true. The codes 0 and 13 say "it may or may not have happened", 11, 12, 20 and 22 "it definitely did not" |
 // | a response from the store that no client waits for any more | nothing |
 //
-// Every line that goes out is a message from `me`. Your own notes go to `System.err`.
+// Every line that you return is a message from `me`, so do not return notes to yourself; you can print those to `System.err`. A line with `in_reply_to` is a response, even if it has a `msg_id` of its own.
 //
 // `Envelope.read(line)` gives `src()`, `dest()`, `body()`, `type()` (empty if there is none), `msgId()` and `inReplyTo()` (null if there is none); it is null if the line is no envelope. You have five gaps to fill.
 

@@ -117,8 +117,8 @@ final class Dialogue {
         String to = me.name();
         Object key = draws.nextInt(3), from = draws.nextInt(5), value = draws.nextInt(5);
         String line = switch (sort) {
-            case INIT, INIT_AGAIN -> Envelope.line(client, to, "type", "init", "msg_id", number, "node_id", to, "node_ids",
-                    List.of(to, "n9"));
+            case INIT, INIT_AGAIN -> Envelope.line(client, to, "type", "init", "msg_id", number, "node_id",
+                    sort == Sort.INIT_AGAIN && kinds.chance(0.5) ? "n9" : to, "node_ids", List.of(to, "n9"));
             case ECHO -> Envelope.line(client, to, "type", "echo", "msg_id", number, "echo", said(draws.nextInt(128)));
             case ECHO_BARE -> Envelope.line(client, to, "type", "echo", "msg_id", number);
             case UNKNOWN_TYPE -> Envelope.line(client, to, "type", "dance", "msg_id", number);
@@ -128,7 +128,7 @@ final class Dialogue {
             case NO_JSON -> "Please echo " + draws.nextInt(128);
             case NO_BODY -> "{\"src\":\"" + client + "\",\"dest\":\"" + to + "\"}";
             case CAS -> Envelope.line(client, to, "type", "cas", "msg_id", number, "key", key, "from", from, "to", value);
-            case STRANGE_ANSWER -> Envelope.line(STORE, to, "type", "cas_ok", "in_reply_to", 1_000_000 + number);
+            case STRANGE_ANSWER -> fromStore("type", "cas_ok", "in_reply_to", 1_000_000 + number);
             default -> throw new IllegalArgumentException(sort + " is no line of a client");
         };
         Turn turn = heard(sort, sort == Sort.STRANGE_ANSWER ? store : id(client), line);
@@ -148,6 +148,7 @@ final class Dialogue {
             case 2 -> number % 2 == 0;
             case 3 -> List.of("a list", number);
             case 4 -> Map.of("number", number);
+            case 5 -> number % 3 == 0 ? "" : null;
             default -> "Please echo " + number;
         };
     }
@@ -176,8 +177,15 @@ final class Dialogue {
     }
 
     private Turn answered(Sort sort, long call, boolean done) {
-        return heard(sort, store, done ? Envelope.line(STORE, me.name(), "type", "cas_ok", "in_reply_to", call)
-                : Envelope.line(STORE, me.name(), "type", "error", "in_reply_to", call, "code", draws.chance(0.5) ? 20 : 22, "text", "no"));
+        return heard(sort, store, done ? fromStore("type", "cas_ok", "in_reply_to", call)
+                : fromStore("type", "error", "in_reply_to", call, "code", draws.pick(List.of(11, 20, 22)), "text", "no"));
+    }
+
+    /** The protocol lets a response have a number of its own. */
+    private String fromStore(Object... keysAndValues) {
+        var body = new ArrayList<>(List.of(keysAndValues));
+        if (kinds.chance(0.3)) body.addAll(List.of("msg_id", 700 + turns.size()));
+        return Envelope.line(STORE, me.name(), body.toArray());
     }
 
     private Turn late(long call) {

@@ -33,6 +33,7 @@ public final class EchoExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 1, rules = {
             @Rule(value = "A request that comes again is answered again", mutant = "OnlyOnce"),
             @Rule(value = "Each client numbers its own requests: equal numbers of two clients are two requests", mutant = "OnePerNumber"),
+            @Rule(value = "A request that a later one has overtaken is answered, too", mutant = "IgnoresOlder"),
             @Rule(value = "Whatever JSON can hold is answered", mutant = "SomeKinds"),
             @Rule(value = "Each request is answered, however many there are", mutant = "Tires")})
     @DisplayName("Every request that arrives is answered, even one that has been answered before")

@@ -29,7 +29,7 @@ final class Echoing {
     /** What the clients say. */
     enum World {
         /** Texts, for the most part, and a few calls each. */ USUAL,
-        /** Whatever else JSON holds; and where there is one client only, now and then many calls. */ ODD
+        /** Whatever else JSON holds, on a slow network; or, now and then, many calls of one client. */ ODD
     }
 
     /** A request that arrived, with its number and its echo, and what the server sent for it. */
@@ -66,7 +66,9 @@ final class Echoing {
             says.add(all);
             nodes.add(() -> new Asker(all, Duration.ofMillis(60)));
         }
-        outcome = trial.run(trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20))).withLoss(0.2)
+        // Slower than the clients' patience, so that a repeated request is overtaken by the next one.
+        Duration slowest = Duration.ofMillis(world == World.ODD && !isLong ? 100 : 20);
+        outcome = trial.run(trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), slowest)).withLoss(0.2)
                 .withDuplication(0.1).withEvents(isLong ? MANY_EVENTS : EVENTS), nodes);
         for (Event e : trace().events()) {
             // What a server sends itself is its own business.

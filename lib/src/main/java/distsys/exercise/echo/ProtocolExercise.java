@@ -18,6 +18,7 @@ import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.trace.Plural;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -61,6 +62,8 @@ public final class ProtocolExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A response names the request in in_reply_to", mutant = "WithoutReplyTo"),
             @Rule(value = "echo_ok has the same echo", mutant = "EchoesTexts"),
+            @Rule(value = "null is an echo, too", mutant = "NullIsNone"),
+            @Rule(value = "A response may have a msg_id of its own", mutant = "NumberedIsRequest"),
             @Rule(value = "A request without msg_id gets no response", mutant = "AnswersUnasked"),
             @Rule(value = "The client is answered when the store has answered", mutant = "DropsResponses"),
             @Rule(value = "The response goes to the client whose request the store has answered", mutant = "AnswersTheOldest"),
@@ -75,8 +78,8 @@ public final class ProtocolExercise implements Exercise {
                 if (t.sort() != Sort.NO_NUMBER) continue;
                 trial.saw("a request that wants no response");
                 if (t.said().isEmpty()) continue;
-                throw broken("A request without msg_id is answered.", "After " + t.line() + " the node wrote " + t.said().getFirst() + ".")
-                        .expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
+                throw broken("A request without msg_id is not ignored.", "After " + t.line() + " the node wrote "
+                        + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
             }
             for (var a : run.astray()) {
                 throw broken("A response belongs to no request.", run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
@@ -90,10 +93,15 @@ public final class ProtocolExercise implements Exercise {
                         .expected("one response", r.answers.size()).in(run.trace(), r.heard);
                 Envelope e = r.answers.getFirst();
                 if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")
-                        && r.envelope.body().get("echo").equals(e.body().get("echo"))) continue;
+                        && Objects.equals(r.envelope.body().get("echo"), e.body().get("echo"))) continue;
                 throw broken("The echo is not what was sent.", r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
                         + ".")
                         .upTo(run.trace(), r.answeredAt.getFirst());
+            }
+            for (Turn t : run.turns()) {
+                if (t.sort() != Sort.STORE_AFTER_ALL && t.sort() != Sort.STRANGE_ANSWER || t.said().isEmpty()) continue;
+                throw broken("A response that no client waits for is not ignored.", "After " + t.line() + " the node wrote "
+                        + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
             }
         });
     }
@@ -101,6 +109,7 @@ public final class ProtocolExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Every line that goes out is a message", mutant = "LogsOnStdout"),
+            @Rule(value = "A later init does not change the node's name", mutant = "Renamed"),
             @Rule(value = "Its src is the node's name", mutant = "WrongName")})
     @DisplayName("Only messages go to stdout: src is the node's own name, dest exists, and the body has a type")
     void messagesOnly(Trials<Speaker> trials) {

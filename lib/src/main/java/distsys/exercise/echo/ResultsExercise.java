@@ -53,6 +53,7 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "All requests count, including those of unknown fate", mutant = "WithoutInfo"),
             @Rule(value = "A request of unknown fate has not succeeded", mutant = "InfoIsOk"),
             @Rule(value = "The fraction is compared exactly", mutant = "Rounds"),
+            @Rule(value = "Requests that failed count as well", mutant = "WithoutFail"),
             @Rule(value = "Just as many as the target are enough", mutant = "JustEnough"),
             @Rule(value = "Low availability is more serious than many messages", mutant = "MessagesFirst")})
     @DisplayName("It says \"availability\" if and only if nothing more serious is wrong and too few of all requests succeeded")
@@ -63,6 +64,7 @@ public final class ResultsExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "The messages per request must be below the target", mutant = "JustAsMany"),
+            @Rule(value = "The messages per request are compared with their fraction", mutant = "WholeMessages"),
             @Rule(value = "Too many messages are more serious than latency", mutant = "LatencyFirst")})
     @DisplayName("It says \"messages\" if and only if nothing more serious is wrong and the messages per request are not below the target")
     void messages(Trials<Reading> trials) {
@@ -84,7 +86,7 @@ public final class ResultsExercise implements Exercise {
             Draws draws = trial.draws(1), fine = trial.draws(2);
             for (int i = 0; i < 2 * trial.length(); i++) {
                 boolean whole = i < trial.length();
-                Targets asked = whole ? asked(draws, 1, 0.99, 0.9, 0.5) : asked(fine, 0.999, 0.995, 0.975, 0.625);
+                Targets asked = whole ? asked(draws, 1, 0.99, 0.95, 0.9, 0.5) : asked(fine, 0.999, 0.995, 0.975, 0.625);
                 Results results = drawn(whole ? draws : fine, asked);
                 if (!isClear(results, asked)) continue;
                 String truth = truth(results, asked), said = trial.make().failed(results, asked);
@@ -97,7 +99,8 @@ public final class ResultsExercise implements Exercise {
 
     private static Targets asked(Draws draws, double... shares) {
         int median = 400 + draws.nextInt(7) * 100;
-        return new Targets(shares[draws.nextInt(shares.length)], 20 + draws.nextInt(11), median, median + (1 + draws.nextInt(12)) * 100);
+        double messages = 20 + draws.nextInt(21) / 2.0;
+        return new Targets(shares[draws.nextInt(shares.length)], messages, median, median + (1 + draws.nextInt(12)) * 100);
     }
 
     /** Numbers near the targets, on both sides and on them: a table a week has more of those than chance would give. */
@@ -107,7 +110,7 @@ public final class ResultsExercise implements Exercise {
         int stable = draws.nextInt(6) == 0 ? 0 : 1 + draws.nextInt(all);
         return new Results(all - missing, missing - info, info, stable, stable == 0 ? 0 : draws.nextInt(stable + 1), draws.nextInt(6) == 0
                 ? 1 + draws.nextInt(9) : 0,
-                draws.nextInt(4), asked.messagesPerOp() + (draws.chance(0.6) ? -1 - draws.nextInt(9) : draws.nextInt(3) / 2.0),
+                draws.nextInt(4), asked.messagesPerOp() + (draws.chance(0.6) ? -(1 + draws.nextInt(9)) / 4.0 : draws.nextInt(3) / 4.0),
                 asked.medianMillis() + (draws.chance(0.7) ? -1 - draws.nextInt(200) : draws.nextInt(2)), asked.slowestMillis()
                         + (draws.chance(0.7) ? -1 - draws.nextInt(50) : draws.nextInt(2)));
     }

@@ -7,7 +7,9 @@ import distsys.exercise.Mutants;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Wrong echo servers. */
 @Mutants(value = "02-echo", mechanical = false, shows = {"a request that comes again", "a lost response", "several clients"})
@@ -178,6 +180,17 @@ final class EchoMutants {
     static final class SilentWhenEmpty extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             if (!"".equals(ask.echo())) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "ignores a request that is older than the client's latest", fails = "answered", hints = {
+            "Look at the numbers of this client's requests, in the order they arrived. Why did your server skip this one?",
+            "The server needs no memory of numbers. Answer every request that arrives."})
+    static final class IgnoresOlder extends Node<Echo> {
+        final Map<NodeId, Integer> latest = new TreeMap<>();
+
+        @Override protected void receive(NodeId from, Echo ask) {
+            if (ask.msgId() == latest.merge(from, ask.msgId(), Math::max)) send(from, new EchoOk(ask.msgId(), ask.echo()));
         }
     }
 }

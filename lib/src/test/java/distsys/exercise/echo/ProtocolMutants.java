@@ -5,6 +5,7 @@ import distsys.algo.echo.Speaker;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ final class ProtocolMutants {
 
         List<String> reply(Envelope request, String type, Object... more) {
             var body = new ArrayList<Object>(List.of("type", type, "in_reply_to", request.msgId()));
-            body.addAll(List.of(more));
+            body.addAll(Arrays.asList(more));
             return List.of(Envelope.line(me, request.src(), body.toArray()));
         }
 
@@ -104,7 +105,7 @@ final class ProtocolMutants {
             "me is null until the first init. After that, answer with error(e, 12, …)."})
     static final class InitTwice extends Base {
         @Override List<String> init(Envelope e) {
-            me = (String) e.body().get("node_id");
+            if (me == null) me = (String) e.body().get("node_id");
             return reply(e, "init_ok");
         }
     }
@@ -211,7 +212,7 @@ final class ProtocolMutants {
     static final class Shouts extends Base {
         @Override List<String> echo(Envelope e) {
             if (!e.body().containsKey("echo")) return error(e, 12);
-            return reply(e, "echo_ok", "echo", e.body().get("echo").toString().toUpperCase(java.util.Locale.ROOT));
+            return reply(e, "echo_ok", "echo", String.valueOf(e.body().get("echo")).toUpperCase(java.util.Locale.ROOT));
         }
     }
 
@@ -220,7 +221,7 @@ final class ProtocolMutants {
             "Pass on e.body().get(\"echo\") itself: it can be a number, a list, true and more."})
     static final class EchoesTexts extends Base {
         @Override List<String> echo(Envelope e) {
-            return e.body().containsKey("echo") ? reply(e, "echo_ok", "echo", e.body().get("echo").toString()) : error(e, 12);
+            return e.body().containsKey("echo") ? reply(e, "echo_ok", "echo", String.valueOf(e.body().get("echo"))) : error(e, 12);
         }
     }
 
@@ -391,6 +392,34 @@ final class ProtocolMutants {
             serving.put(++calls, e);
             return List.of(Envelope.line(me, "lin-kv", "type", "cas", "msg_id", calls, "key", e.body().get("key"), "from", e.body()
                     .get("to"), "to", e.body().get("from")));
+        }
+    }
+
+    @Mutant(value = "takes null for a missing echo", fails = "answeredOnce", hints = {
+            "What is the echo in this request? Is the key missing?",
+            "get(\"echo\") is null both for a missing key and for the value null. Use containsKey(\"echo\")."})
+    static final class NullIsNone extends Base {
+        @Override List<String> echo(Envelope e) {
+            return e.body().get("echo") == null ? error(e, 12) : super.echo(e);
+        }
+    }
+
+    @Mutant(value = "takes a response with a msg_id for a request", fails = "answeredOnce", hints = {
+            "Look at the keys in the store's response. How does your node tell a response from a request?",
+            "Whatever has an in_reply_to is a response. Check that before you look at msg_id."})
+    static final class NumberedIsRequest extends Base {
+        @Override List<String> answered(Envelope e) {
+            return e.msgId() == null ? super.answered(e) : unknown(e);
+        }
+    }
+
+    @Mutant(value = "refuses a later init, but takes the name in it", fails = "messagesOnly", hints = {
+            "Look at the src of the line that your node wrote. Where did that name come from?",
+            "Set me only at the first init: check me != null before you assign to it."})
+    static final class Renamed extends Base {
+        @Override List<String> init(Envelope e) {
+            if (me != null) me = (String) e.body().get("node_id");
+            return super.init(e);
         }
     }
 }

@@ -107,8 +107,8 @@ final class ResultsMutants {
     }
 
     @Mutant(value = "leaves requests of unknown fate out of the count", fails = "availability", hints = {
-            "How many requests were there in this test? Count all three kinds.",
-            "All requests are ok + fail + info."})
+            "Compute the fraction by hand from this table: how many requests succeeded, and how many were there in all?",
+            "Only ok counts as success; all requests are ok + fail + info."})
     static final class WithoutInfo extends Base {
         @Override double share(Results r) {
             return (double) r.ok() / (r.ok() + r.fail());
@@ -116,8 +116,8 @@ final class ResultsMutants {
     }
 
     @Mutant(value = "counts a request of unknown fate as a success", fails = "availability", hints = {
-            "A request of unknown fate (info): has it succeeded, as far as its client knows?",
-            "Only ok counts as success; all three kinds count as requests."})
+            "Compute the fraction by hand from this table: how many requests succeeded, and how many were there in all?",
+            "Only ok counts as success; all requests are ok + fail + info."})
     static final class InfoIsOk extends Base {
         @Override double share(Results r) {
             return (double) (r.ok() + r.info()) / (r.ok() + r.fail() + r.info());
@@ -212,6 +212,33 @@ final class ResultsMutants {
     static final class Both extends Base {
         @Override boolean tooSlow(Results r, Targets asked) {
             return r.medianMillis() >= asked.medianMillis() && r.slowestMillis() >= asked.slowestMillis();
+        }
+    }
+
+    @Mutant(value = "leaves requests that failed out of the count", fails = "availability", hints = {
+            "Compute the fraction by hand from this table: how many requests succeeded, and how many were there in all?",
+            "Only ok counts as success; all requests are ok + fail + info."})
+    static final class WithoutFail extends Base {
+        @Override double share(Results r) {
+            return (double) r.ok() / (r.ok() + r.info());
+        }
+    }
+
+    @Mutant(value = "computes the fraction as a float", fails = "availability", hints = {
+            "Compute the fraction by hand, and compare it with the target. What does your code get, with all its digits?",
+            "Just as many as the target are enough. Divide as a double: the float 0.95 is a little less than the double 0.95."})
+    static final class AsFloat extends Base {
+        @Override double share(Results r) {
+            return (float) super.share(r);
+        }
+    }
+
+    @Mutant(value = "cuts the messages per request to whole numbers", fails = "messages", hints = {
+            "Compare messagesPerOp with its target by hand, with all the digits. Is it below?",
+            "Both are doubles. Compare them as they are, with >=."})
+    static final class WholeMessages extends Base {
+        @Override boolean tooMany(Results r, Targets asked) {
+            return (int) r.messagesPerOp() >= (int) asked.messagesPerOp();
         }
     }
 }
