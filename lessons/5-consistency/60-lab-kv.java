@@ -131,7 +131,7 @@ reveal(question, "as often: in " + naive + " and " + remembering + " of 200 runs
 // | clients say | they are answered |
 // |---|---|
 // | `ClientRequest(number, call)`, where the call is `Put(key, value)`, `Append(key, text)` or `Get(key)` | `ClientReply(number, answer)`, where the answer is `Done()`, or `Value(value)` for a `Get`; the value is `""` if the key has none |
-// | | or `NotLeader(number)`: this server has done nothing |
+// | | or, immediately, `NotLeader(number)`: this server is not the leader, and has done nothing |
 //
 // Each client numbers its requests 1, 2, 3, … and sends the next one only after it has received the reply to the last. But messages may arrive late, and twice.
 //
@@ -240,7 +240,7 @@ grade("60-kv-reads", MyStore.class)
 //
 // So far the log keeps everything, forever. After every eighth command, Raft asks your store for a `snapshot()`: an object that holds the store's entire state and does not change any more,
 // like the result of `Map.copyOf(…)`. When your store provides one, Raft discards the log entries that it covers. A server that restarts, or has been away for too long, receives the snapshot
-// through `restore(snapshot)`. Override both:
+// through `restore(snapshot)`. A snapshot must not grow with the number of requests, and a value can be any text. Override both methods:
 //
 // - `protected Object snapshot()`
 // - `protected void restore(Object snapshot)`

@@ -2,21 +2,27 @@ package distsys.exercise.kv;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.algo.replica.Calls.Answer;
+import distsys.algo.replica.Calls.ClientReply;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Value;
+import distsys.algo.replica.Replica.NotLeader;
+import distsys.exercise.kv.Customer.Heard;
 import distsys.exercise.kv.Customer.Told;
 import distsys.judge.check.Linearizable;
 import distsys.judge.check.Ruling;
 import distsys.judge.check.Verdict;
 import distsys.judge.grade.Trial;
+import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Operation;
 import distsys.trace.Times;
 import distsys.trace.type.KeyValue;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** What must hold for the customers of a store, whatever goes wrong. */
 final class Claims {
@@ -25,6 +31,8 @@ final class Claims {
     private static final int MOST = 10;
     /** So many events of a storm are shown. */
     private static final int BEGINNING = 60;
+    /** What a customer writes: its key, and a number that is new each time. */
+    private static final Pattern TEXT = Pattern.compile("[a-d]\\d+");
 
     private Claims() {}
 
@@ -41,50 +49,76 @@ final class Claims {
     private static Serving sound(Trial<?> trial, Serving run) {
         if (run.hasAnswers()) trial.acted();
         if (run.isEndless()) {
-            String detail = String.format(Locale.ROOT, "After %,d events, at %s, the run was cut. Here is how it begins.",
+            String detail = String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. Here is how it begins.",
                     run.trace().total(), Times.text(run.trace().end()));
-            throw broken("The servers talk without end.", detail).beginning(run.trace(), BEGINNING);
+            throw broken("The servers never stop sending.", detail).beginning(run.trace(), BEGINNING);
         }
         for (Customer customer : run.customers()) {
             for (Told one : customer.told()) {
                 if (Customer.isFit(one)) continue;
-                String detail = "A client asked for " + Customer.words(one.what()) + " at " + at(one.asked()) + ".";
-                throw broken("That is no answer to the question.", detail)
-                        .expected(one.what() instanceof Get ? "a Value" : "Done()", one.answer())
+                String detail = "A client sent " + Customer.words(one.what()) + " at " + at(one.asked()) + ".";
+                throw broken("The reply does not fit the request.", detail)
+                        .expected(one.what() instanceof Get ? "a Value with a text" : "Done", Canon.text(one.answer()))
                         .upTo(run.trace(), run.heard(customer, one));
             }
         }
         return run;
     }
 
-    /** Who alone writes to a key finds there what it has written: each text once, in order. */
+    /** A client that is the only one to use a key reads what it has written: each text once, in order. */
     static void once(Trial<?> trial, Serving run) {
         sound(trial, run);
         for (int i = 0; i < run.customers().size(); i++) {
             Customer customer = run.customers().get(i);
-            if (!customer.isServed()) continue;                             // another property says so
-            Told read = customer.told().getLast();
-            String wanted = Customer.valueAfter(customer.told());
-            if (!(read.answer() instanceof Value(String value)) || value.equals(wanted)) continue;
-            List<String> lines = customer.told().stream().map(Claims::line).toList();
-            throw broken(headline(wanted, value), "Nobody else writes to “" + Serving.key(i) + "”. This is what its client was told, "
-                    + "and when:" + lines(lines)).expected(text(wanted), text(value)).upTo(run.trace(), run.heard(customer, read));
+            List<Told> told = customer.told();
+            for (int n = 1; n <= told.size(); n++) {
+                Told read = told.get(n - 1);
+                String wanted = Customer.valueAfter(told.subList(0, n));
+                if (!(read.answer() instanceof Value(String value)) || value.equals(wanted)) continue;
+                throw broken(headline(wanted, value), story(i, told.subList(0, n))).expected(Canon.text(wanted), Canon.text(value))
+                        .upTo(run.trace(), run.heard(customer, read));
+            }
+            if (customer.isServed()) agreed(run, i);
         }
     }
 
+    /** Nothing is written after a customer's last read, so every server that replies to it must say the same. */
+    private static void agreed(Serving run, int customer) {
+        List<Told> told = run.customers().get(customer).told();
+        Answer first = told.getLast().answer();
+        for (Heard heard : run.customers().get(customer).heard()) {
+            if (!(heard.message() instanceof ClientReply reply) || reply.number() != told.size() || first.equals(reply.answer())) continue;
+            throw broken("The servers disagree.", story(customer, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
+                    + " gave a different reply to the last request.").expected(Canon.text(first), Canon.text(reply.answer()))
+                    .upTo(run.trace(), run.heard(customer, heard.at().toNanos()));
+        }
+    }
+
+    private static String story(int customer, List<Told> told) {
+        return "Only one client uses the key “" + Serving.key(customer) + "”. These are its requests, with the times of the replies:"
+                + lines(told.stream().map(Claims::line).toList());
+    }
+
     private static String headline(String wanted, String value) {
-        List<String> texts = Arrays.asList(value.split("(?<=\\d)(?=\\D)"));
-        if (texts.stream().distinct().count() < texts.size()) return "Something is done twice.";
-        return value.length() < wanted.length() ? "Something that was done is gone." : "Something old is back.";
+        List<String> texts = TEXT.matcher(value).results().map(MatchResult::group).toList();
+        if (texts.stream().distinct().count() < texts.size() || value.endsWith("...")) return "A request was executed twice.";
+        return value.length() < wanted.length() ? "An acknowledged write is missing." : "A read returns the wrong value.";
     }
 
     private static String line(Told one) {
-        String answer = one.answer() instanceof Value(String value) ? " → " + text(value) : "";
+        String answer = one.answer() instanceof Value(String value) ? " → " + Canon.text(value) : "";
         return String.format("%8s  %s%s", at(one.answered()), Customer.words(one.what()), answer);
     }
 
-    private static String text(String value) {
-        return value.isEmpty() ? "nothing" : value;
+    /** The first customer asked n0 at the very beginning, when no server could lead yet. */
+    static void refused(Serving run) {
+        List<Heard> heard = run.customers().getFirst().heard();
+        boolean isSilent = heard.isEmpty() || heard.getFirst().at().compareTo(Serving.WAITS[0]) > 0;
+        Object message = isSilent ? null : heard.getFirst().message();
+        if (new NotLeader(1).equals(message) || message instanceof ClientReply reply && reply.number() == 1) return;
+        throw broken("A server that does not lead must say so.", "A client sent request 1 to n0 before there was a leader.")
+                .expected("NotLeader(number=1)", isSilent ? "no reply within " + at(Serving.WAITS[0]) : Canon.text(message))
+                .beginning(run.trace(), BEGINNING);
     }
 
     /** Every operation seems to happen at one moment between its question and its answer. */
@@ -98,7 +132,7 @@ final class Claims {
         int customer = 0;
         while (culprit != null && !run.name(customer).equals(culprit.process())) customer++;
         Event heard = run.heard(customer, culprit == null ? -1 : culprit.returnedAt());
-        throw broken("The answers fit no order.", ruling.why() + lines(lines)).upTo(run.trace(), heard);
+        throw broken("The history is not linearizable.", ruling.why() + lines(lines)).upTo(run.trace(), heard);
     }
 
     /** When a majority is there, everybody is answered soon. */
@@ -108,9 +142,9 @@ final class Claims {
             if (customer.isServed()) continue;
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
-            throw broken("A client waits for ever.", "It has asked for " + Customer.words(open.what()) + " since " + at(open.asked())
-                    + ", one server after the other. The last fault was over at " + at(Weather.CALM) + ", and at "
-                    + Times.text(run.trace().end()) + " none has answered.").in(run.trace());
+            throw broken("A client waits forever.", "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
+                    + ", and kept asking one server after another. All faults were over by " + at(Weather.CALM) + ", but at "
+                    + Times.text(run.trace().end()) + " it still had no answer.").in(run.trace());
         }
     }
 }

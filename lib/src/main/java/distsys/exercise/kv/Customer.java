@@ -5,11 +5,13 @@ import distsys.algo.replica.Calls.Append;
 import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.ClientReply;
 import distsys.algo.replica.Calls.ClientRequest;
+import distsys.algo.replica.Calls.Done;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Calls.Value;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.trace.Canon;
 import distsys.trace.History;
 import distsys.trace.Operation.Outcome;
 import java.time.Duration;
@@ -22,8 +24,15 @@ import java.util.List;
  */
 final class Customer extends Node<Object> {
 
-    /** What a customer wants, and from when on. */
-    record Errand(Duration at, Call what) {}
+    /** What a customer wants, from when on, and which server it asks first; -1 for the one that answered last. */
+    record Errand(Duration at, Call what, int server) {
+        Errand(Duration at, Call what) {
+            this(at, what, -1);
+        }
+    }
+
+    /** A message from a server. */
+    record Heard(NodeId from, Duration at, Object message) {}
 
     /** An errand, and what was answered; null while it is open. */
     record Told(Call what, Duration asked, Duration answered, Answer answer) {}
@@ -40,6 +49,7 @@ final class Customer extends Node<Object> {
     private final List<Errand> errands;
     private final History.Recorder recorder;
     private final List<Told> told = new ArrayList<>();
+    private final List<Heard> heard = new ArrayList<>();
     private int server;
 
     /** One that asks this server first. */
@@ -54,6 +64,11 @@ final class Customer extends Node<Object> {
     /** What came of its errands, in order; the last one may be open. */
     List<Told> told() {
         return told;
+    }
+
+    /** Everything that servers have sent to it, in order, whether or not it was still waiting for it. */
+    List<Heard> heard() {
+        return heard;
     }
 
     /** Whether it has all that it wanted. */
@@ -72,9 +87,12 @@ final class Customer extends Node<Object> {
     }
 
     @Override protected void receive(NodeId from, Object msg) {
+        if (!from.equals(id())) heard.add(new Heard(from, now(), msg));
         switch (msg) {
             case Go(int number) -> {
-                Call what = errands.get(number - 1).what();
+                Errand errand = errands.get(number - 1);
+                Call what = errand.what();
+                if (errand.server() >= 0) server = errand.server();
                 told.add(new Told(what, now(), null, null));
                 recorder.invoke(id().name(), name(what), input(what), now().toNanos());
                 ask(number);
@@ -131,8 +149,8 @@ final class Customer extends Node<Object> {
     /** As a sentence says it. */
     static String words(Call what) {
         return switch (what) {
-            case Put(String key, String value) -> "put " + key + " " + value;
-            case Append(String key, String text) -> "append " + key + " " + text;
+            case Put(String key, String value) -> "put " + key + " " + Canon.text(value);
+            case Append(String key, String text) -> "append " + key + " " + Canon.text(text);
             case Get(String key) -> "get " + key;
         };
     }
@@ -152,6 +170,7 @@ final class Customer extends Node<Object> {
 
     /** Whether this is the kind of answer that was asked for. */
     static boolean isFit(Told one) {
-        return one.answer() == null || one.answer() instanceof Value == one.what() instanceof Get;
+        if (one.answered() == null) return true;
+        return one.what() instanceof Get ? one.answer() instanceof Value(String value) && value != null : one.answer() instanceof Done;
     }
 }

@@ -6,6 +6,8 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
@@ -13,33 +15,45 @@ import org.junit.jupiter.api.Order;
 
 /** Part A of lab 60: what a client asks for is done, and done once. The Raft paper, §8. */
 @Asks(id = "60-kv-once", title = "60 A · done once", type = Replica.class, answer = "MyStore",
-        explanation = "A request may stand in the log twice, and that does no harm: all servers see the second one at the same place, "
-                + "and pass it over. So the table of who was answered what is no cache of the leader's. It is part of the state on "
-                + "which all agree.",
-        visible = @Runs(seeds = 12, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 8, nodes = {3, 5}))
+        explanation = "A request may be in the log twice, and that does no harm: all servers see the second copy at the same index, and "
+                + "skip it. So the table of last replies is not a cache of the leader's. It is part of the replicated state.",
+        visible = @Runs(seeds = 10, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {3, 5}))
 public final class KvOnceExercise implements Exercise {
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 6, hints = {
-            "A client did not hear the answer and asks again. By what do you know that this is an old request? And who else must know?",
-            "Late, an older request of the client comes once more. Its number is lower than the last one that was done.",
-            "You keep whom to answer by index. Does the command that is committed there belong to that client?"})
-    @DisplayName("What was answered is done: once, in the client's order, whatever crashes or comes late")
+    @Property(kind = Kind.SAFETY, points = 6, rules = {
+            @Rule(value = "A request that arrives twice is executed once", mutant = "HasNoTable"),
+            @Rule(value = "A late copy of an older request is not executed again", mutant = "KnowsTheLastOnly"),
+            @Rule(value = "That holds for a Put, too", mutant = "RepeatsPuts"),
+            @Rule(value = "That holds however many requests a client has sent", mutant = "ComparesBoxes"),
+            @Rule(value = "Every server knows which requests were executed", mutant = "ASecretOfTheLeader"),
+            @Rule(value = "A request with a new number is new, even if its call is the same", mutant = "ComparesCalls"),
+            @Rule(value = "Done() means that the write is committed", mutant = "AnswersAtOnce"),
+            @Rule(value = "A client gets the reply to its own request", mutant = "AnswersForAnother"),
+            @Rule(value = "The value of a key that has none is the empty text", mutant = "AnswersNull")})
+    @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").each(trial -> {
             for (Weather weather : Weather.values()) Claims.once(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            if (hasLongRun(trial)) Claims.once(trial, Serving.regular(trial));
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.LIVENESS, points = 4, hints = {
-            "A leader was deposed, and what it had proposed is gone. The client asks again, also here. What do you do with a request "
-                    + "that you have seen but not carried out?",
-            "A request was carried out, but its answer was lost. What does the client hear when it asks again?"})
-    @DisplayName("While a majority is there, every client is answered within 2 s, also after a change of leaders")
+    @Property(kind = Kind.LIVENESS, points = 4, rules = {
+            @Rule(value = "A request that a deposed leader had proposed is executed when it is sent again", mutant = "ProposesOnce"),
+            @Rule(value = "A request that was executed is answered again", mutant = "AnswersOnce"),
+            @Rule(value = "A server that is not the leader replies NotLeader", mutant = "KeepsQuiet")})
+    @DisplayName("While a majority is up, every client gets its reply within 2 s, even after a change of leader")
     void answered(Trials<Node<?>> trials) {
         trials.each(trial -> {
             for (Weather weather : Weather.values()) Claims.served(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            if (hasLongRun(trial)) Claims.refused(Serving.regular(trial));
         });
+    }
+
+    /** The long run costs more than the others together, and what it finds hardly depends on the seed. */
+    private static boolean hasLongRun(Trial<?> trial) {
+        return trial.seed() % 16 == 1;
     }
 }

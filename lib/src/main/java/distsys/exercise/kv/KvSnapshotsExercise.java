@@ -8,58 +8,72 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
 /** Part C of lab 60: a store that fits into a snapshot. The Raft paper, §7 and §8. */
 @Asks(id = "60-kv-snapshots", title = "60 C · a store in a snapshot", type = Replica.class, answer = "MyStore",
-        explanation = "Whatever decides what a command does must be in the snapshot: not only the data, but also who was answered "
-                + "what. One answer for each client is enough, because a client asks for the next thing only when it has heard of "
-                + "the last. What is left open here: clients that never come back keep their row for ever.",
-        visible = @Runs(seeds = 10, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 50, length = 8, nodes = {3, 5}))
+        explanation = "Whatever decides what a command does must be in the snapshot: not only the data, but also the last replies. One "
+                + "reply per client is enough, because a client sends the next request only when it has the reply to the last. One "
+                + "problem remains: clients that never come back keep their row forever.",
+        visible = @Runs(seeds = 8, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 24, length = 8, nodes = {3, 5}))
 public final class KvSnapshotsExercise implements Exercise {
 
-    /** Characters that a disk may have more after 160 commands than after eight: some keys, some entries that are still open. */
-    private static final int MORE = 600;
+    /** By how many characters a disk may grow in 160 requests: longer numbers, and a few entries that are still open. */
+    private static final int MORE = 300;
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 7, hints = {
-            "A server goes on from a snapshot, and a client asks once more for something that is in it. How does the server know?",
-            "Compare what snapshot() takes with what restore(…) brings back. Is anything missing that decides what the next command "
-                    + "does?",
-            "What you give away as a snapshot may not change when the next command is carried out."})
-    @DisplayName("What was done before a snapshot stays done, and done once")
+    @Property(kind = Kind.SAFETY, points = 7, rules = {
+            @Rule(value = "The snapshot holds the data", mutant = "ForgetsTheData"),
+            @Rule(value = "The snapshot says which requests were executed", mutant = "ForgetsWhomItAnswered"),
+            @Rule(value = "After restore(…), a repeated Get still gets a value", mutant = "ForgetsTheAnswers"),
+            @Rule(value = "A value can be any text", mutant = "JoinsTexts"),
+            @Rule(value = "A snapshot does not change any more", mutant = "GivesItsOwnMaps"),
+            @Rule(value = "A server that has been away takes over the data of the snapshot", mutant = "RestoresOnce"),
+            @Rule(value = "It takes over the last replies, too", mutant = "KeepsOlderAnswers")})
+    @DisplayName("What was executed before a snapshot is neither lost nor executed again")
     void kept(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").each(trial -> {
-            Claims.once(trial, Snapshots.unheard(trial));
-            for (Weather weather : Weather.values()) Claims.once(trial, Serving.apart(trial, weather, Snapshots.MANY));
+            Serving unheard = Snapshots.unheard(trial);
+            Claims.once(trial, unheard);
+            Claims.served(trial, unheard);
+            Claims.once(trial, Snapshots.behind(trial));
+            for (Weather weather : List.of(Weather.LATE, Weather.CUT, Weather.CRASH)) {
+                Claims.once(trial, Serving.apart(trial, weather, Snapshots.MANY));
+            }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.BUDGET, points = 3, hints = {
-            "What grows, your snapshot or the log beside it? On a Raft of your own the log forgets nothing until you override compact(…): "
-                    + "lab 46, part D.",
-            "How many answers must you keep for a client that does one thing at a time?"})
-    @DisplayName("However many requests there were, the disk holds no more than before")
+    @Property(kind = Kind.BUDGET, points = 3, rules = {
+            @Rule(value = "The store provides a snapshot", mutant = "HasNone"),
+            @Rule(value = "The store keeps one reply per client", mutant = "KeepsAllAnswers"),
+            @Rule(value = "The snapshot holds the state, not the commands", mutant = "KeepsAllCommands")})
+    @DisplayName("The disk does not fill up as the number of requests grows")
     void small(Trials<Node<?>> trials) {
-        trials.ifNever("was your store asked for a snapshot and gave one").each(trial -> {
+        trials.each(trial -> {
             Serving run = Snapshots.endless(trial);
-            List<Event> sizes = run.trace().events().stream().filter(e -> Snapshots.onDisk(e) >= 0).toList();
-            if (sizes.isEmpty()) return;
-            trial.acted();
-            int first = Snapshots.onDisk(sizes.getFirst());
-            for (Event e : sizes) {
-                int size = Snapshots.onDisk(e);
-                if (size <= first + MORE) continue;
-                throw broken("The disk fills up.", "After the first snapshot there were " + first + " characters on it. Then four clients "
-                        + "put new values to the same four keys, and now " + e.node() + " has " + size + ".")
-                        .expected("at most " + (first + MORE), size).upTo(run.trace(), e);
+            List<Event> sizes = run.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> Snapshots.onDisk(e) >= 0).toList();
+            if (sizes.isEmpty()) {
+                throw broken("There is no snapshot.", "Four clients kept sending puts, but snapshot() was never called or returned null.")
+                        .in(run.trace());
             }
+            // Entries after a snapshot are on the disk, too, and how many there are is chance: the doubt goes to the learner.
+            int some = Math.min(sizes.size(), 2 * trial.size());
+            int first = sizes.subList(0, some).stream().mapToInt(Snapshots::onDisk).max().orElseThrow();
+            Event last = Collections.min(sizes.subList(sizes.size() - some, sizes.size()), Comparator.comparing(Snapshots::onDisk));
+            int size = Snapshots.onDisk(last);
+            if (size <= first + MORE) return;
+            throw broken("The disk fills up.", "After the first two snapshots, a disk held at most " + first + " characters. Four clients "
+                    + "went on putting short values to the same four keys, and now " + last.node() + " has " + size + ".")
+                    .expected("at most " + (first + MORE), size).upTo(run.trace(), last);
         });
     }
 }

@@ -9,17 +9,20 @@ import distsys.exercise.kv.Customer.Told;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
+import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.History;
 import distsys.trace.Kind;
+import distsys.trace.LogLine;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** A run of the store, and what its customers were told. */
 final class Serving {
@@ -31,6 +34,12 @@ final class Serving {
 
     /** Some ask another server soon, others wait long for the one they have asked. */
     static final Duration[] WAITS = {Duration.ofMillis(90), Duration.ofMillis(450)};
+
+    /** What a store that keeps its state as one text might put between the parts. */
+    private static final List<String> SEPARATORS = List.of(",", ";", "=", ":", " ", "/", "\n");
+
+    /** By then a leader has been elected and has answered a customer. */
+    private static final Duration QUIET = Duration.ofMillis(700);
 
     private final Outcome<Node<?>> outcome;
     private final List<Customer> customers = new ArrayList<>();
@@ -54,7 +63,7 @@ final class Serving {
 
     // ------------------------------------------------------------------ errands
 
-    /** Each customer writes so many times to a key of its own, and reads it when all is over: it knows what must be there. */
+    /** Each customer writes and reads a key of its own, so it knows what must be there. */
     static Serving apart(Trial<Node<?>> trial, Weather weather, int writes) {
         return trial.once("apart " + weather + writes, () -> {
             Draws draws = trial.draws(weather.ordinal());
@@ -63,21 +72,65 @@ final class Serving {
         });
     }
 
-    /** Mostly they append: a put hides all mistakes before it. */
-    static List<List<Errand>> writing(Draws draws, int writes) {
+    /** Two of the customers never put: a put hides all mistakes before it. Each ends by appending the same text twice. */
+    static List<List<Errand>> writing(Draws draws, int calls) {
         var errands = new ArrayList<List<Errand>>();
         for (int customer = 0; customer < CUSTOMERS; customer++) {
             String key = key(customer);
             var mine = new ArrayList<Errand>();
-            for (Duration at : times(draws, writes)) {
-                String text = key + mine.size();
-                mine.add(new Errand(at, draws.chance(0.5 / writes) ? new Put(key, text) : new Append(key, text)));
+            for (Duration at : times(draws, calls)) {
+                String text = key + mine.size() + (customer % 2 == 0 ? "" : draws.pick(SEPARATORS));
+                boolean puts = customer >= 2 && draws.chance(mine.isEmpty() ? 0.8 : 0.25);
+                Call write = puts ? new Put(key, draws.chance(0.2) ? "" : text) : new Append(key, text);
+                mine.add(new Errand(at, draws.chance(0.25) ? new Get(key) : write));
             }
-            mine.add(new Errand(Weather.CALM, new Append(key, ".")));
+            for (int i = 0; i < 2; i++) mine.add(new Errand(Weather.CALM, new Append(key, ".")));
             mine.add(new Errand(Weather.CALM.plusMillis(300), new Get(key)));
             errands.add(mine);
         }
         return errands;
+    }
+
+    /** One customer asks before there is a leader, and goes on beyond request 127, up to which equal Integers are the same object. */
+    static Serving regular(Trial<Node<?>> trial) {
+        return trial.once("regular", () -> {
+            var mine = new ArrayList<Errand>();
+            for (int i = 1; i <= 140; i++) {
+                String text = "a" + i;
+                mine.add(new Errand(Duration.ZERO, i <= 127 ? new Put("a", text) : new Append("a", text)));
+            }
+            mine.add(new Errand(Duration.ofSeconds(8), new Get("a")));
+            return new Serving(trial, trial.size(), trial.settings().withDuplication(0.3).withEvents(200_000), List.of(mine));
+        });
+    }
+
+    /**
+     * The leader is replaced and does not know it: nothing that it sends reaches the others, and what they send is very late. When the
+     * new leader has acknowledged some writes, a customer reads at the old one, which hears the news while that read is open. In half
+     * of the runs the old leader has just committed a write, with acknowledgements from before the election.
+     */
+    static Serving deposed(Trial<Node<?>> trial) {
+        return trial.once("deposed", () -> {
+            Draws draws = trial.draws(19);
+            int servers = trial.size(), old = leader(trial), next = (old + 1) % servers;
+            var writer = new ArrayList<>(List.of(new Errand(QUIET.minusMillis(150), new Put("x", "a0"), old)));
+            for (int i = 1; i <= 3; i++) writer.add(new Errand(QUIET.plusMillis(300), new Append("x", "a" + i), i == 1 ? next : -1));
+            var reader = List.of(new Errand(QUIET.minusMillis(70), new Get("x"), old),
+                    new Errand(QUIET.plusMillis(740), new Get("x"), old));
+            Duration healed = QUIET.plusMillis(900);
+            var other = new Errand(draws.chance(0.5) ? QUIET.plusMillis(5) : healed, new Append("x", "c0"), old);
+            List<Integer> rest = IntStream.range(0, servers).filter(server -> server != old).boxed().toList();
+            List<Fault> faults = List.of(new Fault.Lag(QUIET, healed, rest, List.of(old), Duration.ofMillis(700)),
+                    new Fault.Cut(QUIET.plusMillis(50), healed, List.of(old), rest, true),
+                    new Fault.Cut(QUIET, healed, List.of(servers), List.of(old), false));
+            return new Serving(trial, servers, trial.settings().withFaults(faults), List.of(writer, reader, List.of(other)));
+        });
+    }
+
+    /** Which server leads at {@link #QUIET} if nothing goes wrong until then. */
+    private static int leader(Trial<Node<?>> trial) {
+        return trial.run(trial.settings().withUntil(QUIET), trial.nodes()).trace().ofKind(Kind.LOG).stream()
+                .filter(e -> LogLine.of(e).text().startsWith("leads term")).map(e -> e.node().index()).reduce(0, (_, later) -> later);
     }
 
     /** All read and write the same key. */
@@ -102,6 +155,11 @@ final class Serving {
             errands.add(mine);
         }
         return errands;
+    }
+
+    /** The indexes of the customers of this many servers. */
+    static List<Integer> customers(int servers) {
+        return IntStream.range(servers, servers + CUSTOMERS).boxed().toList();
     }
 
     /** a, b, c, … */

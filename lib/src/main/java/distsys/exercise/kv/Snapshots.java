@@ -1,10 +1,11 @@
 package distsys.exercise.kv;
 
+import distsys.algo.replica.Calls.Append;
+import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Replica;
 import distsys.exercise.kv.Customer.Errand;
 import distsys.judge.grade.Trial;
-import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.trace.Event;
@@ -20,7 +21,7 @@ final class Snapshots {
 
     /** So many writes of each customer are a few snapshots. */
     static final int MANY = 12;
-    private static final int VERY_MANY = 40;
+    private static final int VERY_MANY = 160, SINGLY = 16;
     /** Until followers hear what the leader has committed: some heartbeats. */
     private static final Duration SHARED = Duration.ofMillis(120);
 
@@ -44,25 +45,46 @@ final class Snapshots {
             Event one = snapshots.get(Math.min(snapshots.size() - 1, trial.length() - 1));
             Duration at = Duration.ofNanos(one.time() + 1_000);
             List<Integer> servers = IntStream.range(0, trial.size()).boxed().toList();
-            List<Integer> customers = IntStream.range(trial.size(), trial.size() + Serving.CUSTOMERS).boxed().toList();
+            List<Integer> customers = Serving.customers(trial.size());
             var faults = new ArrayList<Fault>(List.of(new Fault.Cut(at, at.plus(SHARED).plusMillis(20), servers, customers, false)));
             for (int server : servers) faults.add(new Fault.Crash(at.plus(SHARED), at.plus(SHARED).plusMillis(10), server));
             return new Serving(trial, trial.size(), trial.settings().withFaults(faults), errands);
         });
     }
 
-    /** Customers put short texts, again and again, so that the store never has more than a few. */
+    /**
+     * n0 is cut off while a request is executed, and catches up from a snapshot. Then late copies of that request arrive at every server,
+     * so n0 must know from the snapshot that it is old.
+     */
+    static Serving behind(Trial<Node<?>> trial) {
+        var slow = List.of(new Errand(ms(500), new Append("a", "a0")), new Errand(ms(750), new Append("a", "a1")),
+                new Errand(ms(2_900), new Get("a")));
+        var busy = new ArrayList<Errand>();
+        for (int i = 0; i < MANY; i++) busy.add(new Errand(ms(1_300), new Append("b", "b" + i)));
+        busy.add(new Errand(ms(2_900), new Get("b")));
+        List<Integer> others = IntStream.range(1, trial.size()).boxed().toList();
+        List<Fault> faults = List.of(new Fault.Cut(ms(700), ms(1_800), List.of(0), others, false),
+                new Fault.Late(ms(750), ms(1_200), "ClientRequest", ms(1_600)));
+        return new Serving(trial, trial.size(), trial.settings().withFaults(faults), List.of(slow, busy));
+    }
+
+    private static Duration ms(int millis) {
+        return Duration.ofMillis(millis);
+    }
+
+    /**
+     * Customers put short texts, again and again, so that the store never has more than a few. The first and the last requests come one
+     * at a time: then hardly anything but the snapshot is on a disk.
+     */
     static Serving endless(Trial<Node<?>> trial) {
         return trial.once("endless", () -> {
-            Draws draws = trial.draws(21);
             var errands = new ArrayList<List<Errand>>();
-            for (int customer = 0; customer < Serving.CUSTOMERS; customer++) {
-                var mine = new ArrayList<Errand>();
-                for (int i = 0; i < VERY_MANY; i++) {
-                    Duration at = Weather.BEGIN.plusMillis(20L * i + draws.nextInt(20));
-                    mine.add(new Errand(at, new Put(Serving.key(customer), "v" + i % 10)));
-                }
-                errands.add(mine);
+            for (int customer = 0; customer < Serving.CUSTOMERS; customer++) errands.add(new ArrayList<>());
+            Duration at = Weather.BEGIN;
+            for (int i = 0; i < VERY_MANY; i++) {
+                int customer = i % Serving.CUSTOMERS;
+                at = at.plusMillis(i < SINGLY || i >= VERY_MANY - SINGLY ? 50 : 7);
+                errands.get(customer).add(new Errand(at, new Put(Serving.key(customer), "v" + i % 10)));
             }
             return new Serving(trial, trial.size(), trial.settings(), errands);
         });

@@ -8,15 +8,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What goes wrong while customers are served. Whatever it is, a majority is there again from {@link #CALM} on. */
 enum Weather {
 
-    /** Nothing does. */
-    FAIR,
+    /** Now and then all replies to customers are lost, from whichever server they come. */
+    MUTE,
     /** Every message comes twice, and any of them may be late: answers, and questions that were answered long ago. */
     LATE,
-    /** Some servers do not hear the others for a while, and customers still reach them all. The leader may be among them. */
+    /** A minority, perhaps with the leader, is cut off for a while. Customers still reach all servers, but some requests are late. */
     CUT,
     /** Servers crash and come back, one after the other, and at last all at once. */
     CRASH;
@@ -29,12 +30,21 @@ enum Weather {
 
     Settings on(Settings calm, int servers, Draws draws) {
         return switch (this) {
-            case FAIR -> calm;
+            case MUTE -> calm.withFaults(silences(servers, draws));
             case LATE -> calm.withDuplication(1).withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(40)))
                     .withFaults(delays(draws));
-            case CUT -> calm.withFaults(cuts(servers, draws));
+            case CUT -> calm.withFaults(Stream.concat(cuts(servers, draws).stream(), delays(draws).stream()).toList());
             case CRASH -> calm.withFaults(crashes(servers, draws));
         };
+    }
+
+    private static List<Fault> silences(int servers, Draws draws) {
+        var faults = new ArrayList<Fault>();
+        List<Integer> all = IntStream.range(0, servers).boxed().toList();
+        for (Duration at = BEGIN; at.plusMillis(100).compareTo(CALM) < 0; at = at.plusMillis(250 + draws.nextInt(100))) {
+            faults.add(new Fault.Cut(at, at.plusMillis(100), all, Serving.customers(servers), true));
+        }
+        return faults;
     }
 
     /** Now and then a request is so late that its client has asked elsewhere, and for something else since. */

@@ -1,9 +1,13 @@
 package distsys.exercise.kv;
 
+import distsys.algo.replica.Calls.Answer;
 import distsys.algo.replica.Calls.Append;
+import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.ClientReply;
 import distsys.algo.replica.Calls.Done;
 import distsys.algo.replica.Calls.Get;
+import distsys.algo.replica.Calls.Put;
+import distsys.algo.replica.Calls.Value;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.NodeId;
@@ -16,25 +20,35 @@ import java.util.TreeSet;
 @Mutants(value = "60-kv-once", mechanical = false, seeds = 100)
 final class KvOnceMutants {
 
+    private static final String TWICE = "Compare the value with the requests. Which one took effect twice, and how could a server tell?";
+    private static final String MISSING = "Compare the value with the requests. Which write is missing, and what became of it?";
+    private static final String WAITS = "The client keeps sending the same request. What does each server do when it arrives?";
+
     private KvOnceMutants() {}
 
     // ------------------------------------------------------------------ done twice, or not at all
 
-    @Mutant(value = "has no table: what is asked again is done again", fails = "once")
+    @Mutant(value = "has no table: a repeated request is executed again", fails = "once", hints = {
+            TWICE,
+            "In applied(…), keep the number and reply of each client's last request. Execute only a greater number."})
     static class HasNoTable extends RightStore {
         @Override boolean isNew(Wanted wanted) {
             return true;
         }
     }
 
-    @Mutant(value = "knows only the very last request: an older one that comes late is done again", fails = "once")
+    @Mutant(value = "recognizes only the very last request", fails = "once", hints = {
+            TWICE,
+            "A copy of an older request can arrive late. Execute a request only if its number is greater, not just different."})
     static class KnowsTheLastOnly extends RightStore {
         @Override boolean isNew(Wanted wanted) {
             return !last.containsKey(wanted.client()) || last.get(wanted.client()).number() != wanted.number();
         }
     }
 
-    @Mutant(value = "keeps the table where it is asked, not where commands are carried out: the next leader has none", fails = "once")
+    @Mutant(value = "looks for repeats before it proposes, not when it applies", fails = "once", hints = {
+            TWICE,
+            "A request can be in the log twice, proposed by two leaders. Look for repeats in applied(…), on every server."})
     static class ASecretOfTheLeader extends RightStore {
         final Map<NodeId, Integer> asked = new TreeMap<>();
 
@@ -52,7 +66,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "answers a write as soon as it is in the leader's log", fails = "once")
+    @Mutant(value = "acknowledges a write as soon as it is in the leader's log", fails = "once", hints = {
+            MISSING,
+            "An entry that is not committed can still be overwritten. Reply in applied(…), not in request(…)."})
     static class AnswersAtOnce extends RightStore {
         @Override void want(Wanted wanted) {
             super.want(wanted);
@@ -62,8 +78,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "answers whoever waits at an index, whatever was committed there: a deposed leader tells the result of another command",
-            fails = "once")
+    @Mutant(value = "replies to the client that waits at an index, whatever was committed there", fails = "once", hints = {
+            "A client got a reply. Was it the reply to the command that this client had sent?",
+            "Another leader's command may be committed at the index that propose(…) returned. Reply to the client that it names."})
     static class AnswersForAnother extends RightStore {
         @Override void answer(Wanted asked, Wanted done) {
             if (asked == null) return;
@@ -72,7 +89,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "keeps its data on disk, and after a restart carries out the log on top of them", fails = "once")
+    @Mutant(value = "keeps its data on disk, and replays the log on top of it", fails = "once", hints = {
+            TWICE,
+            "After a restart, applied(…) is called for the whole log again. Start with empty maps; do not save them yourself."})
     static class AppliesAgain extends RightStore {
         boolean isBack;
 
@@ -89,7 +108,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "carries out an append when it is asked for, and again when it is committed", fails = "once")
+    @Mutant(value = "executes an append when it arrives, and again when it is committed", fails = "once", hints = {
+            TWICE,
+            "Change the data only in applied(…), never in request(…)."})
     static class CannotWait extends RightStore {
         @Override void want(Wanted wanted) {
             super.want(wanted);
@@ -99,7 +120,9 @@ final class KvOnceMutants {
 
     // ------------------------------------------------------------------ not answered
 
-    @Mutant(value = "proposes no request twice: what a deposed leader had proposed is never done", fails = "answered")
+    @Mutant(value = "never proposes a request twice", fails = "answered", hints = {
+            WAITS,
+            "A request that a server has seen may never have been committed. Propose it again; applied(…) skips a second copy."})
     static class ProposesOnce extends RightStore {
         final Set<String> seen = new TreeSet<>();
 
@@ -108,7 +131,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "passes over a request that was done before, and does not repeat the answer", fails = "answered")
+    @Mutant(value = "skips a repeated request without replying", fails = "answered", hints = {
+            WAITS,
+            "The request was executed, but the reply was lost. Send the stored reply again."})
     static class AnswersOnce extends RightStore {
         @Override protected void applied(int index, Object command) {
             if (command instanceof Wanted wanted && !isNew(wanted)) waiting.remove(index);
@@ -116,7 +141,9 @@ final class KvOnceMutants {
         }
     }
 
-    @Mutant(value = "answers a client only from the server that it asked first", fails = "answered")
+    @Mutant(value = "serves a client only on a server that has answered it before", fails = "answered", hints = {
+            WAITS,
+            "Any server can become the leader. It must serve clients that it has never heard from."})
     static class Faithful extends RightStore {
         @Override void want(Wanted wanted) {
             if (wanted.number() == 1 || last.containsKey(wanted.client()) && isMine(wanted.client())) super.want(wanted);
@@ -131,6 +158,61 @@ final class KvOnceMutants {
         @Override void reply(Wanted done) {
             mine.add(done.client());
             super.reply(done);
+        }
+    }
+
+    @Mutant(value = "says nothing if it is not the leader", fails = "answered", hints = {
+            WAITS,
+            "If propose(…) returns 0, reply NotLeader(number), so that the client can try the next server immediately."})
+    static class KeepsQuiet extends RightStore {
+        @Override void want(Wanted wanted) {
+            int index = propose(wanted);
+            if (index > 0) waiting.put(index, wanted);
+        }
+    }
+
+    @Mutant(value = "executes every copy of a Put", fails = "once", hints = {
+            "Compare the value with the requests. Which one was executed last?",
+            "A late copy of a Put overwrites what was written since. Skip repeats of a Put as you do those of an Append."})
+    static class RepeatsPuts extends RightStore {
+        @Override protected void applied(int index, Object command) {
+            if (command instanceof Wanted wanted && wanted.what() instanceof Put put) carryOut(put);
+            super.applied(index, command);
+        }
+    }
+
+    @Mutant(value = "takes an equal call for a repeat", fails = "once", hints = {
+            MISSING,
+            "A client may append the same text twice on purpose. Only the number tells you whether a request is a repeat."})
+    static class ComparesCalls extends RightStore {
+        final Map<NodeId, Call> calls = new TreeMap<>();
+
+        @Override protected void applied(int index, Object command) {
+            if (command instanceof Wanted wanted && isNew(wanted) && wanted.what() instanceof Append
+                    && wanted.what().equals(calls.put(wanted.client(), wanted.what()))) {
+                last.put(wanted.client(), new Last(wanted.number(), new Done()));
+            }
+            super.applied(index, command);
+        }
+    }
+
+    @Mutant(value = "compares the numbers of requests as objects", fails = "once", hints = {
+            TWICE,
+            "It goes wrong only after request 127: beyond that, == between two Integer objects is unreliable. Compare int values."})
+    static class ComparesBoxes extends RightStore {
+        @SuppressWarnings("NumberEquality")
+        @Override boolean isNew(Wanted wanted) {
+            Integer number = wanted.number(), before = last.containsKey(wanted.client()) ? last.get(wanted.client()).number() : 0;
+            return number >= before && number != before;
+        }
+    }
+
+    @Mutant(value = "answers null for a key that has no value", fails = "once", hints = {
+            "Look at the reply that the client got. What does the table in the text promise for this request?",
+            "A Get of a key that has no value is answered with Value(\"\")."})
+    static class AnswersNull extends RightStore {
+        @Override Answer carryOut(Call what) {
+            return what instanceof Get(String key) ? new Value(data.get(key)) : super.carryOut(what);
         }
     }
 }

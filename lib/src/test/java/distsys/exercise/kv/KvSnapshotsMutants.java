@@ -1,5 +1,6 @@
 package distsys.exercise.kv;
 
+import distsys.algo.replica.Calls.Done;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.model.NodeId;
@@ -11,37 +12,52 @@ import java.util.Map;
 @Mutants(value = "60-kv-snapshots", mechanical = false, seeds = 100)
 final class KvSnapshotsMutants {
 
+    private static final String DIFFERS = "Compare a server after restore(…) with the one that took the snapshot. What is different?";
+    private static final String GROWS = "Which part of your snapshot grows with every request?";
+    private static final String OWN_RAFT = "On a Raft of your own, the log grows until you override compact(…): lab 46, part D.";
+
     private KvSnapshotsMutants() {}
 
-    @Mutant(value = "has the data in its snapshot, and not who was answered what", fails = "kept")
+    @Mutant(value = "leaves the last replies out of its snapshot", fails = "kept", hints = {
+            DIFFERS,
+            "A client repeats a request that is in the snapshot. Put each client's last number and reply into it, too."})
     static class ForgetsWhomItAnswered extends RightStore {
         @Override protected Object snapshot() {
             return new All(Map.copyOf(data), Map.of());
         }
     }
 
-    @Mutant(value = "brings back who was answered what, and not the data", fails = "kept")
+    @Mutant(value = "restores the last replies, but not the data", fails = "kept", hints = {
+            DIFFERS,
+            "The log before a snapshot is gone. restore(…) must bring back all keys and values."})
     static class ForgetsTheData extends RightStore {
         @Override protected void restore(Object snapshot) {
             last.putAll(((All) snapshot).last());
         }
     }
 
-    @Mutant(value = "takes over a snapshot only if it has nothing yet: who was away for long stays behind", fails = "kept")
+    @Mutant(value = "takes over a snapshot only if it has no data yet", fails = "kept", hints = {
+            DIFFERS,
+            "restore(…) is also called on a server that has fallen behind. Replace everything that it has."})
     static class RestoresOnce extends RightStore {
         @Override protected void restore(Object snapshot) {
             if (data.isEmpty()) super.restore(snapshot);
         }
     }
 
-    @Mutant(value = "gives away its own maps, which change with the next command", fails = "kept")
+    @Mutant(value = "returns its own maps, which change with the next command", fails = "kept", hints = {
+            "What happens to a snapshot when the next command is applied?",
+            "Copy your maps, both in snapshot() and in restore(…)."})
     static class GivesItsOwnMaps extends RightStore {
         @Override protected Object snapshot() {
             return new All(data, last);
         }
     }
 
-    @Mutant(value = "keeps every answer that it has ever given", fails = "small")
+    @Mutant(value = "keeps every reply that it has ever sent", fails = "small", hints = {
+            GROWS,
+            "A client has one open request at a time, so its last reply is enough.",
+            OWN_RAFT})
     static class KeepsAllAnswers extends RightStore {
         record More(All all, List<Last> answers) {}
 
@@ -64,7 +80,10 @@ final class KvSnapshotsMutants {
         }
     }
 
-    @Mutant(value = "has all commands in its snapshot, and carries them out again", fails = "small")
+    @Mutant(value = "puts all commands into its snapshot, and executes them again", fails = "small", hints = {
+            GROWS,
+            "A snapshot holds the state that the commands have led to, not the commands.",
+            OWN_RAFT})
     static class KeepsAllCommands extends RightStore {
         final List<Object> commands = new ArrayList<>();
 
@@ -84,10 +103,46 @@ final class KvSnapshotsMutants {
         }
     }
 
-    @Mutant(value = "has no snapshot", fails = "small")
+    @Mutant(value = "has no snapshot", fails = "small", hints = {
+            "What does your snapshot() return?",
+            "Override snapshot() and restore(…). A record with copies of your maps will do."})
     static class HasNone extends RightStore {
         @Override protected Object snapshot() {
             return null;
+        }
+    }
+
+    @Mutant(value = "keeps its own older replies when it takes over a snapshot", fails = "kept", hints = {
+            DIFFERS,
+            "restore(…) is also called on a server that has fallen behind. Replace everything that it has."})
+    static class KeepsOlderAnswers extends RightStore {
+        @Override protected void restore(Object snapshot) {
+            data.putAll(((All) snapshot).data());
+            ((All) snapshot).last().forEach(last::putIfAbsent);
+        }
+
+        @Override void answer(Wanted asked, Wanted done) {
+            reply(done);
+        }
+    }
+
+    @Mutant(value = "restores the numbers of the last requests, but not their answers", fails = "kept", hints = {
+            DIFFERS,
+            "A client's last request may have been a Get. If it is repeated, the client still needs a Value."})
+    static class ForgetsTheAnswers extends RightStore {
+        @Override protected void restore(Object snapshot) {
+            super.restore(snapshot);
+            last.replaceAll((_, one) -> new Last(one.number(), new Done()));
+        }
+    }
+
+    @Mutant(value = "separates values by commas, and so cuts a value that contains one", fails = "kept", hints = {
+            DIFFERS,
+            "A value can contain any character. Keep the data as a map, not as one text with separators."})
+    static class JoinsTexts extends RightStore {
+        @Override protected void restore(Object snapshot) {
+            super.restore(snapshot);
+            data.replaceAll((_, value) -> value.split(",", -1)[0]);
         }
     }
 }
