@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.spanner.GroupLeader;
 import distsys.algo.spanner.GroupLeader.Commit;
 import distsys.algo.spanner.GroupLeader.Committed;
+import distsys.algo.spanner.GroupLeader.Found;
 import distsys.algo.spanner.GroupLeader.ReadAt;
 import distsys.algo.spanner.GroupLeader.ReadNewest;
 import distsys.judge.grade.Trial;
@@ -84,7 +85,7 @@ final class Market {
         record First() {}
 
         private final int groups, length;
-        private int bought;
+        private int bought, last;
 
         Buyer(int groups, int length) {
             this.groups = groups;
@@ -98,11 +99,14 @@ final class Market {
         private void buy() {
             String name = (id().index() == groups ? "a" : "b") + ++bought;
             List<Integer> touched = random().shuffled(IntStream.range(0, groups).boxed().toList()).subList(0, 1 + random().nextInt(groups));
+            last = touched.getLast();
             send(members().get(touched.getFirst()), new Commit(name, List.copyOf(touched.subList(1, touched.size()))));
         }
 
         @Override protected void receive(NodeId from, Object message) {
-            if (bought == length) return;
+            // A read at the very timestamp may reach a participant before the coordinator's reply does.
+            if (message instanceof Committed done) send(members().get(last), new ReadAt(done.stamp()));
+            if (bought == length || message instanceof Found) return;
             if (message instanceof Committed && random().nextInt(2) == 0) send(members().get(random().nextInt(groups)), new ReadNewest());
             else buy();
         }
@@ -147,7 +151,7 @@ final class Market {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < groups; i++) nodes.add(trial.nodes());
         for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(groups, trial.length()));
-        nodes.add(() -> new Reporter(groups, 8 * trial.length()));
+        nodes.add(() -> new Reporter(groups, 6 * trial.length()));
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofNanos(500_000));
         Settings settings = trial.settings().withUntil(END).withLatency(near).withSkew(apart);
         var outcome = trial.run(groups, settings.withFaults(extremes(settings, trial.draws(1))), nodes);

@@ -247,4 +247,13 @@ final class CommitWaitMutants {
             return earliest() > stamp + latest() - earliest();
         }
     }
+
+    @Mutant(value = "does not wait for a transaction whose promise is exactly the read's time", fails = "past", hints = {
+            "Compare the time of the read with the timestamp. Could the transaction still get that timestamp when you answered?",
+            "A transaction may get exactly the timestamp that was promised. A read at that time has to wait for it."})
+    static final class ExactPromise extends Base {
+        @Override boolean isSafe(long at) {
+            return earliest() > at && coming.values().stream().allMatch(least -> least >= at);
+        }
+    }
 }
