@@ -111,8 +111,14 @@ final class Story {
             tell("n" + to + " hears from n" + what.from() + " of " + how + names(latest(what.writes())));
         }
         known.get(to).or(what.writes());
-        copies.get(to).merge(what.versions());
+        copies.get(to).merge(what.versions().stream().map(Story::travelled).toList());
         compare(to);
+    }
+
+    /** An equal version that is another object, down to its strings, as it is when it has crossed a network. */
+    private static Version travelled(Version v) {
+        Object value = v.value() instanceof String text ? new String(text) : v.value();
+        return new Version(value, new String(v.server()), v.number(), new Seen(v.seen().last()));
     }
 
     private void tell(String line) {

@@ -192,7 +192,7 @@ final class VersionsMutants {
 
     @Mutant(value = "does not notice that it has a version already", fails = "late", hints = {
             "The same version arrived a second time. How often is it in your list?",
-            "Add a version only if the list does not contain it yet."})
+            "Add a version only if the list does not contain it yet. Compare with equals(…): what has travelled is another object."})
     static final class Twice extends Base {
         Twice(String server) { super(server); }
 
@@ -202,6 +202,20 @@ final class VersionsMutants {
                 versions.removeIf(w -> has(v.seen(), w));
                 versions.add(v);
             }
+        }
+    }
+
+    @Mutant(value = "compares the names of servers with ==", fails = "late", hints = {
+            "The same version arrived a second time. How often is it in your list?",
+            "Add a version only if the list does not contain it yet. Compare with equals(…): what has travelled is another object."})
+    static final class SameObject extends Base {
+        SameObject(String server) { super(server); }
+
+        @Override public void merge(List<Version> theirs) {
+            var again = theirs.stream().filter(versions::contains)
+                    .filter(v -> versions.stream().noneMatch(w -> w.server() == v.server() && w.number() == v.number())).toList();
+            versions.addAll(again);
+            super.merge(theirs);
         }
     }
 }
