@@ -170,20 +170,21 @@ real.stop();
 // | `promote(server, epoch)` | the server becomes the primary of this epoch, unless it has heard of a later one |
 // | `now()`, `PATIENCE` | the time, and how long a primary may be silent |
 //
-// What your controller must do: a primary that was silent for longer than `PATIENCE` is replaced, soon and as often as necessary. No acknowledged write gets lost. No epoch has two primaries, and a primary that was never silent for too long stays.
+// What your controller must do: a primary that was silent for longer than `PATIENCE` is replaced, as often as necessary, and within a second if the other two servers can be reached. No acknowledged write gets lost. No epoch has two primaries, and a primary that was never silent for too long stays.
 //
 // **Before you write:** what would you say?
 //
 // - Both of the other servers must be fenced. What if one of them does not answer?
+// - You have begun to fence, and the old primary is heard again. May you stop?
 // - An answer for epoch 2 arrives while you are fencing for epoch 3. May you count it?
 
 // %%
 class MyController extends Controller {
     NodeId primary = servers().getFirst();
-    java.time.Duration heard = ms(0);                                       // when the primary gave its last sign of life
+    java.time.Duration heard = ms(0);                                       // when the primary's last heartbeat arrived
     int epoch = 1;
-    boolean fencing;                                                        // has begun, and nobody leads the new epoch yet
-    final Map<NodeId, Integer> ends = new TreeMap<>();                      // of those who are fenced for this epoch
+    boolean fencing;                                                        // has begun, and the new epoch has no primary yet
+    final Map<NodeId, Integer> ends = new TreeMap<>();                      // of the servers that are fenced for this epoch
 
     @Override protected void alive(NodeId server) {
         // BEGIN SOLUTION
@@ -222,7 +223,7 @@ grade("59-failover", MyController.class)
 // %% [markdown]
 // <details><summary>What we would have said before writing it</summary>
 //
-// Then ask again, and wait: the old primary may be acknowledging writes with that server's help. Two of the three servers must obey the new epoch. If the old primary itself answers, it counts as one of them. · No: the server may still obey the primary of epoch 2, and its log may have grown since.
+// Then ask again, and wait: the old primary may be acknowledging writes with that server's help. Two of the three servers must obey the new epoch. If the old primary itself answers, it counts as one of them. · No: the fenced servers no longer obey it, so it cannot acknowledge anything. · No: the server may still obey the primary of epoch 2, and its log may have grown since.
 // </details>
 //
 // One machine must still never fail: the controller. If we run three controllers, they must agree on which of them leads. That is consensus, and lesson 44 builds it; there the servers are their own controllers, the epoch is called a *term*, and the fence is a vote.

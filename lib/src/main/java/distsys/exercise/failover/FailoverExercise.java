@@ -1,124 +1,162 @@
 package distsys.exercise.failover;
 
 import static distsys.judge.grade.Violation.broken;
+import static java.util.stream.Collectors.joining;
 
 import distsys.algo.failover.Controller;
 import distsys.exercise.failover.Service.Lead;
+import distsys.exercise.failover.Service.Outage;
 import distsys.exercise.failover.Service.Weather;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.trace.Plural;
 import distsys.trace.Times;
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
-/** A controller that names another primary, and loses nothing that was confirmed. */
+/** A controller that promotes a new primary, and loses no acknowledged write. */
 @Asks(id = "59-failover", title = "59 · a controller that fences", type = Controller.class, answer = "MyController",
-        explanation = "The old primary may be alive, and nobody can ask it. But it needs one of the two others to confirm anything. "
-                + "When both obey a new epoch, it is harmless, and what it had confirmed is in one of their logs. What is left "
-                + "open: the controller itself may fail.",
-        visible = @Runs(seeds = 25, length = 1, nodes = 1), submission = @Runs(seeds = 250, length = 1, nodes = 1))
+        explanation = "The old primary may be alive, and the controller cannot ask it. But it needs one of the other two servers to "
+                + "acknowledge a write. Once both obey a new epoch it is harmless, and everything that it acknowledged is in one of "
+                + "their logs. One problem remains: the controller itself can fail.",
+        visible = @Runs(seeds = 12, length = 1, nodes = 1), submission = @Runs(seeds = 48, length = 1, nodes = 1))
 public final class FailoverExercise implements Exercise {
 
-    /** A second after the last sign of life somebody else must lead: patience, and some messages. */
-    private static final Duration SOON = Duration.ofSeconds(1);
+    /** The customer writes three times in this many nanoseconds. */
+    private static final long LATELY = 150_000_000;
+    /** A promotion is in flight for less than this many nanoseconds. */
+    private static final long IN_FLIGHT = 20_000_000;
 
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 2, hints = {
-            "look() is called twenty times a second. How long ago did the primary give its last sign of life?",
-            "promote(server, epoch) needs a new epoch: a server that obeys epoch 2 does not become the primary of epoch 1."})
-    @DisplayName("Within a second after the primary has crashed another server leads")
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "A primary that was silent for longer than PATIENCE is replaced", mutant = "TooPatient"),
+            @Rule(value = "It is replaced even if it is heard again during the failover", mutant = "GivesUp"),
+            @Rule(value = "Heartbeats come from all servers", mutant = "HearsAnyone"),
+            @Rule(value = "The old primary may never answer", mutant = "WaitsForAll"),
+            @Rule(value = "A fence or its answer may be lost", mutant = "AsksOnce")})
+    @DisplayName("A primary that was silent for too long is replaced within a second")
     void takesOver(Trials<Controller> trials) {
         trials.each(trial -> {
-            var run = Service.of(trial, Weather.CRASH);
-            long latest = run.at.plus(SOON).toNanos();
-            if (run.leads.stream().anyMatch(lead -> lead.event().node().index() > 1 && lead.event().time() <= latest)) return;
-            throw broken("Nobody takes over.", "n1 was the primary and crashed at " + Times.text(run.at)
-                    + ". A second later no other server led.").in(run.trace);
+            for (Weather weather : List.of(Weather.CRASH, Weather.BLIP, Weather.SPLIT)) {
+                var run = Service.of(trial, weather);
+                replaced(run, run.outages.getFirst());
+                serves(run);
+            }
         });
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, hints = {
-            "You do not hear the primary, but others may. Who must obey it no longer, before another one is named?",
-            "A confirmed write is on one of the two other servers at least. You know whose log goes further when both have "
-                    + "answered fence(…).",
-            "Answers may be late: fenced(…) tells for which epoch."})
-    @DisplayName("What a customer was told is written, the latest primary has")
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "The other servers are fenced before one is promoted", mutant = "NoFence"),
+            @Rule(value = "Both must have answered", mutant = "FirstAnswer"),
+            @Rule(value = "That holds however long it takes", mutant = "SettlesForOne"),
+            @Rule(value = "The greater end is the more up-to-date log", mutant = "Shorter"),
+            @Rule(value = "What was answered in an earlier failover does not count", mutant = "OldAnswers"),
+            @Rule(value = "An answer for an earlier epoch that arrives late does not count", mutant = "LateAnswers")})
+    @DisplayName("No acknowledged write is lost")
     void keeps(Trials<Controller> trials) {
-        trials.ifNever("did your controller name another primary").each(trial -> {
-            for (Weather weather : new Weather[] {Weather.CRASH, Weather.CUT, Weather.TWICE}) {
+        trials.ifNever("did your controller promote a server").each(trial -> {
+            for (Weather weather : Weather.values()) {
                 var run = Service.of(trial, weather);
                 if (run.leads.isEmpty()) continue;
                 trial.acted();
                 trial.saw("another primary");
                 if (run.lost.isEmpty()) continue;
-                Lead last = run.leads.getLast();
-                throw broken("Confirmed writes are lost.", last.event().node() + " leads epoch " + last.epoch() + " since "
-                        + Times.text(last.event().time()) + ". It does not have "
-                        + String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size()))) + (run.lost.size() > 3 ? " and more" : "")
-                        + ", which the customer was told "
-                        + (run.lost.size() > 1 ? "are" : "is") + " written.").in(run.trace, run.leads.getFirst().event());
+                Lead last = run.latest();
+                String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
+                String faults = run.outages.stream().map(outage -> "n" + outage.server() + " " + outage.what() + ". ").collect(joining());
+                throw broken("Acknowledged writes are lost.", faults + "The last primary is " + last.event().node() + ", promoted at "
+                        + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
+                        + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
+                        .in(run.trace, last.event());
             }
         });
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2,
-            hints = {"Signs of life may be late. Only a server that was silent for longer than PATIENCE counts as gone."})
-    @DisplayName("While the primary is never silent for longer than PATIENCE, it stays")
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A primary may be silent for as long as PATIENCE", mutant = "Nervous"),
+            @Rule(value = "A new primary is not blamed for the silence of the old one", mutant = "NoFreshStart")})
+    @DisplayName("A primary that was never silent for longer than PATIENCE stays")
     void stays(Trials<Controller> trials) {
         trials.each(trial -> {
-            var run = Service.of(trial, Weather.SLOW);
-            trial.saw("late signs of life");
-            if (run.leads.isEmpty()) return;
-            throw broken("A needless change.", "Signs of life were up to 200 ms apart from " + Times.text(run.at) + " on, and PATIENCE is "
-                    + Times.text(Controller.PATIENCE)
-                    + ". Your controller made " + run.leads.getFirst().event().node() + " the primary.")
-                    .upTo(run.trace, run.leads.getFirst().event());
+            for (Weather weather : Weather.values()) {
+                var run = Service.of(trial, weather);
+                for (Lead lead : run.leads) needed(run, lead);
+            }
+            serves(Service.of(trial, Weather.SLOW));
+            trial.saw("late heartbeats");
         });
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, hints = {"Each primary that you name has an epoch of its own."})
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "Each failover has a new epoch", mutant = "SameEpoch"),
+            @Rule(value = "An answer that arrives after the promotion promotes no other server", mutant = "PromotesAgain")})
     @DisplayName("No epoch has two primaries")
     void one(Trials<Controller> trials) {
-        trials.ifNever("did your controller name another primary").each(trial -> {
-            for (Weather weather : new Weather[] {Weather.CUT, Weather.TWICE}) {
+        trials.ifNever("did your controller promote a server").each(trial -> {
+            for (Weather weather : Weather.values()) {
                 var run = Service.of(trial, weather);
-                if (!run.leads.isEmpty()) trial.acted();
+                var primaries = new TreeMap<>(Map.of(1, 1));
                 for (Lead lead : run.leads) {
-                    boolean first = lead.epoch() == 1 && lead.event().node().index() != 1;
-                    Lead other = run.leads.stream().filter(o -> o.epoch() == lead.epoch() && !o.event().node().equals(lead.event().node()))
-                            .findFirst().orElse(null);
-                    if (!first && other == null) continue;
-                    throw broken("Two primaries in one epoch.", lead.event().node() + " became the primary of epoch " + lead.epoch()
-                            + ", which is "
-                            + (first ? "n1's" : other.event().node() + "'s, too") + ".").upTo(run.trace, lead.event());
+                    trial.acted();
+                    int first = primaries.computeIfAbsent(lead.epoch(), _ -> lead.server());
+                    if (first == lead.server()) continue;
+                    throw broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
+                            + " became the primary of epoch " + lead.epoch() + ", which already had n" + first + " as its primary.")
+                            .upTo(run.trace, lead.event());
                 }
             }
         });
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 1, hints = {
-            "The new primary can fail, too. Then the old one, which is back, is one of the two others.",
-            "After a change you have not heard the new primary yet. Since when does its silence count?"})
-    @DisplayName("When the next primary fails, it is replaced as well")
+    @Property(kind = Kind.LIVENESS, points = 1, rules = @Rule(value = "A primary is replaced as often as necessary", mutant = "Once"))
+    @DisplayName("When a later primary fails, it is replaced as well")
     void again(Trials<Controller> trials) {
         trials.each(trial -> {
-            var run = Service.of(trial, Weather.TWICE);
-            Duration crash = run.at.plusMillis(1_400);
-            var leader = run.leads.stream().filter(lead -> lead.event().time() < crash.toNanos()).reduce((a, b) -> b).orElse(null);
-            if (leader == null || leader.event().node().index() != 2) return;                    // the one that crashes did not lead
-            trial.saw("a second change");
-            if (run.leads.getLast().event().time() > crash.toNanos()) return;
-            throw broken("The second primary is not replaced.", "n2 led epoch " + leader.epoch() + " and crashed at " + Times.text(crash)
-                    + ". More than a second later nobody else led.").in(run.trace, leader.event());
+            var run = Service.of(trial, Weather.AGAIN);
+            for (Outage outage : run.outages) replaced(run, outage);
+            serves(run);
+            if (run.leads.size() > 2) trial.saw("a third change");
         });
+    }
+
+    /** If the server that fails is the primary, a new epoch begins soon. */
+    private static void replaced(Service run, Outage outage) {
+        long at = Service.ms(outage.at()).toNanos(), latest = Service.ms(outage.free() + Service.SOON).toNanos();
+        Lead old = run.before(at), next = run.before(latest);
+        if ((old == null ? 1 : old.server()) != outage.server() || next != old) return;
+        throw broken("The primary is not replaced.", "n" + outage.server() + " was the primary, and " + outage.what() + ". By "
+                + Times.text(latest) + " your controller had not promoted a successor.").in(run.trace);
+    }
+
+    /** When all is over, writes are acknowledged: a primary whose followers are fenced is of no use. */
+    private static void serves(Service run) {
+        long last = run.acknowledged();
+        if (last >= run.trace.end() - LATELY) return;
+        throw broken("Writes are no longer acknowledged.", "The customer kept writing until " + Times.text(run.trace.end())
+                + ", and at least two servers could reach each other and the controller. But "
+                + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + ".")).in(run.trace);
+    }
+
+    private static void needed(Service run, Lead lead) {
+        Lead old = run.before(lead.event().time());
+        int primary = old == null ? 1 : old.server();
+        if (primary == lead.server() || lead.epoch() == (old == null ? 1 : old.epoch())) return;    // another property says so
+        long silence = run.silence(primary, old == null ? 0 : old.event().time() - IN_FLIGHT, lead.event().time());
+        if (silence > Controller.PATIENCE.toNanos()) return;
+        throw broken("A failover was not needed.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node() + " replaced n"
+                + primary + ". While n" + primary + " was the primary, its longest silence lasted " + Times.text(silence)
+                + "; PATIENCE is " + Times.text(Controller.PATIENCE) + ".").upTo(run.trace, lead.event());
     }
 }

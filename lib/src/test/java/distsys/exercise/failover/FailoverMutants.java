@@ -9,8 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Wrong answers to 59-failover. */
-@Mutants(value = "59-failover", seeds = 300, shows = {"another primary", "late signs of life", "a second change"})
+@Mutants(value = "59-failover", seeds = 200, shows = {"another primary", "late heartbeats", "a third change"})
 final class FailoverMutants {
+
+    private static final String STUCK = "Follow your controller from the primary's last heartbeat on. At which step does it stop?";
+    private static final String NEVER = "Only the primary's heartbeats end its silence. After that, wait for two answers, not three.";
+    private static final String LOST = "Which server had the lost writes, and what did your controller know of its log when it chose?";
+    private static final String BOTH = "A write may be on only one of the other two servers. Wait for both, however long it takes.";
+    private static final String NEEDLESS = "From which moment did your controller measure the silence, and what did it compare it with?";
+    private static final String TWO = "Look at your calls of promote(…). Which two of them have the same epoch?";
 
     private FailoverMutants() {}
 
@@ -66,14 +73,18 @@ final class FailoverMutants {
         }
     }
 
-    @Mutant(value = "waits for the old primary's answer, too", fails = "takesOver")
+    @Mutant(value = "waits for the old primary's answer, too", fails = "takesOver", hints = {
+            STUCK,
+            NEVER})
     static final class WaitsForAll extends Base {
         @Override int needed() {
             return 3;
         }
     }
 
-    @Mutant(value = "names the next server at once", fails = "keeps")
+    @Mutant(value = "promotes the next server immediately", fails = "keeps", hints = {
+            LOST,
+            "Call fence(…) for both of the other servers first. Their answers say which log is more up to date."})
     static final class NoFence extends Base {
         @Override protected void look() {
             if (now().minus(heard).compareTo(PATIENCE) <= 0) return;
@@ -82,45 +93,135 @@ final class FailoverMutants {
         }
     }
 
-    @Mutant(value = "names the first that answers", fails = "keeps")
+    @Mutant(value = "promotes the first server that answers", fails = "keeps", hints = {
+            LOST,
+            BOTH})
     static final class FirstAnswer extends Base {
         @Override int needed() {
             return 1;
         }
     }
 
-    @Mutant(value = "names the server with the shorter log", fails = "keeps")
+    @Mutant(value = "promotes the server with the shorter log", fails = "keeps", hints = {
+            LOST,
+            "Promote the server whose end is the greatest."})
     static final class Shorter extends Base {
         @Override NodeId best() {
             return ends.keySet().stream().reduce((a, b) -> ends.get(b) < ends.get(a) ? b : a).orElseThrow();
         }
     }
 
-    @Mutant(value = "counts answers for an earlier epoch", fails = "keeps")
+    @Mutant(value = "keeps the answers of the last failover", fails = "keeps", hints = {
+            LOST,
+            "Logs grow between failovers. Start each failover with no answers."})
     static final class OldAnswers extends Base {
         @Override void forget() {}
     }
 
-    @Mutant(value = "reacts to a sign of life that is late", fails = "stays")
+    @Mutant(value = "does not wait for all of PATIENCE", fails = "stays", hints = {
+            NEEDLESS,
+            "Begin a failover only if more than PATIENCE has passed since the primary's last heartbeat."})
     static final class Nervous extends Base {
         @Override Duration patience() {
-            return Duration.ofMillis(110);
+            return Duration.ofMillis(240);
         }
     }
 
-    @Mutant(value = "names each primary for the same epoch", fails = "one")
+    @Mutant(value = "promotes each primary for the same epoch", fails = "one", hints = {
+            TWO,
+            "Increase the epoch each time a failover begins."})
     static final class SameEpoch extends Base {
         @Override protected void look() {
-            epoch = 1;
+            if (!fencing) epoch = 1;
             super.look();
-            epoch = 2;
         }
     }
 
-    @Mutant(value = "watches the first primary only", fails = "again")
+    @Mutant(value = "watches the first primary only", fails = "again", hints = {
+            "The first failover worked. Which of your fields are not ready for the next one?",
+            "After promote(…), watch the new primary, and fence the other two if it falls silent. One of them is the old primary."})
     static final class Once extends Base {
         @Override protected void look() {
             if (epoch == 1 || fencing || primary.equals(servers().getFirst())) super.look();
+        }
+    }
+
+    @Mutant(value = "takes any heartbeat for the primary's", fails = "takesOver", hints = {
+            STUCK,
+            NEVER})
+    static final class HearsAnyone extends Base {
+        @Override protected void alive(NodeId server) {
+            heard = now();
+        }
+    }
+
+    @Mutant(value = "waits for twice PATIENCE", fails = "takesOver", hints = {
+            STUCK,
+            "Begin as soon as the silence is longer than PATIENCE, and finish even if the old primary is heard again."})
+    static final class TooPatient extends Base {
+        @Override Duration patience() {
+            return PATIENCE.multipliedBy(2);
+        }
+    }
+
+    @Mutant(value = "gives up a failover when the old primary is heard again", fails = "takesOver", hints = {
+            STUCK,
+            "Begin as soon as the silence is longer than PATIENCE, and finish even if the old primary is heard again."})
+    static final class GivesUp extends Base {
+        @Override protected void alive(NodeId server) {
+            super.alive(server);
+            if (server.equals(primary)) fencing = false;
+        }
+    }
+
+    @Mutant(value = "sends each fence once", fails = "takesOver", hints = {
+            STUCK,
+            "A fence or its answer can be lost. Call fence(…) again in each look() until both servers have answered."})
+    static final class AsksOnce extends Base {
+        @Override protected void look() {
+            if (!fencing) super.look();
+        }
+    }
+
+    @Mutant(value = "makes do with one answer after three seconds", fails = "keeps", hints = {
+            LOST,
+            BOTH})
+    static final class SettlesForOne extends Base {
+        @Override int needed() {
+            return now().minus(heard).toSeconds() >= 3 ? 1 : 2;
+        }
+    }
+
+    @Mutant(value = "counts a late answer for an earlier epoch", fails = "keeps", hints = {
+            LOST,
+            "An answer from an earlier failover can arrive late. Count only answers for the epoch that you are fencing for."})
+    static final class LateAnswers extends Base {
+        @Override protected void fenced(NodeId server, int of, int end) {
+            super.fenced(server, epoch, end);
+        }
+    }
+
+    @Mutant(value = "counts the old primary's silence against the new one", fails = "stays", hints = {
+            NEEDLESS,
+            "When you promote a server, start measuring the silence again."})
+    static final class NoFreshStart extends Base {
+        @Override void name(NodeId next) {
+            Duration before = heard;
+            super.name(next);
+            heard = before;
+        }
+    }
+
+    @Mutant(value = "promotes again when a further answer is as good as the best", fails = "one", hints = {
+            TWO,
+            "Each fence is answered, so answers still arrive after the promotion. Ignore them."})
+    static final class PromotesAgain extends Base {
+        int greatest;
+
+        @Override protected void fenced(NodeId server, int of, int end) {
+            if (!fencing && of == epoch && end >= greatest) name(server);
+            greatest = Math.max(greatest, end);
+            super.fenced(server, of, end);
         }
     }
 }
