@@ -172,15 +172,14 @@ reveal("Two clients add one, ten times each. The smallest possible number?",
 //
 // Here is the same story as a picture, a *space-time diagram*, with two additions each. Time runs from left to right, each line is a
 // node, each arrow a message. **Drag the slider, or click into the picture and use the arrow keys**, to step through the run, forwards
-// and back. Below the picture you see the state of every node at that instant. (Lesson 15 explains the shades that mark *past*, *future*
-// and *elsewhere*.)
+// and back. Below the picture you see the state of every node at that instant.
 
 // %%
 var small = cluster(1, Store::new)
         .with(1, () -> new Sleepy(2, 2, ms(1)))
         .with(1, () -> new Sleepy(2, 1, ms(4)))
         .names("store", "Ann", "Bob").latency(constant(ms(1))).run();
-small.spaceTime().title("Four additions, and the number is 2: each late write puts back an old count")
+small.spaceTime().simple().title("Four additions, and the number is 2: each late write puts back an old count")
 
 // %% [markdown]
 // ## 5 · Not a sample: every order there is
@@ -436,7 +435,7 @@ cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").run()
         .spaceTime().title("Ann alone: count the arrows")
 
 // %% [markdown]
-// An exercise looks like this: a class with a gap. Put your code in place of the line that throws an exception, run the cell, then run the check below it. Run
+// An exercise looks like this: a class with a gap. Put your code in place of the line that throws an exception, run it, then run the check. Run
 // the check before you have written anything, too: seeing it fail is part of the exercise.
 
 // %%

@@ -22,7 +22,7 @@
 //
 // | you type | what happens |
 // |---|---|
-// | `./course lab` | sets up what is missing (about two minutes, the first time), then opens JupyterLab |
+// | `./course lab` | sets up what is missing (only the first time), then opens JupyterLab |
 // | `./course doctor` | checks your machine and tells you what to do if something is wrong |
 // | `./course help` | lists the rest |
 //
@@ -380,7 +380,7 @@ claims
 //
 // `members` lists all replicas, `reachable` those that have just replied, this one included. There may be three replicas, or four, or seven; one may be down for good. In Java the three kinds are `Op.READ`, `Op.WRITE` and `Op.BROWSE`.
 //
-// Every replica asks your class, in networks that are partitioned at times you do not know. Replace the line that throws with your code, run the cell, then run the check below it. Run the check before you have written anything, too: seeing it fail is part of the exercise.
+// Every replica asks your class, in networks that are partitioned at times you do not know. Replace the line that throws with your code, run it, then run the check. Run the check before you have written anything, too: seeing it fail is part of the exercise.
 
 // %%
 class MyPolicy implements Policy {

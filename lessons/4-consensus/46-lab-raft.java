@@ -147,7 +147,7 @@ predict(missing, "", "more than one vote a server and term", "a heartbeat every 
 // `disk().sync()` and `disk().read(key, otherwise)`; a disk cannot store `null`, but there is `disk().delete(key)`.
 //
 // These times suit the checks: a server that does not hear from a leader waits 150 to 300 ms, and a leader sends heartbeats about every 50 ms. One server’s clock may run twice as fast. Messages mostly take
-// 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. What they contain is up to you: use records, with `List.copyOf(…)` for lists. `Plausible` shows the form: a `switch` with a `case` for each
+// 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. What they contain is up to you: use records, with `List.copyOf(…)` for lists. The usual form is a `switch` with a `case` for each
 // message and timer.
 //
 // The checks use three, four or five servers. From part C on, a server may crash between any two lines of your code. The checks measure the rules of the paper, and this:

@@ -124,7 +124,7 @@ reveal(question, "as often: in " + naive + " and " + remembering + " of 200 runs
 //
 // Write the store. `Naive` shows which methods you can override; copy from it what you like.
 //
-// Your store is built on our Raft, or on yours: put `MyRaft` from lab 46 into a cell above, and write `extends MyRaft`. Parts A and B of this lab need parts A to C of lab 46, and part C
+// Your store is built on our Raft, or on yours: copy `MyRaft` from lab 46 in front of your class, and write `extends MyRaft`. Parts A and B of this lab need parts A to C of lab 46, and part C
 // needs part D. If a check fails and you wonder which of your classes is wrong, run it once on our Raft. If your Raft has a message called `Append`, too, write `Calls.Append` for the
 // client's.
 //

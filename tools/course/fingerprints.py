@@ -7,6 +7,7 @@ eighth of all is run whatever the digest says, another eighth with each commit, 
 believes none.
 """
 
+import json
 import re
 import subprocess
 from collections.abc import Iterable
@@ -139,10 +140,16 @@ def of_topic(word: str) -> Proof:
     code = reach.classes(reach.MAIN, reach.TESTS)
     own = {name for name in code if reach.topic(name) == word}
     identities = {identity for identity, name in reach.exercises(code).items() if name in own}
-    answers = [SOLUTIONS / identity / f"{identity}.ipynb" for identity in sorted(identities)]
+    answers = "".join(code_of(SOLUTIONS / identity / f"{identity}.ipynb") for identity in sorted(identities))
     beside = [f for kind in ("algo", "exercise") for f in (LIBRARY / "src/test/resources/distsys" / kind / word).rglob("*") if f.is_file()]
-    files = [f for f in answers + beside + mistakes(identities) if f.exists()]
-    return Proof(reach.fingerprint(code, reach.closure(code, own), files), reach.fingerprint(code, own, files))
+    files = [f for f in beside + mistakes(identities) if f.exists()]
+    return Proof(reach.fingerprint(code, reach.closure(code, own), answers, files), reach.fingerprint(code, own, answers, files))
+
+
+def code_of(notebook: Path) -> str:
+    """Its code cells: rewording an exercise does not change what its tests find."""
+    cells = json.loads(notebook.read_text(encoding="utf-8"))["cells"] if notebook.exists() else []
+    return json.dumps([cell["source"] for cell in cells if cell["cell_type"] == "code"])
 
 
 def strays() -> list[str]:

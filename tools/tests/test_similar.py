@@ -24,7 +24,8 @@ ANN = """class LamportClock implements LogicalClock {
     }
 }"""
 TEXTS = {"class/0001": ANN, "class/0002": ANN.replace("next", "n"), "class/0003": "class LamportClock {", "class/0004": ANN,
-         "class/0005": ANN, "class/0006": ANN, "public/lesson": ANN, "given": "class LamportClock implements LogicalClock {\n    long time = 0;\n}"}
+         "class/0005": ANN, "class/0006": ANN, "public/lesson": ANN,
+         "given": "class LamportClock implements LogicalClock {\n    long time = 0;\n}"}
 INDEX = {"layout": "STUDENT/ASSIGNMENT", "unread": {"eve.pdf": "it is no notebook"}, "incomplete": False,
          "exercises": {ID: {"class/0001": {"student": "ann", "place": "ann/a.ipynb"},
                             "class/0002": {"student": "<b>Zoë", "place": "zoe/a.ipynb"},

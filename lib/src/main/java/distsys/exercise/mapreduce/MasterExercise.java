@@ -142,7 +142,7 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "A task that has been running for a minute is given to another worker", mutant = "Patient"),
             @Rule(value = "Not before a minute has passed", mutant = "Impatient"),
             @Rule(value = "Nor much later, if a worker is free", mutant = "Hesitant"),
-            @Rule(value = "The minute begins anew with each task", mutant = "OnceLateAlwaysLate"),
+            @Rule(value = "The minute starts again with each task", mutant = "OnceLateAlwaysLate"),
             @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")})
     @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {

@@ -19,7 +19,8 @@ final class Walls {
 
     /** For the terminal and the class page. */
     static final String MISSING = "This system cannot isolate submissions. They can read and change every file that you can, including "
-            + "other hand-ins and the gradebook, and they can use the network. Grade in a container: docs/instructors.md, “In a container”.";
+            + "other hand-ins and the gradebook, and they can use the network. Grade in a container: docs/instructors.md, "
+            + "“In a container”.";
 
     private static final List<String> UNSHARE = List.of("unshare", "--user", "--map-root-user", "--mount", "--net", "--pid", "--ipc",
             "--fork", "--kill-child");

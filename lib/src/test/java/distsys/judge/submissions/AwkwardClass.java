@@ -27,7 +27,8 @@ final class AwkwardClass {
     static void ordinary(Path in, int students) throws IOException {
         for (int i = 0; i < students; i++) {
             String code = source("/* " + SECRET + " " + i + " */");
-            write(in, "student" + i + "/" + CLOCK + "/LamportClock.java", i % 3 == 0 ? code.replace("Math.max(time, stamp)", "time") : code);
+            write(in, "student" + i + "/" + CLOCK + "/LamportClock.java",
+                    i % 3 == 0 ? code.replace("Math.max(time, stamp)", "time") : code);
         }
     }
 
