@@ -169,9 +169,11 @@ async function learner(page, server) {
 /** A beginner's first diagram. */
 async function simple(page, output) {
   await check('the first diagram has a slider, and no filters or legend', async () => {
-    await output.locator('input[type=range]').fill('12');
+    await output.locator('input[type=range]').evaluate((slider) => { // without taking the focus, which Shift-Enter needs
+      slider.value = 12;
+      slider.dispatchEvent(new Event('input'));
+    });
     await page.screenshot({ path: join(screens, 'first-diagram.png') });
-    await page.locator('.jp-Notebook .jp-Cell.jp-mod-active').focus();
     demand((await output.locator('select, .ds-key, .ds-zoom').count()) === 0, 'it has more than a slider');
   });
 }
@@ -192,6 +194,7 @@ async function read(page, server) {
       const isShown = async () => (await active.boundingBox())?.height > 0 && !(await active.evaluate((node) => node.classList.contains('lm-mod-hidden')));
       if (await until(isShown, 3000, 'the section opens').then(() => true, () => false)) seen.add(index);
       await page.keyboard.press('Shift+Enter');
+      await until(async () => Number(await active.getAttribute('data-windowed-list-index')) > index, 60_000, `cell ${index + 1} is selected`);
       if (cell.cell_type !== 'code') continue;
       await until(async () => (await page.locator(`[data-windowed-list-index="${index}"] .jp-InputPrompt`).textContent()) !== '[*]:', 60_000, `cell ${index} ends`);
       await page.waitForTimeout(300);

@@ -310,7 +310,7 @@ class Errors(KernelCase):
         self.assertEqual(self.cell("1 + 1").value, "2")
 
     def test_exit_is_refused_with_a_sentence(self) -> None:
-        self.assertIn("System.exit(3) would end the notebook's kernel", self.cell("System.exit(3);").error)
+        self.assertIn("System.exit(3) would end the JVM", self.cell("System.exit(3);").error)
 
     def test_an_unknown_magic(self) -> None:
         self.assertEqual(self.cell("%%nosuch\n1").error, "Undefined cell magic 'nosuch'")
