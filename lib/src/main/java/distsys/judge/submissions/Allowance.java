@@ -15,7 +15,7 @@ final class Allowance implements AutoCloseable {
     /** How the note begins that says why a submission was ended. */
     static final String ENDED = "ended by the grader: it ";
 
-    /** Bytes of one simulated run; those of the reference answers have less than a tenth of that. */
+    /** Bytes of one simulated run: over 3 KB for each of the 20,000 events that a run usually may have. */
     private static final long RUN = 64_000_000;
     /** The heap is looked at whenever a submission has sent this many more bytes. */
     private static final long LOOK = 4_000_000;

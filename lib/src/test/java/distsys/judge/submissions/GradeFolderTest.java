@@ -54,7 +54,9 @@ class GradeFolderTest {
         t.put("thread", e(0, "starts a thread", IMPORTS, clock("LamportClock() { new Thread(() -> { while (true) { } }).start(); }", TICK, RECEIVE), GRADE));
         t.put("static-state", e(3, "is static: all nodes and all runs share it", IMPORTS, clock("static long all;", "return ++all;", "return ++all;"), GRADE));
         t.put("sleeps", e(0, "tick() sleeps (Thread.sleep)", IMPORTS, clock("", "try { Thread.sleep(Long.MAX_VALUE); } catch (InterruptedException e) { } return ++time;", RECEIVE), GRADE));
-        t.put("sleeps-for-ever", e(0, "took more than 10,000,000 steps", IMPORTS, clock("", "while (true) { try { TimeUnit.SECONDS.sleep(1); } catch (Throwable t) { } }", RECEIVE), GRADE));
+        // The inner loop uses up the steps: ten million refused sleeps would take a slow machine longer than a call may last.
+        t.put("sleeps-for-ever", e(0, "took more than 10,000,000 steps", IMPORTS, clock("",
+                "while (true) { try { TimeUnit.SECONDS.sleep(1); } catch (Throwable t) { } for (int i = 0; i < 100; i++) { } }", RECEIVE), GRADE));
         t.put("other-result", e(0, "tick must return long, yours returns Set<Long>", IMPORTS, clock("", TICK, RECEIVE).replace("public long tick()", "public Set<Long> tick()"), GRADE));
         t.put("prints-a-million-lines", e(10, "", IMPORTS, "for (int i = 0; i < 1_000_000; i++) System.out.println(10);", RIGHT, GRADE));
         t.put("prints-in-each-call", e(0, "does far too much", IMPORTS, clock("", "for (int i = 0; i < 1_000_000; i++) System.out.println(10); return ++time;", RECEIVE), GRADE));
