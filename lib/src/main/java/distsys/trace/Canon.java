@@ -62,9 +62,9 @@ public final class Canon {
         }
     };
 
-    private final StringBuilder out = new StringBuilder();
+    private final StringBuilder out = new StringBuilder(96);
     /** The values around the one that is being written: {@code depth} of them. */
-    private final Object[] open = new Object[MAX_DEPTH + 1];
+    private Object[] open = new Object[8];
 
     private Canon() {}
 
@@ -134,8 +134,11 @@ public final class Canon {
 
     private void put(Object value, int depth) {
         if (depth > MAX_DEPTH) throw new IllegalArgumentException("a message or field is nested more than " + MAX_DEPTH + " deep");
+        if (depth == open.length) open = Arrays.copyOf(open, MAX_DEPTH + 1);
         switch (value) {
             case null -> out.append("null");
+            case Integer n -> out.append(n.intValue());         // the two most common, without a string in between
+            case Long n -> out.append(n.longValue());
             case String s -> quote(s);
             case Character c -> quote(c.toString());
             case Number n -> out.append(n);

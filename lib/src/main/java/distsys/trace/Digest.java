@@ -24,7 +24,7 @@ public final class Digest {
 
     /** Takes in one event. Nodes go by index, -1 where there is none; {@code payload} is the message itself. */
     public void add(long time, Kind kind, int node, int from, int to, Object payload) {
-        add(time, kind, node, from, to, payload == null ? 0 : type(payload.getClass()), payload);
+        add(time, kind, node, from, to, payload == null ? 0 : type(payload.getClass()), payload, null);
     }
 
     /** What an event takes in for the class of its payload. */
@@ -32,10 +32,15 @@ public final class Digest {
         return TYPE.get(payload);
     }
 
-    /** The same for a caller that remembers the {@link #type} of the payload; 0 if there is none. */
-    public void add(long time, Kind kind, int node, int from, int to, long type, Object payload) {
+    /**
+     * The same for a caller that knows more.
+     *
+     * @param type    the payload's {@link #type}; 0 if there is no payload
+     * @param written the payload's canonical text as it is now, or null if the caller doesn't have it
+     */
+    public void add(long time, Kind kind, int node, int from, int to, long type, Object payload, String written) {
         long where = (kind.ordinal() * 31L + node) * 0x1_0000_0001L + from * 0x9E37_79B9L + to;
-        long what = strict && payload != null ? type + text(Canon.text(payload)) : type;
+        long what = strict && payload != null ? type + text(written == null ? Canon.text(payload) : written) : type;
         // Multiply and rotate after each word: the order of the events counts, not only their set.
         state = Long.rotateLeft((state ^ Keyed.mix(time + where * 0xD6E8FEB86659FD93L)) * 0x9FB21C651E98DF25L + what, 29);
     }

@@ -33,8 +33,11 @@ public final class Times {
     /** Like {@link #text(long)} with every digit: different times have different texts. */
     public static String exact(long nanos) {
         long unit = Math.abs(nanos) >= SECOND ? SECOND : MILLI;
-        var value = new BigDecimal(nanos).divide(new BigDecimal(unit)).stripTrailingZeros();
-        return value.toPlainString() + (unit == SECOND ? " s" : " ms");
+        var text = new StringBuilder(nanos < 0 ? "-" : "").append(Math.abs(nanos / unit));
+        long rest = Math.abs(nanos % unit);
+        if (rest > 0) text.append('.');
+        for (long digit = unit / 10; rest > 0; rest %= digit, digit /= 10) text.append(rest / digit);
+        return text.append(unit == SECOND ? " s" : " ms").toString();
     }
 
     /** Reads what {@link #exact} or {@link #text(long)} wrote, in nanoseconds. */

@@ -77,6 +77,12 @@ class CanonTest {
         assertEquals(a, Times.parse(Times.exact(a)));
     }
 
+    @Test @DisplayName("of a time has every digit, and no needless one")
+    void exactTimes() {
+        assertEquals("[0 ms, 0.000001 ms, -0.5 ms, 999.999999 ms, 1 s, 10 s, -1.05 s]", Canon.text(java.util.stream.LongStream.of(
+                0, 1, -500_000, 999_999_999, 1_000_000_000, 10_000_000_000L, -1_050_000_000).mapToObj(Duration::ofNanos).toList()));
+    }
+
     @Test @DisplayName("of a list that contains itself is finite")
     void cycles() {
         var list = new ArrayList<Object>();

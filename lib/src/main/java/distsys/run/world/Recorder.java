@@ -9,6 +9,7 @@ import distsys.trace.ClockStretch;
 import distsys.trace.Digest;
 import distsys.trace.Event;
 import distsys.trace.FieldReader;
+import distsys.trace.Immutable;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
@@ -53,12 +54,21 @@ public final class Recorder {
     /** The same for a caller that remembers the payload's {@link Digest#type}. */
     public long add(long time, Kind kind, int node, int from, int to, long cause, long type, Object payload, String text) {
         end = time;
-        digest.add(time, kind, node, from, to, type, payload);
+        digest.add(time, kind, node, from, to, type, payload, text != null && isCurrent(kind, payload) ? text : null);
         if (room > 0) {
             room--;
             events.add(new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text));
         }
         return seq++;
+    }
+
+    /** Whether the text from when the payload was sent or set still holds, so that a strict digest need not write it again. */
+    private boolean isCurrent(Kind kind, Object payload) {
+        return settings.strict() && switch (kind) {
+            case SEND, SET, LOG -> true;
+            case DELIVER, DROP -> !settings.changing() || Immutable.is(payload);       // the engine has compared it on arrival
+            default -> Immutable.is(payload);
+        };
     }
 
     /** When the last event happened, in nanoseconds; 0 if none did. */
