@@ -5,9 +5,10 @@ import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A verdict, with its reasons. Data only: two checks of the same class give equal reports.
@@ -105,10 +106,11 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
     /** What was run. */
     String ground() {
         if (findings.isEmpty()) return "";
-        var sizes = new ArrayList<String>();
-        scope.sizes().forEach(s -> sizes.add(s.toString()));
-        return scope.name() + " check, " + Plural.of(scope.runs(), "seed") + ", " + String.join(", ", sizes)
-                + (sizes.equals(List.of("1")) ? " node" : " nodes") + (later.isEmpty() ? "" : " · " + later);
+        var sizes = new TreeSet<>(scope.sizes());
+        scope.also().forEach(run -> sizes.add(run.size()));
+        // Size 1 stands for a check that has no cluster, or chooses its own.
+        String clusters = sizes.last() == 1 ? "" : sizes.stream().map(String::valueOf).collect(Collectors.joining(", ", ", ", " nodes"));
+        return scope.name() + " check, " + Plural.of(scope.runs(), "seed") + clusters + (later.isEmpty() ? "" : " · " + later);
     }
 
     /** How many properties hold. */

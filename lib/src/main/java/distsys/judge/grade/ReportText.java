@@ -1,5 +1,9 @@
 package distsys.judge.grade;
 
+import distsys.model.NodeId;
+import distsys.trace.Plural;
+import distsys.trace.Trace;
+
 /** The report in words: the verdict first, then the sentence, then the table. */
 final class ReportText {
 
@@ -49,6 +53,13 @@ final class ReportText {
     }
 
     static String shortest(Finding f) {
-        return f.trace() == null ? "" : (f.detail().contains("\n") ? "\n" : " ") + "Shortest run: " + f.trace().total() + " events, " + (f.seed() == 0 ? "found by trying every order" : "seed " + f.seed()) + ".";
+        Trace run = f.trace();
+        if (run == null) return "";
+        // The check's own clients have other names.
+        long nodes = run.nodes().stream().filter(node -> node.equals(NodeId.of(node.index()))).count();
+        String origin = f.seed() != 0 ? "seed " + f.seed()
+                : run.settings().containsKey(Trace.EXPLORED) ? "found by trying every order" : "a case that needs no seed";
+        return (f.detail().contains("\n") ? "\n" : " ") + "Shortest run: " + Plural.of(run.total(), "event")
+                + (nodes > 1 ? " on " + nodes + " nodes, " : ", ") + origin + ".";
     }
 }

@@ -3,7 +3,7 @@ package distsys.judge.grade;
 /**
  * What a run is made from: equal ones are equal runs of the same answer.
  *
- * @param seed   of its draws; 0 stands for every order of events of a small system
+ * @param seed   of its draws; 0 stands for the cases that need no seed: {@link Trials#andOnce}
  * @param size   of its cluster
  * @param length the most that each node is asked to do
  */

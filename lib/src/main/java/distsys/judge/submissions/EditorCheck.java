@@ -77,7 +77,7 @@ public final class EditorCheck {
 
     private static void again(String exercise, Class<?> answer, JsonNode told) {
         var run = new Told(told.path("seed").asLong(), told.path("size").asInt(), told.path("length").asInt());
-        String what = run.seed() == 0 ? "every order is made once more; the last one fails."
+        String what = run.seed() == 0 ? "the cases that need no seed are run once more; the last one fails."
                 : "the run of seed " + run.seed() + " is made once more.";
         System.out.println("\nFor the debugger " + what + " A breakpoint in " + answer.getSimpleName() + " stops there.");
         Grader.again(Exercises.named(exercise), answer, told.path("property").asText(), run);

@@ -232,7 +232,7 @@ class GraderTest {
             List<String> lines = report.text().lines().toList();
             assertEquals("15 · the Lamport clock — 3 of 10 points", lines.get(0));
             assertTrue(lines.get(3).startsWith("The clock did not move forward. "), report::text);
-            assertTrue(lines.get(3).matches(".*Shortest run: \\d+ events, seed \\d+\\."), report::text);
+            assertTrue(lines.get(3).matches(".*Shortest run: \\d+ events on 2 nodes, seed \\d+\\."), report::text);
             assertTrue(report.text().contains("expected more than 1, got 1"), report::text);
             assertEquals(report.trace().events().getLast().seq(), report.failure().marked().getLast());
             assertTrue(report.trace().total() <= 12, "a short run is found: " + report.trace().total() + " events");
