@@ -1,19 +1,18 @@
 package distsys.judge.submissions;
 
+import distsys.trace.Plural;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * What one submission may use in all of its processes together: the time that the grader waits for it, whether it computes or not, and
  * the grader's memory, which holds what its nodes send and log. Safe for several threads.
  */
 final class Allowance implements AutoCloseable {
-
-    /** How the note begins that says why a submission was ended. */
-    static final String ENDED = "ended by the grader: it ";
 
     /** Bytes of one simulated run: over 3 KB for each of the 20,000 events that a run usually may have. */
     private static final long RUN = 64_000_000;
@@ -24,19 +23,22 @@ final class Allowance implements AutoCloseable {
     private static final Set<Allowance> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final Duration whole;
-    private final AtomicLong waited = new AtomicLong(), bytes = new AtomicLong();
-    private long runBegan;
+    private final BooleanSupplier heapIsFull;
+    private final AtomicLong waited = new AtomicLong();
+    private long bytes, runBegan;
+    /** The most bytes of any one run. */
+    private volatile long peak;
     private volatile String spent = "";
 
     /** @param whole the time that the submission has */
     Allowance(Duration whole) {
-        this.whole = whole;
-        RUNNING.add(this);
+        this(whole, Allowance::isHeapFull);
     }
 
-    /** The words after "it" for a submission that has used up this much time. */
-    static String overdue(Duration whole) {
-        return "used up its budget of " + whole.toSeconds() + " seconds";
+    Allowance(Duration whole, BooleanSupplier heapIsFull) {
+        this.whole = whole;
+        this.heapIsFull = heapIsFull;
+        RUNNING.add(this);
     }
 
     /** Why the submission is not to be asked anything more, as the words after "it"; empty while it is within its limits. */
@@ -45,19 +47,21 @@ final class Allowance implements AutoCloseable {
     }
 
     void waited(long nanos) {
-        if (waited.addAndGet(nanos) > whole.toNanos()) end(overdue(whole));
+        if (waited.addAndGet(nanos) > whole.toNanos()) end("used up its budget of " + Plural.of(whole.toSeconds(), "second"));
     }
 
     /** A simulated run begins. Only the thread that grades calls this and {@link #received}. */
     void beginRun() {
-        runBegan = bytes.get();
+        runBegan = bytes;
     }
 
     void received(int count) {
-        long now = bytes.addAndGet(count);
-        if (now - runBegan > RUN) end("sent, logged or wrote more than " + RUN / 1_000_000 + " MB in one run");
-        if (now / LOOK == (now - count) / LOOK || !isHeapFull()) return;
-        RUNNING.stream().max(Comparator.comparingLong(one -> one.bytes.get())).orElse(this)
+        bytes += count;
+        peak = Math.max(peak, bytes - runBegan);
+        if (peak > RUN) end("sent, logged or wrote more than " + RUN / 1_000_000 + " MB in one run");
+        if (bytes / LOOK == (bytes - count) / LOOK || !heapIsFull.getAsBoolean()) return;
+        // By the run, not in total: a right answer to a long check sends a lot, too, but in small runs.
+        RUNNING.stream().max(Comparator.comparingLong(one -> one.peak)).orElse(this)
                 .end("sent, logged or wrote more than the grader's memory holds");
     }
 

@@ -1,7 +1,6 @@
 package distsys.judge.submissions;
 
 import distsys.judge.grade.Exercise;
-import distsys.judge.grade.Exercises;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.LocalSubject;
 import distsys.model.Context;
@@ -214,7 +213,7 @@ public final class Child {
 
     /** Loads and runs what the {@link Compiler} sends, until the class is there. @return false if the line was closed before */
     private boolean define() throws IOException {
-        exercise = Exercises.named(wire.string());
+        exercise = exercise(wire.string());
         var hand = new Hand();
         for (int order = wire.in().read(); order != DEFINED; order = wire.in().read()) {
             if (order < 0) return false;
@@ -231,6 +230,15 @@ public final class Child {
             return null;
         });
         return true;
+    }
+
+    /** By the name of its class: to find it by its id, each submission's process would have to load all exercises. */
+    private static Exercise exercise(String type) throws IOException {
+        try {
+            return Class.forName(type).asSubclass(Exercise.class).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("no exercise " + type, e);
+        }
     }
 
     static boolean hasTaken() {

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 public final class GradeFolder {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ENDED = "ended by the grader: it ";
     private static final int NOT_ALL = 1, WRONG_USE = 64, OUR_FAULT = 70;
     /** Writing the pages that follow the run takes one part of the time in so many. */
     private static final int PARTS = 20;
@@ -132,7 +133,7 @@ public final class GradeFolder {
         results.put(task, result.brief());
         say(++done + "/" + all + "  " + result.student() + "  " + result.exercise() + "  "
                 + (result.verdict() == Verdict.FAULT ? "grader fault" : result.points() + "/" + result.outOf())
-                + (result.ended().isEmpty() ? "" : "  " + Allowance.ENDED + result.ended()));
+                + (result.ended().isEmpty() ? "" : "  " + ENDED + result.ended()));
         follow(all);
     }
 
@@ -223,17 +224,20 @@ public final class GradeFolder {
         Result result;
         try {
             result = graded(task, key);
-        } catch (RuntimeException | Error ours) {
+        } catch (IOException | RuntimeException | Error ours) {
             result = Result.fault(key, task, ours);                 // the others are graded all the same
         }
         store.write(task, result);
         return result;
     }
 
-    /** A submission that ran out of time is graded again if the budget is another one now. */
     private boolean isGood(Result kept, String key) {
-        return Store.isGood(kept, key)
-                && (!kept.ended().contains("budget") || kept.ended().equals(Allowance.overdue(order.patience().whole())));
+        return Store.isGood(kept, key) || Store.isGood(kept, withBudget(key));
+    }
+
+    /** The key of a submission that had to be ended: with another budget, it is graded again. */
+    private String withBudget(String key) {
+        return Store.digest(key + "|" + order.patience().whole());
     }
 
     private String key(Task task) throws IOException {
@@ -255,7 +259,9 @@ public final class GradeFolder {
             var notes = new ArrayList<>(subject.notes());
             OwnAnswers own = report.problem().isEmpty() ? OwnAnswers.of(exercise, task.submission().work(), subject, names(task)) : null;
             if (own != null) notes.add(own.note());
-            return Result.of(key, Store.work(task), task.student(), exercise, report, notes);
+            String ended = subject.whyEnded();
+            if (!ended.isEmpty()) notes.add(ENDED + ended);
+            return Result.of(ended.isEmpty() ? key : withBudget(key), Store.work(task), task.student(), exercise, report, notes, ended);
         } finally {
             subject.end();
         }

@@ -87,7 +87,7 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
                 case "--out" -> out = Path.of(value);
                 case "--cohort" -> cohort = value;
                 case "--parallel" -> parallel = Math.clamp(number(word, value), 1, 16);
-                case "--budget" -> patience = patience.withWhole(Duration.ofSeconds(Math.max(1, number(word, value))));
+                case "--budget" -> patience = patience.withWhole(budget(value));
                 case "--exercise" -> asked.add(Exercises.named(value).id());
                 case "--layout" -> layout = layout(value);
                 case "--share" -> share = Share.of(value);
@@ -118,6 +118,12 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
     private static int number(String option, String value) {
         if (!value.matches("\\d{1,6}")) throw new IllegalArgumentException("grade: " + option + " is a whole number, not " + value + ".");
         return Integer.parseInt(value);
+    }
+
+    private static Duration budget(String value) {
+        int seconds = number("--budget", value);
+        if (seconds == 0) throw new IllegalArgumentException("grade: --budget is at least 1 second; every submission has a limit.");
+        return Duration.ofSeconds(seconds);
     }
 
     private static Instant time(String value) {

@@ -62,8 +62,9 @@ final class RemoteSubject<T> implements Subject<T> {
 
     /** Starts a process; {@link #define} must follow, and {@link #end} at last. */
     static RemoteSubject<?> start(Exercise exercise, String name, Work work, Apart.Patience patience) throws IOException {
+        Apart process = Apart.start(Child.class);       // first: if it fails, there is nothing to end
         var subject = new RemoteSubject<>(exercise, exercise.type(), name, work, patience);
-        subject.begin(Apart.start(Child.class));
+        subject.begin(process);
         return subject;
     }
 
@@ -79,7 +80,7 @@ final class RemoteSubject<T> implements Subject<T> {
     RemoteSubject<T> define() {
         Compiler.Compiled compiled;
         try {
-            wire.string(exercise.id());
+            wire.string(exercise.getClass().getName());
             compiled = Compiler.compile(exercise.id(), name, work, this::order, allowance);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);                     // a grader's fault, not the submission's
@@ -137,12 +138,14 @@ final class RemoteSubject<T> implements Subject<T> {
         }
     }
 
-    /** What an instructor should know about how the class was found, and why it was ended if it was. */
+    /** What an instructor should know about how the class was found. */
     List<String> notes() {
-        var all = new ArrayList<>(notes);
-        if (!allowance.spent().isEmpty()) all.add(Allowance.ENDED + allowance.spent());
-        else if (!cut.isEmpty()) all.add(Allowance.ENDED + "was in " + cut.replaceFirst("(?s)[:.] .*", ""));
-        return all;
+        return List.copyOf(notes);
+    }
+
+    /** Why it had to be ended, as the words after "it"; empty if it did not. */
+    String whyEnded() {
+        return !allowance.spent().isEmpty() || cut.isEmpty() ? allowance.spent() : "was in " + cut.replaceFirst("(?s)[:.] .*", "");
     }
 
     private interface Question {

@@ -19,14 +19,19 @@ import java.util.Map;
  * @param failing the properties that do not hold, by name
  * @param parts   what was earned for each property; null in results of the first version
  * @param page    the report as HTML; empty where it is left in its file
+ * @param ended   why the grader ended it, as the words after "it"; empty if it did not, and in results of earlier versions
  */
 public record Result(String key, String work, String student, String exercise, String title, Verdict verdict, int points, int outOf,
-                     String why, List<String> notes, List<String> failing, List<Part> parts, String page) {
+                     String why, List<String> notes, List<String> failing, List<Part> parts, String page, String ended) {
+
+    public Result {
+        if (ended == null) ended = "";
+    }
 
     /** One property. */
     public record Part(String sentence, int points, int outOf, String why) {}
 
-    static Result of(String key, String work, String student, Exercise exercise, Report report, List<String> notes) {
+    static Result of(String key, String work, String student, Exercise exercise, Report report, List<String> notes, String ended) {
         var failing = new ArrayList<String>();
         for (Finding f : report.findings()) if (f.verdict() == Verdict.FAIL && report.problem().isEmpty()) failing.add(f.sentence());
         Finding first = report.failure();
@@ -34,24 +39,18 @@ public record Result(String key, String work, String student, String exercise, S
         List<Part> parts = report.findings().stream()
                 .map(f -> new Part(f.sentence(), f.earned(), f.points(), f.verdict() == Verdict.PASS ? "" : f.headline())).toList();
         return new Result(key, work, student, exercise.id(), exercise.title(), report.verdict(), report.points(), report.outOf(), why,
-                List.copyOf(notes), failing, parts, report.html());
+                List.copyOf(notes), failing, parts, report.html(), ended);
     }
 
     /** No mark: the grader failed outside of the checks. */
     static Result fault(String key, Task task, Throwable ours) {
         return new Result(key, Store.work(task), task.student(), task.exercise().id(), task.exercise().title(), Verdict.FAULT, 0, 0,
-                "The grader failed; this is our mistake and no mark: " + ours, List.of(), List.of(), List.of(), "");
-    }
-
-    /** Why the grader ended it, as the words after "it"; empty if it did not. */
-    String ended() {
-        return notes.stream().filter(note -> note.startsWith(Allowance.ENDED)).map(note -> note.substring(Allowance.ENDED.length()))
-                .findFirst().orElse("");
+                "The grader failed; this is our mistake and no mark: " + ours, List.of(), List.of(), List.of(), "", "");
     }
 
     /** Without the report, which is longer than everything else together. */
     Result brief() {
-        return new Result(key, work, student, exercise, title, verdict, points, outOf, why, notes, failing, parts, "");
+        return new Result(key, work, student, exercise, title, verdict, points, outOf, why, notes, failing, parts, "", ended);
     }
 
     /** A line for other programs. */

@@ -58,7 +58,8 @@ class MarksTest {
         var submission = new Submission(student, exercise, student, DUE.plus(daysLate, ChronoUnit.DAYS), work);
         var task = new Task(submission, Exercises.named(exercise), "X", student + exercise + daysLate);
         Verdict verdict = points == 10 ? Verdict.PASS : Verdict.FAIL;
-        return new Graded(task, new Result("", "", student, exercise, "", verdict, points, 10, "", List.of(), List.of(), List.of(), ""));
+        return new Graded(task, new Result("", "", student, exercise, "", verdict, points, 10, "", List.of(), List.of(), List.of(), "",
+                ""));
     }
 
     @Test @DisplayName("read times with and without a zone, as nbgrader writes them, too")

@@ -30,7 +30,7 @@ class PlatformsTest {
                 + exercise);
         graded.add(new Graded(task, new Result("", "", student, exercise, "", all ? Verdict.PASS : Verdict.FAIL, all ? 10 : 5, 10, "",
                 List.of(),
-                List.of(), List.of(), "")));
+                List.of(), List.of(), "", "")));
         return this;
     }
 

@@ -1,0 +1,34 @@
+package distsys.judge.submissions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A submission's allowance")
+class AllowanceTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @Test @DisplayName("when the heap is full, the submission with the largest run is ended, not the one with the most runs")
+    void heap() {
+        try (var large = new Allowance(HOUR, () -> false); var steady = new Allowance(HOUR, () -> true)) {
+            large.received(10_000_000);
+            for (int run = 0; run < 400; run++) {
+                steady.beginRun();
+                steady.received(100_000);
+            }
+            assertEquals("", steady.spent());
+            assertEquals("sent, logged or wrote more than the grader's memory holds", large.spent());
+        }
+    }
+
+    @Test @DisplayName("cannot be zero seconds, which an instructor might take for no limit")
+    void zero() {
+        var refused = assertThrows(IllegalArgumentException.class, () -> GradeOrder.of(".", "--budget", "0"));
+        assertTrue(refused.getMessage().contains("at least 1 second"), refused::getMessage);
+    }
+}
