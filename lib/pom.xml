@@ -66,8 +66,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>  <!-- a JVM for each core; test classes share no state -->
-          <argLine>-ea --add-opens java.base/java.util=ALL-UNNAMED -Djava.awt.headless=true -Xshare:auto</argLine>
+          <forkCount>2</forkCount>  <!-- a JVM for each core, so none is left for a concurrent collector; test classes share no state -->
+          <argLine>-ea --add-opens java.base/java.util=ALL-UNNAMED -Djava.awt.headless=true -Xshare:auto -XX:+UseSerialGC -Xmn400m</argLine>
         </configuration>
       </plugin>
       <plugin>

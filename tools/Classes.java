@@ -1,7 +1,9 @@
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFile.ConstantPoolSharingOption;
 import java.lang.classfile.ClassFile.DebugElementsOption;
 import java.lang.classfile.ClassFile.LineNumbersOption;
+import java.lang.classfile.ClassFile.StackMapsOption;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.constantpool.PoolEntry;
@@ -34,7 +36,9 @@ final class Classes {
     private Classes() throws NoSuchAlgorithmException {}
 
     public static void main(String[] folders) throws Exception {
-        ClassFile reader = ClassFile.of(DebugElementsOption.DROP_DEBUG, LineNumbersOption.DROP_LINE_NUMBERS);
+        // With a shared constant pool, methods are copied as they are, line numbers included: see ConstantPoolSharingOption.
+        ClassFile reader = ClassFile.of(DebugElementsOption.DROP_DEBUG, LineNumbersOption.DROP_LINE_NUMBERS,
+                ConstantPoolSharingOption.NEW_POOL, StackMapsOption.DROP_STACK_MAPS);
         for (String folder : folders) {
             var found = new TreeMap<String, Classes>();
             try (Stream<Path> files = Files.walk(Path.of(folder))) {

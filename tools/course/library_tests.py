@@ -16,6 +16,7 @@ from .steps import digest, write_atomically
 REPORTS = LIBRARY / "target" / "surefire-reports"
 CHOSEN = STATE / "tests.txt"
 PASSED = fingerprints.FOLDER / "tests.json"  # by test class: what it depended on when it last passed
+IN_ROTATION = "distsys/InRotation"  # the annotation on long tests
 
 
 @dataclass
@@ -45,7 +46,8 @@ def topics() -> list[str]:
 
 
 def plan(everything: bool) -> Plan:
-    """What leans on something that has changed since it was proven; for `everything` also what is no topic's, and topics in turn."""
+    """What leans on something that has changed since it was proven; for `everything` also what is no topic's, and in turn topics and
+    the long tests."""
     turn = fingerprints.turn(topics()) if everything else set()
     due, thorough = set(turn), set(turn)
     for word in topics():
@@ -55,8 +57,10 @@ def plan(everything: bool) -> Plan:
         if proven is None or proven != now:
             due.add(word)
     # A class's digest does not cover its topic's files, such as reference answers: those count as the topic's own.
-    chosen = [name for name in test_classes()
-              if reach.topic(name) in thorough or reach.topic(name) in due | {""} and (everything or not has_passed(name))]
+    long = {name for name in test_classes() if IN_ROTATION in reach.classes(reach.TESTS)[name].names}
+    resting = long - fingerprints.turn(long)
+    chosen = [name for name in test_classes() if reach.topic(name) in thorough
+              or reach.topic(name) in due | {""} and (everything and name not in resting or not has_passed(name))]
     return Plan(chosen, len(test_classes()) - len(chosen), thorough)
 
 

@@ -39,7 +39,10 @@ def read(lines: str) -> dict[str, Code]:
 @cache
 def classes(*folders: Path) -> dict[str, Code]:
     """Every class that was compiled into these folders, by name: distsys/run/Settings."""
-    listed = subprocess.run([jdk.find().java, LISTER, *folders], capture_output=True, text=True, env=without_java_options())
+    if len(folders) > 1:
+        return {name: code for folder in folders for name, code in classes(folder).items()}
+    listed = subprocess.run([jdk.find().java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", LISTER, *folders],
+                            capture_output=True, text=True, env=without_java_options())
     if listed.returncode:
         raise Failure(f"the compiled classes cannot be read: {(listed.stderr.strip() or 'no reason given').splitlines()[0]}")
     return read(listed.stdout)

@@ -3,7 +3,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from course import fingerprints, library_tests
+from course import fingerprints, library_tests, reach
 
 CLOCK, CHART = "distsys/exercise/clock/ClockGradersTest", "distsys/see/ChartTest"
 
@@ -40,6 +40,15 @@ class Remembering(unittest.TestCase):
         self.assertFalse(library_tests.has_passed(CLOCK))
         self.assertTrue(library_tests.has_passed(CHART))
         self.assertIsNone(fingerprints.load("topic-clock"))
+
+    def test_ci_runs_a_long_test_when_it_is_due_or_its_turn_has_come(self) -> None:
+        code = reach.read(f"{CLOCK}\t1\t\t\n{CHART}\t2\t{library_tests.IN_ROTATION}\t")
+        with mock.patch.object(reach, "classes", return_value=code), mock.patch.object(fingerprints, "turn", return_value=set()) as turn:
+            self.assertIn(CHART, library_tests.plan(everything=True).classes)
+            library_tests.remember(library_tests.Plan([CHART]), set())
+            self.assertNotIn(CHART, library_tests.plan(everything=True).classes)
+            turn.side_effect = set
+            self.assertIn(CHART, library_tests.plan(everything=True).classes)
 
     def test_a_topic_whose_reference_answer_fails_is_tested_again(self) -> None:
         library_tests.remember(library_tests.Plan([CLOCK, CHART], 0, {"clock"}), set())

@@ -3,6 +3,7 @@ package distsys.laws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.algo.gossip.Exchange;
 import distsys.algo.gossip.Residue;
 import distsys.algo.gossip.Rounds;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@InRotation
 @DisplayName("Epidemics")
 class EpidemicLawsTest {
 

@@ -3,6 +3,7 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.trace.History;
 import distsys.trace.type.DataType;
 import distsys.trace.type.DataTypes;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
+@InRotation
 @DisplayName("A bug planted in an algorithm")
 class PlantedBugsTest {
 

@@ -3,6 +3,7 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.judge.workload.ObjectHistories;
 import distsys.trace.History;
 import distsys.trace.Operation;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@InRotation
 @DisplayName("Models weaker than linearizability")
 class WeakerModelsTest {
 

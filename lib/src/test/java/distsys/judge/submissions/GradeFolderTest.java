@@ -3,6 +3,7 @@ package distsys.judge.submissions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.algo.clock.LogicalClock;
 import distsys.judge.grade.Finding;
 import distsys.judge.grade.Grader;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@InRotation
 @DisplayName("A folder of submissions")
 class GradeFolderTest {
 

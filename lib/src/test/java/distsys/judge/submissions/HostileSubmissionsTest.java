@@ -1,5 +1,6 @@
 package distsys.judge.submissions;
 
+import distsys.InRotation;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@InRotation
 @DisplayName("Submissions that are hostile by accident")
 class HostileSubmissionsTest {
 

@@ -2,6 +2,7 @@ package distsys.judge.submissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.InRotation;
 import distsys.algo.counter.MessageCount;
 import distsys.run.Imports;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@InRotation
 @DisplayName("A notebook that fills state in ordinary ways")
 @Execution(ExecutionMode.SAME_THREAD)
 class ReplayTest {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.Exploration;
 import distsys.Lab;
 import distsys.model.Node;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** A node's state is copied whole, and what is no part of it is found: what the explorer says must hold in the simulator, too. */
+@InRotation
 @DisplayName("A node's state is copied whole, and nothing outside of it goes unseen")
 class OutsideTest {
 

@@ -4,12 +4,14 @@ import static distsys.Lab.explore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.Exploration;
 import distsys.run.explore.Machine.Table;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@InRotation
 @DisplayName("Of programs drawn by chance the explorer finds what the plainest model checker finds")
 class RandomProgramsTest {
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.InRotation;
 import distsys.judge.check.Verdict;
 import distsys.judge.check.map.ModelMap.Mark;
 import distsys.judge.check.txn.Lattice;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
+@InRotation
 @DisplayName("A history on the map")
 class ModelMapTest {
 

@@ -3,6 +3,7 @@ package distsys.judge.check.txn;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import distsys.InRotation;
 import distsys.judge.check.Verdict;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@InRotation
 @DisplayName("The circles found and the orders tried one by one agree")
 class EveryOrderTest {
 
