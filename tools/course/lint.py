@@ -6,7 +6,6 @@ ruff and mypy read Python, javac's own lints and Checkstyle read Java. The older
 import json
 import os
 import re
-import shutil
 import subprocess
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Iterator
@@ -47,8 +46,7 @@ class Finding:
 
 
 def install() -> None:
-    shutil.rmtree(HOME, ignore_errors=True)
-    packages.install(HOME, REQUIREMENTS, "lint")
+    packages.install(HOME, REQUIREMENTS, "lint", afresh=True)
 
 
 def fetch() -> None:

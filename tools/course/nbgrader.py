@@ -2,7 +2,6 @@
 
 import contextlib
 import os
-import shutil
 import sqlite3
 import subprocess
 
@@ -19,8 +18,7 @@ REQUIREMENTS = ROOT / "requirements-nbgrader.txt"
 
 
 def install() -> None:
-    shutil.rmtree(HOME, ignore_errors=True)
-    packages.install(HOME, REQUIREMENTS, "nbgrader")
+    packages.install(HOME, REQUIREMENTS, "nbgrader", afresh=True)
     kernels = HOME / "share" / "jupyter" / "kernels"
     kernels.mkdir(parents=True, exist_ok=True)
     (kernels / kernel.NAME).symlink_to(kernel.specification_file().parent)

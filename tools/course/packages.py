@@ -53,10 +53,10 @@ def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
     return logged(command, log_name, environment={name: value for name, value in os.environ.items() if name[:3] != "UV_"})[0] == 0
 
 
-def install(home: Path, requirements: Path, log_name: str) -> None:
-    """Makes `home` an environment with the packages of this lock file, each checked against its hash."""
+def install(home: Path, requirements: Path, log_name: str, afresh: bool = False) -> None:
+    """Makes `home` an environment with the packages of this lock file, each checked against its hash; `afresh`, with nothing else."""
     python = home / "bin" / "python"
-    if not python.exists():
+    if afresh or not python.exists():
         create(home, log_name, "--without-pip")
     if not with_uv(python, requirements, log_name):
         # --python exists since pip 22.3, which Python 3.11.0 brings: https://pip.pypa.io/en/stable/topics/python-option/

@@ -12,7 +12,7 @@ from .failure import YES, Failure
 from .paths import COMMAND
 from .process import stop_all
 from .say import progress, result
-from .steps import due, ensure, exclusively, stamp
+from .steps import due, ensure, exclusively
 from .together import ensure_together
 
 
@@ -49,10 +49,7 @@ def cache_meanwhile() -> Iterator[None]:
     """Trains the kernel's start-up cache in the background, without a word. If that is cut short, the next start tries again."""
     def train() -> None:
         with suppress(Failure), exclusively():
-            if due(kernel.CACHE):
-                key = kernel.CACHE.inputs()
-                kernel.CACHE.work()
-                stamp(kernel.CACHE.name, key)
+            ensure([kernel.CACHE], quietly=True)
 
     training = Thread(target=train, daemon=True)
     if due(kernel.CACHE):

@@ -66,17 +66,18 @@ def due(step: Step) -> bool:
     return stamped(step.name) != step.inputs() or not step.present()
 
 
-def ensure(steps: Iterable[Step]) -> None:
+def ensure(steps: Iterable[Step], quietly: bool = False) -> None:
+    say: Callable[[str], None] = (lambda _: None) if quietly else progress
     for step in steps:
         key = step.inputs()  # taken before the work: what is edited meanwhile is due again
         if stamped(step.name) == key and step.present():
             continue
         (STAMPS / step.name).unlink(missing_ok=True)
-        progress(f"{step.title} …")
+        say(f"{step.title} …")
         start = time.monotonic()
         step.work()
         stamp(step.name, key)
-        progress(f"  {step.name}: done in {time.monotonic() - start:.0f} s")
+        say(f"  {step.name}: done in {time.monotonic() - start:.0f} s")
 
 
 @contextmanager
