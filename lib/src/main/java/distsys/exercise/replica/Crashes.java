@@ -3,6 +3,7 @@ package distsys.exercise.replica;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
+import java.time.Duration;
 import java.util.List;
 
 /** Runs in which servers crash right after they have promised something, and come back with their disk. */
@@ -13,8 +14,8 @@ final class Crashes {
     /** All runs in which something acknowledged might be lost. */
     static List<Seen> all(Trial<Node<?>> trial) {
         return List.of(LogExercise.once(trial, "all", Crashes::everybody), LogExercise.once(trial, "followers", Crashes::followers),
-                LogExercise.once(trial, "inside", Crashes::confirming), LogExercise.once(trial, "weather", Crashes::weather),
-                LogExercise.once(trial, "cut off", Crashes::cutOff),
+                LogExercise.once(trial, "confirmed", trial.size() == 3 ? Crashes::confirming : Crashes::missedElection),
+                LogExercise.once(trial, "weather", Crashes::weather), LogExercise.once(trial, "cut off", Crashes::cutOff),
                 LogExercise.once(trial, "on two", trial.size() == 3 ? Crashes::replaced : Crashes::proposed));
     }
 
@@ -83,20 +84,35 @@ final class Crashes {
         return play.pass(60).seen();
     }
 
-    /** As few followers as can confirm a note crash while they do; then they go on with those who never heard of it. */
+    /** The only follower that gets a note crashes while it saves it; then it goes on with the server that never heard of it. */
     private static Seen confirming(Trial<Node<?>> trial) {
-        Play play = Play.calm(trial);
+        Play play = new Play(trial, 3, trial.settings());
         int leader = play.leader();
         if (leader < 0) return play.seen();
-        List<Integer> others = play.others(leader), few = others.subList(0, trial.size() / 2);
-        others.subList(few.size(), others.size()).forEach(play::cut);
-        int effects = 1 + trial.draws(4).nextInt(2);
-        few.forEach(server -> play.crashInside(server, effects));
+        int follower = play.others(leader).getFirst();
+        // By then the election is on disk, and so is any entry that the leader begins with.
+        Duration asked = play.pass(Play.PASSED_ON).cut(play.others(leader).getLast()).now();
         play.ask(leader);
-        play.pass(40).heal().cut(leader);
-        few.forEach(play::restart);
-        Logs.note(play, play.leader());
+        Seen run = play.pass(2 * Play.PASSED_ON).seen();
+        run.lateSync(follower, asked).or(() -> run.syncs(follower, asked).stream().findFirst()).ifPresent(play::crashInsteadOf);
+        Logs.note(play, play.pass(25).heal().cut(leader).restart(follower).leader());
         return play.heal().pass(60).seen();
+    }
+
+    /** A follower learns a term from its leader, not in an election, and confirms a note. It restarts, and hears the leader before. */
+    private static Seen missedElection(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 5, trial.settings());
+        int old = play.leader();
+        if (old < 0) return play.seen();
+        int follower = play.others(old).getFirst();
+        play.pass(20).crash(follower).cut(old).ask(old);
+        int next = play.leader();
+        if (next < 0) return play.seen();
+        int behind = play.others(old, follower, next).getFirst();
+        if (!Logs.note(play.cut(behind).restart(follower), next)) return play.seen();
+        play.heal().cut(old, follower).cut(behind).reboot(follower).pass(Play.PASSED_ON).heal().cut(old, follower, behind);
+        Logs.note(play, play.leader());
+        return play.pass(60).seen();
     }
 
     /**

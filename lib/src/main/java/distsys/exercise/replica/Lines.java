@@ -28,6 +28,8 @@ final class Lines {
     private static final String QUESTION = Note.class.getSimpleName(), REFUSAL = NotLeader.class.getSimpleName();
     /** Of a message so many characters are told. */
     private static final int LONGEST = 90;
+    /** A message takes longer than this only if the run holds it back. */
+    private static final Duration DELAYED = Duration.ofMillis(60);
     /** What a long run can be told without, the least important first. */
     private static final List<String> LESS = List.of("n\\d+ committed .*", "the client hears .*", "all links work again");
     private static final Pattern COMMITTED = Pattern.compile("(\\w+ committed )(\\d+)(?:–\\d+)?: (.*)");
@@ -57,12 +59,13 @@ final class Lines {
         Set<String> refused = new TreeSet<>();
         for (Event e : trace.ofKind(Kind.SEND)) if (e.type().equals(REFUSAL)) refused.add(number(e));
         var lines = new ArrayList<Line>();
+        Set<String> told = new TreeSet<>();
         for (Event e : trace.events()) {
             if (e.seq() > last) break;
             String what = what(run, e);
             if (what.isEmpty() || e.kind() == Kind.DELIVER && e.type().equals(QUESTION) && refused.contains(number(e))) continue;
-            boolean isKnown = !lines.isEmpty() && lines.getLast().what.equals(what) && (e.kind() == Kind.CUT || e.kind() == Kind.HEAL);
-            if (isKnown) continue;                                          // several links at the same moment
+            if ((e.kind() == Kind.CUT || e.kind() == Kind.HEAL) && !told.add(e.time() + what)) continue;    // several links at once
+            if (isDelayed(run, e) && !told.add(what)) continue;
             boolean isMarked = List.of(marked).contains(e);
             var line = new Line(Claims.at(e), what + (isMarked ? heard(trace, e) : ""), isMarked);
             Line both = lines.isEmpty() ? null : lines.getLast().with(line);
@@ -86,6 +89,7 @@ final class Lines {
     /** In words; empty for what this is no place for. */
     private static String what(Seen run, Event e) {
         int servers = run.size();
+        if (isDelayed(run, e)) return "delayed messages from " + e.from() + " begin to reach " + e.node();
         return switch (e.kind()) {
             case LOG -> Seen.onDisk(e) >= 0 ? "" : e.node() + " " + Seen.line(e);
             case CRASH -> e.node() + " crashes";
@@ -94,6 +98,11 @@ final class Lines {
             case DELIVER -> e.node().index() == servers ? heardByClient(run, e) : e.from().index() == servers ? askedByClient(e) : "";
             default -> "";
         };
+    }
+
+    private static boolean isDelayed(Seen run, Event e) {
+        if (e.kind() != Kind.DELIVER || e.from().index() >= run.size() || !run.trace().has(e.cause())) return false;
+        return e.time() - run.trace().event(e.cause()).time() > DELAYED.toNanos();
     }
 
     /** Which servers cannot reach each other from this moment on. */

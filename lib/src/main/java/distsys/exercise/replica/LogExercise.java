@@ -41,6 +41,7 @@ public final class LogExercise implements Exercise {
             @Rule(value = "That holds for heartbeats without entries, too", mutant = "BelievesHeartbeats"),
             @Rule(value = "A follower deletes what conflicts with the leader's entries", mutant = "NeverTruncates"),
             @Rule(value = "It deletes nothing else", mutant = "AlwaysTruncates"),
+            @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "TruncatesInBatches"),
             @Rule(value = "It does not append again what it has already", mutant = "AppendsAgain"),
             @Rule(value = "It commits no further than the leader has compared", mutant = "CommitsWithoutMinimum"),
             @Rule(value = "It confirms no more than the leader has compared", mutant = "ConfirmsItsWholeLog"),

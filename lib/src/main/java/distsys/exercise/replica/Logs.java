@@ -20,7 +20,7 @@ final class Logs {
                 LogExercise.once(trial, "longer", Logs::longer), LogExercise.once(trial, "burst", t -> burst(t, false)),
                 LogExercise.once(trial, "twice", t -> burst(t, true)), LogExercise.once(trial, "figure 8", Logs::figure8),
                 LogExercise.once(trial, "late", Logs::late), LogExercise.once(trial, "not compared", Logs::notCompared),
-                LogExercise.once(trial, "resigns", Logs::resigns));
+                LogExercise.once(trial, "on two", trial.size() == 3 ? Logs::resigns : Logs::overtaken));
     }
 
     /** Has the leader note something, and waits until that is committed there. */
@@ -174,6 +174,20 @@ final class Logs {
         int next = play.heal().cut(old).leader();
         if (next < 0) return play.seen();
         play.cut(next).pass(350).heal().cut(old);
+        note(play, play.leader());
+        return play.pass(60).seen();
+    }
+
+    /** The only follower with two notes gets an old message, which has just the first one, when the leader has committed both. */
+    private static Seen overtaken(Trial<Node<?>> trial) {
+        Play play = new Play(trial, 3, trial.settings());
+        int leader = play.leader();
+        if (leader < 0) return play.seen();
+        List<Integer> others = play.others(leader);
+        play.cut(others.getLast()).hold(leader, others.getFirst(), Play.PASSED_ON).ask(leader);
+        if (!note(play.pass(Play.PASSED_ON), leader)) return play.seen();
+        // The leader's last messages arrive first, so that they cannot repair the damage.
+        play.crash(leader).pass(12).deliverHeld().pass(Play.PASSED_ON).heal();
         note(play, play.leader());
         return play.pass(60).seen();
     }

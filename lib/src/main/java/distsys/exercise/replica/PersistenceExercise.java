@@ -46,6 +46,8 @@ public final class PersistenceExercise implements Exercise {
             @Rule(value = "The log survives a crash", mutant = "ForgetsItsLog"),
             @Rule(value = "What is written is synced", mutant = "NeverSyncs"),
             @Rule(value = "A follower saves entries before it confirms them", mutant = "ConfirmsFirst"),
+            @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "ConfirmsBatchesFirst"),
+            @Rule(value = "A term that a server learns from a leader survives a crash, too", mutant = "SavesTermsWithVotes"),
             @Rule(value = "A leader saves its own entries", mutant = "SavesOnlyAsFollower"),
             @Rule(value = "An entry that replaces another one is saved, too", mutant = "SavesWhenLengthChanges"),
             @Rule(value = "Deleted entries stay deleted", mutant = "NeverDeletes"),

@@ -31,6 +31,8 @@ final class Play {
 
     /** So long a right answer never needs for anything. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** Milliseconds in which a note gets from the client to a follower, even if the leader sends entries only with its heartbeats. */
+    static final int PASSED_ON = 75;
     /** Most waits are over by then: for an answer, and for a leader. */
     private static final List<Duration> LOOKS = List.of(Duration.ofMillis(50), Duration.ofMillis(350), PATIENCE);
     /** Stands for a fault's end that is not known yet. */
@@ -95,6 +97,16 @@ final class Play {
         return end("clog " + from);
     }
 
+    /** What this server sends to that one in the next milliseconds is held back until {@link #deliverHeld}; later messages overtake it. */
+    Play hold(int from, int to, int millis) {
+        return begin("hold", new Fault.Lag(now, now.plusMillis(millis), List.of(from), List.of(to), OPEN));
+    }
+
+    /** From now on the held messages arrive, as far apart as they were sent. */
+    Play deliverHeld() {
+        return end("hold");
+    }
+
     /** Every server for itself. */
     Play cutAll() {
         for (int i = 0; i < size; i++) cut(i);
@@ -114,6 +126,13 @@ final class Play {
     /** From now on this server completes so many sends and syncs, and crashes instead of the next one. */
     Play crashInside(int server, int effects) {
         return begin("crash " + server, new Fault.CrashInside(now, OPEN, server, effects));
+    }
+
+    /** Goes back to this sync, and its server crashes instead. Nothing may have been planned for the time after it. */
+    Play crashInsteadOf(Event sync) {
+        int effects = seen().effectsBefore(sync).size();
+        now = Duration.ofNanos(sync.time() - 1_000);
+        return crashInside(sync.node().index(), effects);
     }
 
     Play restart(int server) {
@@ -154,6 +173,7 @@ final class Play {
         switch (faults.get(at)) {
             case Fault.Cut f -> faults.set(at, new Fault.Cut(f.at(), now, f.from(), f.to(), f.oneWay()));
             case Fault.Clog f -> faults.set(at, new Fault.Clog(f.at(), now, f.from(), f.to()));
+            case Fault.Lag f -> faults.set(at, new Fault.Lag(f.at(), f.until(), f.from(), f.to(), now.minus(f.at())));
             case Fault.Crash f -> faults.set(at, new Fault.Crash(f.at(), now, f.node()));
             case Fault.CrashInside f -> faults.set(at, new Fault.CrashInside(f.at(), now, f.node(), f.effects()));
             default -> throw new IllegalStateException(what + " has no end");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -145,6 +146,22 @@ final class Seen {
     /** Whether with this event this server commits this index. */
     static boolean commits(Event e, int server, int index) {
         return line(e).startsWith("committed " + index + ":") && e.node().index() == server;
+    }
+
+    /** This server's syncs since then. */
+    List<Event> syncs(int server, Duration since) {
+        return trace().ofKind(Kind.SYNC).stream().filter(e -> e.node().index() == server && e.time() >= since.toNanos()).toList();
+    }
+
+    /** The first of them that follows a send in the same handler: that message may have promised what was not on disk yet. */
+    Optional<Event> lateSync(int server, Duration since) {
+        return syncs(server, since).stream().filter(sync -> effectsBefore(sync).stream().anyMatch(e -> e.kind() == Kind.SEND)).findFirst();
+    }
+
+    /** The sends and syncs of the same server at the same instant, before this one. */
+    List<Event> effectsBefore(Event sync) {
+        return trace().events().stream().filter(e -> e.time() == sync.time() && e.seq() < sync.seq() && sync.node().equals(e.node()))
+                .filter(e -> e.kind() == Kind.SEND || e.kind() == Kind.SYNC).toList();
     }
 
     /** What the client was told, by index; the first time. */

@@ -114,8 +114,8 @@ final class Snapshots {
         if (!fill(play, leader, FULL - 1)) return play.seen();
         int has = play.others(leader).getFirst(), lacks = play.others(leader).getLast();
         play.clog(has, leader).clog(lacks, leader).ask(leader);
-        play.pass(40).cut(List.of(leader), List.of(lacks), true).ask(leader);
-        play.pass(40).release(lacks).pass(12).cut(lacks).pass(65);
+        play.pass(Play.PASSED_ON).cut(List.of(leader), List.of(lacks), true).ask(leader);
+        play.pass(Play.PASSED_ON).release(lacks).pass(12).cut(lacks).pass(65);
         play.cut(List.of(leader), List.of(has), true).release(has).pass(25).heal().cut(leader);
         Logs.note(play, play.leader());
         return play.pass(60).seen();
@@ -176,8 +176,14 @@ final class Snapshots {
         int next = play.crash(follower).heal().pass(120).reboot(leader).leader();
         // Until its first commit, a new leader may not know how far the one before it had come.
         if (next < 0 || !play.seen().reached(next, FULL, Duration.ZERO)) return;
+        Duration back = play.now().plusMillis(1);                           // what begin() does promises nothing
         Progress.recovers(play.restart(follower), follower, FULL);
-        if (!makesItsOwn) Progress.recovers(play.reboot(follower), follower, FULL);
+        if (!makesItsOwn) {
+            // A follower that confirms the snapshot before it syncs crashes between the two.
+            play.seen().lateSync(follower, back).filter(sync -> sync.time() < play.now().toNanos())
+                    .ifPresentOrElse(play::crashInsteadOf, () -> play.crash(follower));
+            Progress.recovers(play.pass(5).restart(follower), follower, FULL);
+        }
         Progress.noted(play, play.seen().leaders().getLast().who().index(), play.others());
         Progress.recovers(play.reboot(follower), follower, FULL + 1);
     }

@@ -51,6 +51,7 @@ public final class SnapshotsExercise implements Exercise {
             @Rule(value = "After a restart the service continues from the snapshot", mutant = "LeavesTheServiceEmpty"),
             @Rule(value = "An old snapshot changes nothing", mutant = "TakesOldSnapshots"),
             @Rule(value = "A follower keeps the entries after a snapshot that matches its log", mutant = "DropsWhatFollows"),
+            @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "DropsBatchesThatFollow"),
             @Rule(value = "Entries that conflict with a snapshot are not committed", mutant = "TrustsItsOwnEntries"),
             @Rule(value = "A follower that confirms a snapshot confirms nothing after it", mutant = "CountsMoreThanTheSnapshot")})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
@@ -64,7 +65,8 @@ public final class SnapshotsExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 4, rules = {
             @Rule(value = "A follower that needs discarded entries is sent the snapshot", mutant = "SendsNoSnapshots"),
             @Rule(value = "It confirms the snapshot", mutant = "DoesNotSaySo"),
-            @Rule(value = "It saves the snapshot first", mutant = "InstallsWithoutSaving"),
+            @Rule(value = "It saves the snapshot", mutant = "InstallsWithoutSaving"),
+            @Rule(value = "It does so before it confirms it", mutant = "ConfirmsSnapshotsFirst"),
             @Rule(value = "A snapshot has the term of its last entry, not the current one", mutant = "StampsCurrentTerm")})
     @DisplayName("A server that lacks what all others have forgotten has everything again within 2 s, every time")
     void catchesUp(Trials<Node<?>> trials) {

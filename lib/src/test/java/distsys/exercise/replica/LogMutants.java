@@ -9,6 +9,10 @@ import java.util.List;
 @Mutants(value = "46-raft-log", mechanical = false, seeds = 100)
 final class LogMutants {
 
+    private static final String
+            OVERTAKEN = "An older message arrived after a newer one. What became of the entries that came with the newer one?",
+            ONLY_CONFLICTS = "Keep an entry that has the same index and term. Delete from the first one that conflicts, and only then.";
+
     private LogMutants() {}
 
     /** Right as far as part B goes: it keeps its whole log. */
@@ -136,14 +140,25 @@ final class LogMutants {
         }
     }
 
-    @Mutant(value = "cuts its log after the entry before the new ones, whether or not anything conflicts", fails = "agree", hints = {
-            "An older message arrived after a newer one. What became of the entries that came with the newer one?",
-            "Keep an entry that has the same index and term. Delete from the first one that conflicts, and only then."})
+    @Mutant(value = "cuts its log after the entry before the new ones, whether or not anything conflicts", fails = "agree",
+            hints = {OVERTAKEN, ONLY_CONFLICTS})
     static class AlwaysTruncates extends Whole {
         @Override int store(AppendEntries m) {
             cutFrom(m.prevLogIndex() + 1);
             log.addAll(m.entries());
             return lastIndex();
+        }
+    }
+
+    @Mutant(value = "sends entries only with heartbeats, and cuts its log for every message that has some", fails = "agree",
+            hints = {OVERTAKEN, ONLY_CONFLICTS})
+    static class TruncatesInBatches extends AlwaysTruncates {
+        @Override boolean sendsAtOnce() {
+            return false;
+        }
+
+        @Override int store(AppendEntries m) {
+            return m.entries().isEmpty() ? m.prevLogIndex() : super.store(m);
         }
     }
 

@@ -111,6 +111,25 @@ final class PersistenceMutants {
         }
     }
 
+    @Mutant(value = "sends entries only with heartbeats, and confirms them before it saves them", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
+    static class ConfirmsBatchesFirst extends ConfirmsFirst {
+        @Override boolean sendsAtOnce() {
+            return false;
+        }
+    }
+
+    @Mutant(value = "saves a term only together with a vote, not when it learns it from a leader", fails = "agree",
+            hints = {PROMISED, VOTE, IN_TIME})
+    static class SavesTermsWithVotes extends LogMutants.Whole {
+        @Override void save() {
+            Saved ballot = votedFor == null ? disk().read("saved", new Saved(0, null, List.of(), 0, 0, null))
+                    : new Saved(currentTerm, votedFor, List.of(), 0, 0, null);
+            disk().write("saved", new Saved(ballot.term(), ballot.votedFor(), List.copyOf(log), 0, 0, null));
+            disk().sync();
+        }
+    }
+
     @Mutant(value = "saves only what it proposes itself, not what a leader tells it", fails = "agree",
             hints = {LOG, EVERY_CHANGE, IN_TIME})
     static class SavesOnlyAsLeader extends LogMutants.Whole {

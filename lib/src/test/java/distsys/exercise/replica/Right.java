@@ -193,8 +193,13 @@ class Right extends Replica<Right.Msg> {
         if (role != Role.LEADER) return 0;
         log.add(new Entry(currentTerm, command));
         save();
-        for (NodeId other : others()) replicate(other);
+        if (sendsAtOnce()) others().forEach(this::replicate);
         return lastIndex();
+    }
+
+    /** If not, new entries wait for the next heartbeat, which is just as right. */
+    boolean sendsAtOnce() {
+        return true;
     }
 
     void replicate(NodeId to) {

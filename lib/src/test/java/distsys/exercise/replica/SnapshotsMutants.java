@@ -16,7 +16,9 @@ final class SnapshotsMutants {
             TOGETHER = "Save the snapshot, its index, the term of its last entry and the shorter log together, and read all of them back.",
             STUCK = "A follower does not get past a snapshot. What does the leader send it again and again, and what does it reply?",
             SEND = "If the entries that a follower needs are gone, send the snapshot. It installs every newer one, and confirms its index.",
-            LAST_TERM = "The next entry is checked against the snapshot's last entry. Keep that entry's term, not the current one.";
+            LAST_TERM = "The next entry is checked against the snapshot's last entry. Keep that entry's term, not the current one.",
+            CONFIRMED = "The follower was sent a snapshot, and crashed. What does it have now, and what does the leader think it has?",
+            SAVE_FIRST = "Save a snapshot that you are sent, with its index and term, before you reply.";
 
     private SnapshotsMutants() {}
 
@@ -154,6 +156,14 @@ final class SnapshotsMutants {
         }
     }
 
+    @Mutant(value = "sends entries only with heartbeats, and discards its whole log for a leader's snapshot", fails = "inOrder",
+            hints = {FOLLOWING, KEEP})
+    static class DropsBatchesThatFollow extends DropsWhatFollows {
+        @Override boolean sendsAtOnce() {
+            return false;
+        }
+    }
+
     @Mutant(value = "commits its own entries instead of a snapshot, if it has enough of them", fails = "inOrder", hints = {
             "An old leader was sent a snapshot. Where did the notes come from that it then committed?",
             "Unless your entry at the snapshot's index has the snapshot's term, discard your log and install the snapshot."})
@@ -176,9 +186,17 @@ final class SnapshotsMutants {
         }
     }
 
-    @Mutant(value = "does not save a snapshot that it is sent", fails = "catchesUp", hints = {
-            "The follower had a snapshot before it crashed. What does it have afterwards, and what does the leader think it has?",
-            "Save a snapshot that you are sent, with its index and term, before you reply."})
+    @Mutant(value = "confirms a snapshot, and saves it afterwards", fails = "catchesUp",
+            hints = {CONFIRMED, SAVE_FIRST})
+    static class ConfirmsSnapshotsFirst extends Right {
+        @Override void takeOver(NodeId leader, InstallSnapshot m) {
+            if (m.term() == currentTerm) send(leader, new Appended(currentTerm, true, m.lastIncludedIndex()));
+            super.takeOver(leader, m);
+        }
+    }
+
+    @Mutant(value = "does not save a snapshot that it is sent", fails = "catchesUp",
+            hints = {CONFIRMED, SAVE_FIRST})
     static class InstallsWithoutSaving extends Right {
         private boolean isInstalling;
 
