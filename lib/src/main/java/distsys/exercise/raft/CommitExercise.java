@@ -44,7 +44,7 @@ public final class CommitExercise implements Exercise {
             @Override public Violation of(Leader now, int next) {
                 int servers = now.matchIndex().size() + 1, holders = Commits.holders(now, next);
                 if (next <= now.commitIndex() || 2 * holders > servers) return null;
-                return broken("An entry on a minority is considered committed.", words(now, next))
+                return broken("An entry is considered committed without a majority.", words(now, next))
                         .expected("an entry on at least " + (servers / 2 + 1) + " of " + servers + " servers", "one on " + holders);
             }
         });

@@ -86,11 +86,13 @@ public final class VoteExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "If both logs end alike, the candidate gets the vote", mutant = "WantsMore"),
+            @Rule(value = "A server that has not voted in its current term can still do so", mutant = "WantsLaterTerm"),
             @Rule(value = "If the candidate's last term is later, its log may be shorter", mutant = "WantsBoth")})
     @DisplayName("If no rule forbids it, the candidate gets the vote")
     void willing(Trials<VoteRule> trials) {
         judge(trials, v -> {
             var vote = new Ballot(v.asked().term(), v.asked().candidate());
+            if (v.mine().equals(vote)) return null;                         // to take a vote back is another property's business
             return v.isGranted() || !right(v.mine(), v.last(), v.asked()).equals(vote) ? null
                     : broken("A candidate was rejected without a reason.", v.words()).expected("a vote for " + vote.votedFor(), "none");
         });

@@ -91,8 +91,8 @@ final class CommitMutants {
     }
 
     @Mutant(value = "waits for all servers", fails = "atOnce", hints = {
-            "How many servers lack the entry? Does the leader have to wait for them?",
-            "A majority is enough. With n numbers in increasing order, a majority has reached the one at index (n - 1) / 2."})
+            "Count the servers that have stored the entry, the leader included. How many does your rule wait for?",
+            "A majority is enough. Sort matchIndex and lastIndex(): of n numbers, a majority has reached the one at index (n - 1) / 2."})
     static final class Least extends Base {
         @Override int place(int size) {
             return 0;

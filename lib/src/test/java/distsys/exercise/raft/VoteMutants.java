@@ -11,6 +11,8 @@ import distsys.exercise.Mutants;
         "a request of an earlier term", "a second candidate in a term", "a candidate whose log lacks something"})
 final class VoteMutants {
 
+    private static final String REJECTED = "Go through the rules for this request. Which condition in your code rejects it, and why?";
+
     private VoteMutants() {}
 
     /** What all of them start from. */
@@ -166,8 +168,17 @@ final class VoteMutants {
         }
     }
 
+    @Mutant(value = "votes only when a request brings a later term", fails = "willing", hints = {
+            REJECTED,
+            "A server can be in a term without having voted in it. Reject a request for its term only if that term is earlier."})
+    static final class WantsLaterTerm extends Base {
+        @Override public Ballot vote(Ballot mine, Last last, Request asked) {
+            return asked.term() > mine.term() ? super.vote(mine, last, asked) : mine;
+        }
+    }
+
     @Mutant(value = "asks for a later term and for a greater length", fails = "willing", hints = {
-            "The candidate's last entry has the later term. Does its length still matter?",
+            REJECTED,
             "A later last term is enough. The length counts only if the terms are equal."})
     static final class WantsBoth extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
