@@ -12,7 +12,6 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Causality;
-import distsys.trace.Plural;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.List;
@@ -44,8 +43,15 @@ public final class LamportClockExercise implements Exercise {
             @Rule(value = "They grow even if an earlier stamp arrives", mutant = "SetBack")})
     @DisplayName("Each event of a process is stamped later than the one before it")
     void processOrder(Trials<LogicalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, "The clock did not move forward.", "more for each event of a process",
-                LamportClockExercise::grow)).each(trial -> {
+        trials.andOnce(trial -> {
+            everyOrder(trial, "The clock did not move forward.", "more for each event of a process", LamportClockExercise::grow);
+            Conversation.Clock<Long> clock = clock(trial);
+            long arrival = clock.receive(LARGE), next = clock.tick();
+            if (next <= arrival) {
+                throw broken("The clock did not keep a large stamp.", "A message stamped " + LARGE + " arrived. The arrival was stamped "
+                        + arrival + ", and the next event " + next + ".").expected("more than " + arrival, next);
+            }
+        }).each(trial -> {
             var talk = talk(trial);
             for (Conversation.Stamped<Long> b : talk.events()) {
                 Conversation.Stamped<Long> a = talk.previous(b);
@@ -95,7 +101,8 @@ public final class LamportClockExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Nothing but events moves the clock", mutant = "TimeOfDay"),
             @Rule(value = "An event counts one; on an arrival the clock moves to one more than the larger of the two stamps",
-                    mutant = "CountsTwo")})
+                    mutant = "CountsTwo"),
+            @Rule(value = "An arrival counts one also if the clock is ahead of the message", mutant = "TicksFirst")})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
         trials.each(trial -> {
@@ -105,13 +112,22 @@ public final class LamportClockExercise implements Exercise {
             for (Conversation.Stamped<Long> b : events) {
                 long past = events.stream().filter(a -> truth.before(a.event(), b.event())).count();
                 if (past < events.indexOf(b)) trial.saw("concurrent events");
-                if (b.stamp() <= past + 1) continue;
-                throw broken("The clock runs ahead of what happened.", b.event().node() + " stamped " + b.what() + " at "
-                        + Times.text(b.event().time())
-                        + " with " + b.stamp() + ", but only " + Plural.of(past, "event") + " happened before it.")
-                        .expected("at most " + (past + 1), b.stamp()).upTo(talk.trace(), b.event());
+                countsOne(talk, b);
             }
         });
+    }
+
+    /** Step by step: the number of earlier events is a bound, too, but concurrent events leave room below it for a step of two. */
+    private static void countsOne(Conversation<Long> talk, Conversation.Stamped<Long> event) {
+        Conversation.Stamped<Long> previous = talk.previous(event), sending = talk.sendingOf(event);
+        long own = previous == null ? 0 : previous.stamp();
+        long most = (sending == null ? own : Math.max(own, sending.stamp())) + 1;
+        if (event.stamp() <= most) return;
+        String before = previous == null ? "It was its first event" : "Its previous event was stamped " + own;
+        throw broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
+                + Times.text(event.event().time()) + " with " + event.stamp() + ". " + before
+                + (sending == null ? "." : ", and the message was stamped " + sending.stamp() + "."))
+                .expected(most, event.stamp()).upTo(talk.trace(), event.event());
     }
 
     private static Conversation<Long> talk(Trial<LogicalClock> trial) {

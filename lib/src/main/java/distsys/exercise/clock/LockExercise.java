@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Order;
         explanation = "No process decides: all keep the same queue, and a later stamp from every process means that no earlier request can "
                 + "still be on its way. So one silent process stops all; that is the price, and the reason for consensus in part 4.",
         // four and five processes, too: with three, a link that mixes up the order seldom does harm
-        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3, 4, 5}))
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3, 4, 5}), submission = @Runs(seeds = 320, length = 12, nodes = {2, 3, 5, 7}))
 public final class LockExercise implements Exercise {
 
     private static final String ENTERED = "did a process of yours enter", TWO_INSIDE = "Two processes are inside at the same time.";
@@ -59,22 +59,27 @@ public final class LockExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A process enters only if its request is the first in its queue", mutant = "AnswersSuffice"),
             @Rule(value = "It enters only after every other process has sent it something with a later stamp", mutant = "HeardFromAny"),
-            @Rule(value = "Requests with equal stamps are ordered by process", mutant = "TiesByArrival")})
+            @Rule(value = "Requests with equal stamps are ordered by process", mutant = "TiesByArrival"),
+            @Rule(value = "That also holds when the stamps have grown large", mutant = "BoxedStamps")})
     @DisplayName("At most one process is inside")
     void exclusive(Trials<Lock<?>> trials) {
-        trials.ifNever(ENTERED).andOnce(LockExercise::everyOrder).each(trial -> {
-            Trace trace = run(trial).trace();
-            List<Stay> stays = stays(trace);
-            if (!stays.isEmpty()) trial.acted();
-            for (int i = 1; i < stays.size(); i++) {
-                Stay a = stays.get(i - 1), b = stays.get(i);
-                if (a.leave() != null && a.leave().seq() < b.enter().seq()) continue;
-                throw broken(TWO_INSIDE, b.enter().node() + " entered at " + Times.text(b.enter().time()) + ", but " + a.enter().node()
-                        + " had been inside since " + Times.text(a.enter().time()) + ".")
-                        .expected("at most 1 inside", "2, " + a.enter().node() + " and " + b.enter().node())
-                        .upTo(trace, a.enter(), b.enter());
-            }
-        });
+        trials.ifNever(ENTERED).andOnce(trial -> {
+            everyOrder(trial);
+            oneInside(trial, longRun(trial).trace(), "In a long run, two processes are inside at the same time.");
+        }).each(trial -> oneInside(trial, run(trial).trace(), TWO_INSIDE));
+    }
+
+    private static void oneInside(Trial<Lock<?>> trial, Trace trace, String headline) {
+        List<Stay> stays = stays(trace);
+        if (!stays.isEmpty()) trial.acted();
+        for (int i = 1; i < stays.size(); i++) {
+            Stay a = stays.get(i - 1), b = stays.get(i);
+            if (a.leave() != null && a.leave().seq() < b.enter().seq()) continue;
+            throw broken(headline, b.enter().node() + " entered at " + Times.text(b.enter().time()) + ", but " + a.enter().node()
+                    + " had been inside since " + Times.text(a.enter().time()) + ".")
+                    .expected("at most 1 inside", "2, " + a.enter().node() + " and " + b.enter().node())
+                    .upTo(trace, a.enter(), b.enter());
+        }
     }
 
     @Order(2)
@@ -133,26 +138,33 @@ public final class LockExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = @Rule(value = "Every request is served", mutant = "LooksSeldom"))
     @DisplayName("Every request is served")
     void served(Trials<Lock<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> {
+            Outcome<?> outcome = longRun(trial);
+            // A lock with many timers of its own may use up the events while a request is rightly waiting.
+            if (outcome.ending() == Outcome.Ending.QUIET) allServed(outcome, "In a long run, a request was never served.");
+        }).each(trial -> {
             Outcome<?> outcome = run(trial);
-            for (Grant g : MutualExclusion.grants(outcome.trace())) {
-                if (g.enter() != null) {
-                    if (waited(g, outcome.trace())) trial.saw("a process waits for another");
-                    continue;
-                }
-                boolean endless = outcome.ending() == Outcome.Ending.BUDGET;
-                String end = endless ? "the run was stopped after " + Plural.of(outcome.trace().total(), "event")
-                        : "every message had arrived";
-                Violation waits = broken("A request was never served.", g.request().node() + " asked at " + Times.text(g.request().time())
-                        + " and was still waiting when " + end + ".").expected("an entry for each request", "none for this one");
-                throw endless ? waits.beginning(outcome.trace(), BEGINNING) : waits.in(outcome.trace(), g.request());
-            }
+            allServed(outcome, "A request was never served.");
+            Trace trace = outcome.trace();
+            if (MutualExclusion.grants(trace).stream().anyMatch(g -> waited(g, trace))) trial.saw("a process waits for another");
             int wanted = 3 * trial.size(), asked = MutualExclusion.grants(outcome.trace()).size();
             if (asked < wanted && outcome.ending() == Outcome.Ending.QUIET) {
                 throw broken("Some requests were never made.", "Each of the " + trial.size() + " processes wants the resource 3 times.")
                         .expected(wanted + " requests", asked).in(outcome.trace());
             }
         });
+    }
+
+    private static void allServed(Outcome<?> outcome, String headline) {
+        for (Grant g : MutualExclusion.grants(outcome.trace())) {
+            if (g.enter() != null) continue;
+            boolean endless = outcome.ending() == Outcome.Ending.BUDGET;
+            String end = endless ? "the run was stopped after " + Plural.of(outcome.trace().total(), "event")
+                    : "every message had arrived";
+            Violation waits = broken(headline, g.request().node() + " asked at " + Times.text(g.request().time())
+                    + " and was still waiting when " + end + ".").expected("an entry for each request", "none for this one");
+            throw endless ? waits.beginning(outcome.trace(), BEGINNING) : waits.in(outcome.trace(), g.request());
+        }
     }
 
     @Order(5)
@@ -195,6 +207,13 @@ public final class LockExercise implements Exercise {
                 // On slow networks many wait at the same time, on fast ones they wait in turn.
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(trial.draws(1).pick(List.of(5L, 15L, 60L)))));
         return trial.run(settings, trial.nodes());
+    }
+
+    /** Three processes: when one has left, the two others know the same, and their next requests have equal stamps. */
+    private static Outcome<Node<?>> longRun(Trial<Lock<?>> trial) {
+        Supplier<Node<?>> locks = trial.nodes();
+        Supplier<Node<?>> node = () -> new Punctual(locks);
+        return trial.run(trial.settings().withFifo(true), List.of(node, node, node));
     }
 
     private static List<Stay> stays(Trace trace) {

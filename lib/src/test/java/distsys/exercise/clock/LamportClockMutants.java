@@ -129,7 +129,7 @@ final class LamportClockMutants {
     }
 
     @Mutant(value = "an arrival adds the message's stamp", fails = "onlyThePast", hints = {
-            "The clock is far ahead of the number of events that happened. What does receive(stamp) do with the two numbers?",
+            "Compare the new stamp with the previous one, and with that of the message. What does receive(stamp) do with the two?",
             "Take the larger of the two stamps; do not add them up. Then add one for the arrival."})
     static final class Adds extends Base {
         @Override public long receive(long stamp) {
@@ -138,11 +138,32 @@ final class LamportClockMutants {
     }
 
     @Mutant(value = "an arrival counts two", fails = "onlyThePast", hints = {
-            "Compare the stamp with the number of events that happened before it. How much does each event add?",
+            "Compare the new stamp with the stamps that it was made from. How much does each event add?",
             "tick() adds one. receive(stamp) takes the larger of the two stamps and adds one."})
     static final class CountsTwo extends Base {
         @Override public long receive(long stamp) {
             return time = Math.max(time, stamp) + 2;
+        }
+    }
+
+    @Mutant(value = "an arrival ticks first, and then adds one more", fails = "onlyThePast", hints = {
+            "Compare the new stamp with the stamps that it was made from. How often was this arrival counted?",
+            "Count an arrival once: take the larger of the two stamps as they are, and then add one."})
+    static final class TicksFirst extends Base {
+        @Override public long receive(long stamp) {
+            time = Math.max(tick(), stamp) + 1;
+            return time;
+        }
+    }
+
+    @Mutant(value = "returns a long, and stores an int", fails = "processOrder", hints = {
+            "Look at the size of the stamp. Can your field hold numbers like this?",
+            "Stamps are longs. Leave out every int and every cast to int."})
+    static final class StoresInt extends Base {
+        @Override public long receive(long stamp) {
+            long next = super.receive(stamp);
+            time = (int) next;
+            return next;
         }
     }
 }

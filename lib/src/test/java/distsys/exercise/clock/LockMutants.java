@@ -112,6 +112,18 @@ final class LockMutants {
         }
     }
 
+    @Mutant(value = "compares two Longs with != to find equal stamps", fails = "exclusive", hints = {
+            "Look at the stamps of the two requests. How large are they, and how does your code compare them?",
+            "Above 127, equal Longs are different objects, so == and != do not find a tie. Compare longs, or use equals(…)."})
+    static final class BoxedStamps extends Base {
+        @Override Comparator<Asked> order() {
+            return (a, b) -> {
+                Long one = a.stamp(), other = b.stamp();
+                return one != other ? one.compareTo(other) : a.by().compareTo(b.by());
+            };
+        }
+    }
+
     @Mutant(value = "enters after hearing something later from anyone", fails = "exclusive", hints = {
             "Look at the second entry. From which process had its owner not heard yet?",
             "Rule 5: enter when your request is the first in your queue *and* every other process has sent you something with a "
