@@ -64,7 +64,8 @@ public final class DiagnosisExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Answers that are missing from some question on, up to the last one, are a crash", mutant = "LooksBetween"),
             @Rule(value = "If nothing is missing or wrong, the word is \"none\"", mutant = "OwnWord"),
-            @Rule(value = "Answers can overtake each other", mutant = "InOrder")})
+            @Rule(value = "Answers can overtake each other", mutant = "InOrder"),
+            @Rule(value = "It is a crash however many answers came before it", mutant = "BoxedGap")})
     @DisplayName("It says \"crash\" if and only if the answers are missing from some question on, and nothing else is wrong")
     void crash(Trials<Diagnosis> trials) {
         judge(trials, "crash");

@@ -45,7 +45,7 @@ final class Examination {
                 : Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(Math.min(LONGEST, bound * 2 / 5)));
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Examiner(questions), Suspect::new);
         var settings = trial.settings().withLatency(latency)
-                .withFaults(isLong && kind.chance(0.3) ? List.of() : faults(trial.draws(1)))
+                .withFaults(isLong ? faultsOfLongRun(kind, trial.draws(1)) : faults(trial.draws(1), 1))
                 .withUntil(Duration.ofMillis(100L * questions + 1_500 + 4L * bound));
         Outcome<Node<?>> outcome = trial.run(settings, nodes);
         trace = outcome.trace();
@@ -56,12 +56,24 @@ final class Examination {
         return trial.once("examination", () -> new Examination(trial));
     }
 
-    /** Up to three faults; what they lead to is read off the answers, for some meet no question. */
-    private List<Fault> faults(Draws draws) {
+    /** Mostly at its end, so that each class has to be recognized with large numbers: a crash anywhere would leave few answers. */
+    private List<Fault> faultsOfLongRun(Draws kind, Draws draws) {
+        int late = MANY + draws.nextInt(questions - MANY);
+        return switch (kind.nextInt(5)) {
+            case 0 -> List.of();
+            case 1 -> List.of(new Fault.Crash(before(late + 1), null, SUSPECT));
+            case 2 -> List.of(new Fault.Crash(before(late), before(late + 1), SUSPECT));
+            case 3 -> faults(draws, MANY);
+            default -> faults(draws, 1);
+        };
+    }
+
+    /** Up to three faults, from this question on; what they lead to is read off the answers, for some meet no question. */
+    private List<Fault> faults(Draws draws, int earliest) {
         var faults = new ArrayList<Fault>();
         int silentFrom = questions + 1;
         for (int i = draws.nextInt(4); i > 0; i--) {
-            int first = 1 + draws.nextInt(questions);
+            int first = earliest + draws.nextInt(questions - earliest + 1);
             Duration from = before(first), until = before(first + 1 + draws.nextInt(2));
             switch (draws.nextInt(8)) {
                 case 0 -> {

@@ -193,6 +193,17 @@ final class DiagnosisMutants {
         }
     }
 
+    @Mutant(value = "compares two Integers with != to find a gap", fails = "crash", hints = {
+            "How many answers arrived, and which is the last question that has one? How does your method compare such numbers?",
+            "Above 127, equal Integers are different objects. Compare ints, or use equals(…)."})
+    static final class BoxedGap extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            String word = super.of(questions, bound, answers);
+            Integer last = last(answers), answered = answers.size();
+            return word.equals("crash") && last != answered ? "omission" : word;
+        }
+    }
+
     @Mutant(value = "marks the answered questions in the bits of a long", fails = "omission", hints = {
             "Which questions have no answer, and which later ones have one? Does your method see all of them?",
             "There can be any number of questions, and a long has 64 bits. Use a set, or count."})
