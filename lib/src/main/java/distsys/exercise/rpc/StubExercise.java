@@ -119,7 +119,10 @@ public final class StubExercise implements Exercise {
         Copy last = served.copy();
         List<String> told = served.upTo().stream().filter(copy -> copy.client().equals(last.client()) || copy.number() == last.number())
                 .map(copy -> copy.client() + "'s request " + copy.number() + " arrives, heard = " + copy.heard()).toList();
-        return broken(headline, String.join("\n", told.subList(Math.max(0, told.size() - MOST), told.size())));
+        List<String> shown = told.subList(Math.max(0, told.size() - MOST), told.size());
+        String which = shown.size() == served.upTo().size() ? "This has happened so far:"
+                : served.upTo().size() + " copies of requests have arrived so far, among them:";
+        return broken(headline, which + "\n" + String.join("\n", shown));
     }
 
     /** What a request asks for. Reports show it by its name. */
