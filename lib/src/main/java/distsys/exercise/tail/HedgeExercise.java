@@ -172,7 +172,7 @@ public final class HedgeExercise implements Exercise {
             NodeId loser = !two ? null : answer.from().equals(c.first()) ? c.second() : c.first();
             for (Event e : c.cancels()) {
                 if (e.to().equals(loser) && e.time() == answer.time()) continue;
-                throw broken("The wrong request was cancelled.", "At " + Times.text(e.time()) + " " + e.to()
+                throw broken("A Cancel went to the wrong server, or at the wrong time.", "At " + Times.text(e.time()) + " " + e.to()
                         + " was sent a Cancel for " + c.name() + (c.to(e.to()) == null ? ", which it never had."
                                 : answer == null ? ", which had no answer yet."
                                 : "; the first answer came from " + answer.from() + " at " + Times.text(answer.time()) + "."))
