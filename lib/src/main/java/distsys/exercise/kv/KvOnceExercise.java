@@ -10,6 +10,8 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -25,6 +27,7 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "A request that arrives twice is executed once", mutant = "HasNoTable"),
             @Rule(value = "A late copy of an older request is not executed again", mutant = "KnowsTheLastOnly"),
             @Rule(value = "That holds for a Put, too", mutant = "RepeatsPuts"),
+            @Rule(value = "A repeated Put does not undo what another client has written since", mutant = "RepeatsTheLastPut"),
             @Rule(value = "That holds however many requests a client has sent", mutant = "ComparesBoxes"),
             @Rule(value = "Every server knows which requests were executed", mutant = "ASecretOfTheLeader"),
             @Rule(value = "A request with a new number is new, even if its call is the same", mutant = "ComparesCalls"),
@@ -34,7 +37,11 @@ public final class KvOnceExercise implements Exercise {
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").each(trial -> {
-            for (Weather weather : Weather.values()) Claims.once(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            for (Weather weather : weathers(trial)) Claims.once(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            if (isScripted(trial)) {
+                Claims.linearizable(trial, Serving.overtaken(trial));
+                Claims.once(trial, Serving.reelected(trial));
+            }
             if (hasLongRun(trial)) Claims.once(trial, Serving.regular(trial));
         });
     }
@@ -42,14 +49,28 @@ public final class KvOnceExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 4, rules = {
             @Rule(value = "A request that a deposed leader had proposed is executed when it is sent again", mutant = "ProposesOnce"),
+            @Rule(value = "That holds if the same server is elected again, too", mutant = "TrustsItsProposal"),
             @Rule(value = "A request that was executed is answered again", mutant = "AnswersOnce"),
             @Rule(value = "A server that is not the leader replies NotLeader", mutant = "KeepsQuiet")})
     @DisplayName("While a majority is up, every client gets its reply within 2 s, even after a change of leader")
     void answered(Trials<Node<?>> trials) {
         trials.each(trial -> {
-            for (Weather weather : Weather.values()) Claims.served(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            for (Weather weather : weathers(trial)) Claims.served(trial, Serving.apart(trial, weather, 1 + trial.length()));
+            if (isScripted(trial)) {
+                Claims.served(trial, Serving.overtaken(trial));
+                Claims.served(trial, Serving.reelected(trial));
+            }
             if (hasLongRun(trial)) Claims.refused(Serving.regular(trial));
         });
+    }
+
+    /** On half of the seeds, two short scripted runs take the place of the one in which replies are lost at random. */
+    private static boolean isScripted(Trial<?> trial) {
+        return Math.floorMod(trial.seed(), 4) >= 2;
+    }
+
+    private static Set<Weather> weathers(Trial<?> trial) {
+        return isScripted(trial) ? EnumSet.complementOf(EnumSet.of(Weather.MUTE)) : EnumSet.allOf(Weather.class);
     }
 
     /** The long run costs more than the others together, and what it finds hardly depends on the seed. */

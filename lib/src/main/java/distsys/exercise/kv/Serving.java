@@ -127,6 +127,37 @@ final class Serving {
         });
     }
 
+    /** No reply reaches a customer, so it keeps repeating its put. Meanwhile another one reads the value, and appends to it. */
+    static Serving overtaken(Trial<Node<?>> trial) {
+        return trial.once("overtaken", () -> {
+            int servers = trial.size();
+            var first = List.of(new Errand(QUIET, new Put("x", "a0")), new Errand(Weather.CALM, new Get("x")));
+            Duration later = Weather.CALM.minusMillis(300);
+            var second = List.of(new Errand(later, new Get("x")), new Errand(later, new Append("x", "b0")));
+            Fault mute = new Fault.Cut(QUIET, Weather.CALM, IntStream.range(0, servers).boxed().toList(), List.of(servers), true);
+            return new Serving(trial, servers, trial.settings().withFaults(List.of(mute)), List.of(first, second));
+        });
+    }
+
+    /**
+     * The leader proposes a request while it is cut off, and is deposed. The others cannot reach each other, so it is elected again.
+     * No other customer is there whose command would commit the old entry along with it.
+     */
+    static Serving reelected(Trial<Node<?>> trial) {
+        return trial.once("reelected", () -> {
+            int servers = trial.size(), old = leader(trial);
+            var faults = new ArrayList<Fault>();
+            for (int one = 0; one < servers; one++) {
+                for (int other = 0; other < one; other++) {
+                    Duration healed = one == old || other == old ? QUIET.plusMillis(320) : Weather.CALM;
+                    faults.add(new Fault.Cut(QUIET, healed, List.of(one), List.of(other), false));
+                }
+            }
+            var mine = List.of(new Errand(QUIET, new Append("a", "a0"), old), new Errand(Weather.CALM, new Get("a")));
+            return new Serving(trial, servers, trial.settings().withFaults(faults), List.of(mine));
+        });
+    }
+
     /** Which server leads at {@link #QUIET} if nothing goes wrong until then. */
     private static int leader(Trial<Node<?>> trial) {
         return trial.run(trial.settings().withUntil(QUIET), trial.nodes()).trace().ofKind(Kind.LOG).stream()

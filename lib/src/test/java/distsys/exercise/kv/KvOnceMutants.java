@@ -131,6 +131,22 @@ final class KvOnceMutants {
         }
     }
 
+    @Mutant(value = "does not propose again what it has proposed in an earlier term", fails = "answered", hints = {
+            WAITS,
+            "A request that a server has seen may never have been committed. Propose it again; applied(…) skips a second copy."})
+    static class TrustsItsProposal extends RightStore {
+        final Map<NodeId, Integer> proposed = new TreeMap<>();
+
+        @Override void want(Wanted wanted) {
+            if (!isNew(wanted)) {
+                reply(wanted);
+            } else if (proposed.getOrDefault(wanted.client(), 0) < wanted.number()) {
+                super.want(wanted);
+                if (waiting.containsValue(wanted)) proposed.put(wanted.client(), wanted.number());
+            }
+        }
+    }
+
     @Mutant(value = "skips a repeated request without replying", fails = "answered", hints = {
             WAITS,
             "The request was executed, but the reply was lost. Send the stored reply again."})
@@ -178,6 +194,15 @@ final class KvOnceMutants {
         @Override protected void applied(int index, Object command) {
             if (command instanceof Wanted wanted && wanted.what() instanceof Put put) carryOut(put);
             super.applied(index, command);
+        }
+    }
+
+    @Mutant(value = "executes a client's latest Put again when it is repeated", fails = "once", hints = {
+            "Two clients use this key. Which write does the last read lack, and what could have removed it?",
+            "Another client may write between two copies of a Put. Skip repeats of a Put as you do those of an Append."})
+    static class RepeatsTheLastPut extends RightStore {
+        @Override boolean isNew(Wanted wanted) {
+            return super.isNew(wanted) || wanted.what() instanceof Put && last.get(wanted.client()).number() == wanted.number();
         }
     }
 
