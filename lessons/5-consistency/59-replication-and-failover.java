@@ -166,7 +166,7 @@ real.stop();
 //
 // | you can call | effect |
 // |---|---|
-// | `fence(server, epoch)` | tells the server to obey no epoch before this one. The message or its answer may be lost |
+// | `fence(server, epoch)` | tells the server to obey no epoch before this one. The message or its answer may be lost, or arrive late |
 // | `promote(server, epoch)` | the server becomes the primary of this epoch, unless it has heard of a later one |
 // | `now()`, `PATIENCE` | the time, and how long a primary may be silent |
 //

@@ -100,7 +100,8 @@ public final class FailoverExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Each failover has a new epoch", mutant = "SameEpoch"),
-            @Rule(value = "An answer that arrives after the promotion promotes no other server", mutant = "PromotesAgain")})
+            @Rule(value = "An answer that arrives after the promotion promotes no other server", mutant = "PromotesAgain"),
+            @Rule(value = "That holds even if its end is greater than the new primary's was", mutant = "ChoosesAgain")})
     @DisplayName("No epoch has two primaries")
     void one(Trials<Controller> trials) {
         trials.ifNever("did your controller promote a server").each(trial -> {

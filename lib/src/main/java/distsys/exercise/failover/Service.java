@@ -26,7 +26,7 @@ final class Service {
 
     /** What happens. The text does not say that a promotion can be lost, so no link to a server fails while one may be in flight. */
     enum Weather {
-        /** The primary crashes for good, and one of the others has missed its last writes. */ CRASH,
+        /** The primary crashes for good; another server has missed its last writes, and gets a fence after the promotion. */ CRASH,
         /** The primary is silent for a little too long, and is heard again before the others' answers arrive. */ BLIP,
         /** The primary's heartbeats are late several times, but never too late; and another server is silent for long. */ SLOW,
         /** The controller reaches only one server for a while; the primary goes on with the third. */ SPLIT,
@@ -94,6 +94,11 @@ final class Service {
             case CRASH -> {
                 cut(at - 200, at, 1, behind);
                 faults.add(new Fault.Crash(ms(at), null, 1));
+                // The second round of fences overtakes the first. By then the server that was behind follows the new primary, so its
+                // late answer has a greater end than the late answer of the new primary itself.
+                int beat = (at - 1) / 50 * 50;
+                faults.add(new Fault.Lag(ms(beat + 295), ms(beat + 375), List.of(CONTROLLER), List.of(behind), ms(170)));
+                lag(beat + 295, beat + 375, ahead, ms(170));
                 outages.add(new Outage(1, at, at, "crashed at " + Times.text(ms(at))));
             }
             case BLIP -> {
@@ -126,7 +131,8 @@ final class Service {
     private void isolate(int at, int length, int server, int behind) {
         cut(at - 200, at, server, behind);
         for (int other = 0; other < CUSTOMER; other++) if (other != server) cut(at, at + length, server, other);
-        outages.add(new Outage(server, at, at, "was cut off from the controller and the other servers at " + Times.text(ms(at))));
+        outages.add(new Outage(server, at, at, "was cut off from the controller and the other servers from " + Times.text(ms(at))
+                + " until " + Times.text(ms(at + length))));
     }
 
     private void cut(int from, int until, int one, int other) {

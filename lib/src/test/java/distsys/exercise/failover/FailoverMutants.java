@@ -224,4 +224,20 @@ final class FailoverMutants {
             super.fenced(server, of, end);
         }
     }
+
+    @Mutant(value = "chooses again whenever it has two answers for the epoch", fails = "one", hints = {
+            TWO,
+            "Each fence is answered, so answers still arrive after the promotion. Ignore them."})
+    static final class ChoosesAgain extends Base {
+        @Override protected void look() {
+            if (!fencing && now().minus(heard).compareTo(PATIENCE) > 0) forget();
+            super.look();
+        }
+
+        @Override protected void fenced(NodeId server, int of, int end) {
+            if (of != epoch) return;
+            ends.put(server, end);
+            if (ends.size() == 2) name(best());
+        }
+    }
 }
