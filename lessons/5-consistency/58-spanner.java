@@ -251,7 +251,7 @@ whole
 //
 // | you can call | and |
 // |---|---|
-// | `earliest()`, `latest()` | the true time is between them |
+// | `earliest()`, `latest()` | the true time is between them. In this exercise ε stays the same, so both advance by one microsecond per microsecond |
 // | `lookAgain(micros)` | calls `look()` after this many microseconds |
 // | `release(transaction, stamp)` | makes the transaction's writes visible in this group, and releases its locks. Each group that the transaction touches does this once |
 // | `reply(transaction, stamp)` | tells the client and the participants that the transaction has committed. Only the coordinator does this, once |

@@ -161,7 +161,7 @@ public final class CommitWaitExercise implements Exercise {
                     if (released == null || released.seq() > report.answered().seq()) continue;
                     if (sale.least(report.group()) <= report.at()) from = Math.max(from, released.time());
                 }
-                late(market, report.answered(), from, "A read at " + time(report.at()) + " was answered");
+                late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered");
             }
         });
     }
