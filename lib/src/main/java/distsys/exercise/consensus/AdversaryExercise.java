@@ -50,10 +50,13 @@ public final class AdversaryExercise implements Exercise {
      */
     private static final int PROTOCOLS = 4, ASKED = 8, RARE = 6_000;
     private static final int PROCESSES = 3;
+    /** Moves without a choice: enough for one process to fall {@link #PATIENCE} moves behind the others. */
+    private static final int FORCED = 35;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "valence(c) is every value that can still be decided, however many moves later", mutant = "LooksOneAhead"),
+            @Rule(value = "The values are in increasing order", mutant = "Unsorted"),
             @Rule(value = "What is decided in c itself counts, too", mutant = "ForgetsItself"),
             @Rule(value = "Moves may lead back to an earlier configuration", mutant = "GoesRound"),
             @Rule(value = "A protocol may go on after a decision", mutant = "EndsAtDecision"),
@@ -114,59 +117,70 @@ public final class AdversaryExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, rules =
-            @Rule(value = "In any 6 consecutive moves, each of the three processes has at least one", mutant = "Starves"))
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "In any 6 consecutive moves, each of the three processes has at least one", mutant = "Starves"),
+            @Rule(value = "That is so even after one process has had fewer moves for a while", mutant = "EvensOut")})
     @DisplayName("In 50 moves, each of the three processes has at least one in any 6 consecutive moves")
     void fair(Trials<Adversary> trials) {
         trials.each(trial -> {
-            Game game = game(trial);
-            var last = new int[PROCESSES];
-            for (int step = 1; step <= game.processes().size(); step++) {
-                last[game.processes().get(step - 1)] = step;
-                for (int i = 0; i < last.length; i++) {
-                    if (step - last[i] < PATIENCE) continue;
-                    throw broken("A process is starved.", "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
-                            + ".").expected("a move for each in " + PATIENCE, "none for process " + i);
-                }
-            }
-            if (!game.problem().isEmpty()) {
-                throw broken("The game ended too early.", game.problem()).expected(STEPS + " moves", game.processes().size());
-            }
+            fair(game(trial), "");
+            Protocol uneven = Protocols.uneven(FORCED, STEPS, trial.draws(PROTOCOLS + 4 + ASKED));
+            fair(play(trial.make(uneven), uneven, Protocols.truth(uneven), 0), " The protocol was a made-up one: for the first " + FORCED
+                    + " moves only one process could keep both values possible each time, and after that all three could.");
         });
     }
 
+    private static void fair(Game game, String where) {
+        var last = new int[PROCESSES];
+        for (int step = 1; step <= game.processes().size(); step++) {
+            last[game.processes().get(step - 1)] = step;
+            for (int i = 0; i < last.length; i++) {
+                if (step - last[i] < PATIENCE) continue;
+                throw broken("A process is starved.", "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
+                        + ". These moves went to the processes " + game.processes().subList(last[i], step) + "." + where)
+                        .expected("a move for each in " + PATIENCE, "none for process " + i);
+            }
+        }
+        if (!game.problem().isEmpty()) {
+            throw broken("The game ended too early.", game.problem() + where).expected(STEPS + " moves", game.processes().size());
+        }
+    }
+
     /**
-     * A game against the voters.
+     * The moves that a network chose, one after another.
      *
-     * @param processes which of them had a message, move after move
+     * @param processes which process had a message, move after move
      * @param settled   what can be decided where it ended; 0 if it was given up
      * @param problem   why it ended too soon; empty if it did not
      */
     private record Game(List<Integer> processes, int settled, String problem) {}
 
-    /** Played once for both properties that judge it: a search for each move costs more than all the rest of the check. */
+    /** Against the voters, once for both properties that judge it: a search for each move costs more than all the rest of the check. */
     private static Game game(Trial<Adversary> trial) {
         return trial.once("game", () -> {
             Protocol p = Protocols.voters();
             int[] truth = Protocols.truth(p);
-            Adversary adversary = trial.make(p);
-            var processes = new ArrayList<Integer>();
-            for (int c = start(trial, truth); processes.size() < STEPS; ) {
-                Move move = chosen(p, c, adversary.next(c));
-                int step = processes.size() + 1;
-                if (move == null) {
-                    return new Game(processes, 0, "After " + (step - 1) + " moves, at configuration " + c + ", next(" + c
-                            + ") returned -1, although a move there keeps both values possible.");
-                }
-                processes.add(move.process());
-                if (truth[move.to()] != BOTH) {
-                    return new Game(processes, truth[move.to()], "Move " + step + ", at configuration " + c + ", leads to configuration "
-                            + move.to() + ", where the outcome is settled.");
-                }
-                c = move.to();
-            }
-            return new Game(processes, BOTH, "");
+            return play(trial.make(p), p, truth, start(trial, truth));
         });
+    }
+
+    private static Game play(Adversary adversary, Protocol p, int[] truth, int start) {
+        var processes = new ArrayList<Integer>();
+        for (int c = start; processes.size() < STEPS; ) {
+            Move move = chosen(p, c, adversary.next(c));
+            int step = processes.size() + 1;
+            if (move == null) {
+                return new Game(processes, 0, "After " + (step - 1) + " moves, at configuration " + c + ", next(" + c
+                        + ") returned -1, although a move there keeps both values possible.");
+            }
+            processes.add(move.process());
+            if (truth[move.to()] != BOTH) {
+                return new Game(processes, truth[move.to()], "Move " + step + ", at configuration " + c + ", leads to configuration "
+                        + move.to() + ", where the outcome is settled.");
+            }
+            c = move.to();
+        }
+        return new Game(processes, BOTH, "");
     }
 
     @Order(4)
@@ -195,7 +209,7 @@ public final class AdversaryExercise implements Exercise {
             throw broken(exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
                     "next(" + c + ") in the protocol " + (told.isEmpty() ? tell(p) : told))
                     .expected(exists ? "a move that keeps both values possible" : -1, move == null ? -1 : "a move to configuration "
-                    + move.to() + ", from which " + values(truth[move.to()]) + " can be decided");
+                    + move.to() + ", from which " + (truth[move.to()] == 0 ? "nothing" : values(truth[move.to()])) + " can be decided");
         }
     }
 

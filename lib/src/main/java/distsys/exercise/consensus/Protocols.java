@@ -142,6 +142,28 @@ final class Protocols {
                 .mapToObj(c -> new Configuration(!moves.get(c).isEmpty() ? -1 : c == one ? 1 : 0, List.copyOf(moves.get(c)))).toList());
     }
 
+    /**
+     * A chain of {@code length} moves that keep both values possible. In the first {@code forced} there is no choice, and one process has
+     * only every fifth; then every process can always move. A network that makes up for the past starves the other two.
+     */
+    static Protocol uneven(int forced, int length, Keyed draws) {
+        int rare = draws.nextInt(3), first = draws.nextInt(3), zero = length + 1, one = length + 2;
+        var all = new ArrayList<Configuration>();
+        for (int c = 0; c < length; c++) {
+            int only = c % 5 == 4 ? rare : (rare + 1 + c % 5 % 2) % 3;
+            var moves = new ArrayList<Move>();
+            for (int i = 0; i < 3; i++) {
+                int process = (first + i) % 3;
+                moves.add(new Move(process, c >= forced || process == only ? c + 1 : zero + draws.nextInt(2)));
+            }
+            all.add(new Configuration(-1, List.copyOf(moves)));
+        }
+        all.add(new Configuration(-1, List.of(new Move(0, zero), new Move(1, one))));
+        all.add(new Configuration(0, List.of()));
+        all.add(new Configuration(1, List.of()));
+        return new Protocol(all);
+    }
+
     /** What can be decided, by configuration, a bit for each value: worked out backwards, until nothing changes. */
     static int[] truth(Protocol p) {
         return p == Explored.ALL_OF_VOTERS ? Explored.TRUTH_OF_ALL : worked(p);

@@ -8,6 +8,7 @@ import distsys.exercise.Mutants;
 import distsys.model.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -89,8 +90,9 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "does not look beyond a decision", fails = "valence", hints = {
-            "Something is decided here, and the configuration has moves. Where do they lead?",
-            "Go on searching after a decision: another process may still decide differently."})
+            "Follow the moves in the report by hand. On which path is the missing value decided, and where does your search stop?",
+            "Go on searching after a decision: another process may still decide differently. And if you store valences, do not store "
+                    + "one whose search was cut short by a cycle."})
     static final class EndsAtDecision extends Base {
         EndsAtDecision(Protocol protocol) {
             super(new Protocol(protocol.configurations().stream()
@@ -195,7 +197,7 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "takes move 0 where no move keeps both possible", fails = "honest", hints = {
-            "Which move of this configuration keeps both values possible?",
+            "Does any move of this configuration keep both values possible?",
             "If none does, return −1: the outcome is settled by every move, or has been settled before."})
     static final class NeverSaysSo extends Base {
         NeverSaysSo(Protocol protocol) {
@@ -301,6 +303,51 @@ final class AdversaryMutants {
 
         @Override public int next(int configuration) {
             return protocol.at(configuration).decided() >= 0 ? -1 : super.next(configuration);
+        }
+    }
+
+    @Mutant(value = "lists the values in the order in which it finds them", fails = "valence", hints = {
+            "Compare your list with the expected one: is the order different, or is a value missing?",
+            "Return the values in increasing order. A TreeSet keeps them sorted."})
+    static final class Unsorted extends Base {
+        Unsorted(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public List<Integer> valence(int configuration) {
+            var values = new LinkedHashSet<Integer>();
+            var seen = new boolean[protocol.configurations().size()];
+            var open = new ArrayDeque<Integer>(List.of(configuration));
+            while (!open.isEmpty() && values.size() < 2) {
+                int c = open.removeFirst();
+                if (seen[c]) continue;
+                seen[c] = true;
+                if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
+                for (Move m : protocol.at(c).moves()) open.add(m.to());
+            }
+            return List.copyOf(values);
+        }
+
+        @Override boolean keeps(Move move) {
+            return super.valence(move.to()).size() == 2;
+        }
+    }
+
+    @Mutant(value = "prefers the process that has had the fewest moves in all", fails = "fair", hints = {
+            "Look at the six moves in the report. Why did your network pass over the starved process each time?",
+            "Only the last moves count, not the total. Take the move whose process has waited longest since its last one."})
+    static final class EvensOut extends Base {
+        private final int[] had = new int[3];
+
+        EvensOut(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public int next(int configuration) {
+            for (int p = 0; p < 3; p++) waited[p] = -had[p];
+            int move = super.next(configuration);
+            if (move >= 0) had[protocol.at(configuration).moves().get(move).process()]++;
+            return move;
         }
     }
 }
