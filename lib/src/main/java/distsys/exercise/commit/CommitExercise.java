@@ -67,6 +67,7 @@ public final class CommitExercise implements Exercise {
                     mutant = "TellsThenWrites"),
             @Rule(value = "A participant that has voted yes does not abort on its own", mutant = "Impatient"),
             @Rule(value = "A participant that has said abort does not vote yes afterwards", mutant = "BreaksItsWord"),
+            @Rule(value = "Nor does one that has aborted, even if the coordinator is the first to time out", mutant = "YesAfterRestart"),
             @Rule(value = "The coordinator decides once, even if votes are late", mutant = "ChangesItsMind")})
     @DisplayName("It is all or nothing, whichever nodes crash and whatever is lost or late")
     void agree(Trials<Party> trials) {
@@ -148,7 +149,8 @@ public final class CommitExercise implements Exercise {
             acted.run();
             if (all.of(vote.getKey()) != null) continue;
             throw broken("A participant waits forever.", vote.getKey() + " voted yes at " + Times.text(vote.getValue().time())
-                    + ", and at " + Times.text(Transaction.END) + " its part was still open." + why).in(all.trace, vote.getValue());
+                    + ", and at " + Times.text(Transaction.END) + " its part was still open." + all.crashOf(vote.getKey()) + why)
+                    .in(all.trace, vote.getValue());
         }
     }
 }

@@ -30,12 +30,14 @@ final class Transaction {
         /** Nothing, but messages may arrive twice. */ CALM,
         /** Nodes crash and come back, and messages are lost or late. */ ROUGH,
         /** The coordinator is cut off from one participant, and then crashes for good. */ ALONE,
-        /** No node crashes and no message is lost, but some between the coordinator and one participant take long. */ LATE
+        /** Some messages between the coordinator and one participant take long, and a participant may crash in the meantime. */ LATE
     }
 
     static final Duration END = Duration.ofSeconds(4);
     /** The draws of crashes inside a handler stand apart from the others. */
     private static final int INSIDE = 100;
+    /** So do those of a crash while a message is late. */
+    private static final int MEANWHILE = 101;
     /** A fault outlasts any sensible patience, and still leaves the nodes their three seconds before {@link #END}. */
     private static final int SHORTEST = 30, LONGEST = 900;
 
@@ -118,10 +120,21 @@ final class Transaction {
                 long lag = Math.round(SHORTEST * StrictMath.pow((double) LONGEST / SHORTEST, draws.nextInt(100) / 100.0));
                 faults.add(new Fault.Lag(ms(0), ms(50), List.of(toCoordinator ? chosen : 0), List.of(toCoordinator ? 0 : chosen),
                         ms(lag)));
+                if (!toCoordinator) faults.addAll(meanwhile(trial.draws(MEANWHILE), chosen, lag));
             }
         }
         for (Fault fault : faults) if (fault.until() != null && fault.until().compareTo(whole) > 0) whole = fault.until();
         return settings.withFaults(faults);
+    }
+
+    /** What happens to a participant while the Prepare for {@code chosen} is late by {@code lag} ms. */
+    private List<Fault> meanwhile(Keyed draws, int chosen, long lag) {
+        int kind = draws.nextInt(10), participants = machines - 1;
+        // A restart makes a participant ask, or abort, before the coordinator times out, whatever timeouts an answer has.
+        if (kind < 5) return List.of(new Fault.Crash(ms(17), ms(21), 1 + draws.nextInt(participants)));
+        // Another one crashes between its record and its vote, in whichever order they come, and misses the decision.
+        if (kind < 7) return List.of(new Fault.CrashInside(ms(8), ms(lag + 40), 1 + chosen % participants, 1));
+        return List.of();
     }
 
     private static Duration ms(long n) {
@@ -144,6 +157,12 @@ final class Transaction {
     /** From when on all nodes were up, for a sentence. */
     String whole() {
         return Times.text(whole.toNanos());
+    }
+
+    /** A sentence about this node's last crash; empty if it had none. */
+    String crashOf(NodeId node) {
+        var crashes = trace.ofKind(Kind.CRASH).stream().filter(e -> e.node().equals(node)).toList();
+        return crashes.isEmpty() ? "" : " It had crashed at " + Times.text(crashes.getLast().time()) + ", and restarted.";
     }
 
     Finish of(NodeId node) {

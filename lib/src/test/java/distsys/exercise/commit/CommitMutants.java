@@ -335,4 +335,24 @@ final class CommitMutants {
             else super.prepare();
         }
     }
+
+    @Mutant(value = "votes yes after it has aborted, and asks so late that only a restart shows it", fails = "agree", hints = {
+            "Look at the participant that aborted. How did it vote, and when?",
+            "Prepare may arrive after this node has aborted. Look at finished() before you vote."})
+    static final class YesAfterRestart extends Base {
+        @Override protected void begin() {
+            super.begin();
+            patience(ms(200));
+        }
+
+        @Override protected void prepare() {
+            if (possible()) {
+                promise();
+                patience(ms(300));
+            } else if (finished() == null) {
+                finish(false);
+            }
+            send(coordinator(), new Vote(possible()));
+        }
+    }
 }
