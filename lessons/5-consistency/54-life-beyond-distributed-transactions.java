@@ -136,7 +136,7 @@ remembers
 // - `confirm(order)`: the order takes what was reserved for it. `cancel(order)`: it takes nothing, now or later. A buyer sends only one of the two, perhaps several times.
 // - `free()`: the number of pieces that are neither reserved nor sold.
 //
-// Entities move to another machine when theirs is full or fails, even in the middle of a method. Your fields then start afresh, while `disk()` keeps what was synced: `disk().write("key", value)`, `disk().sync()`, `disk().read("key", otherwise)`.
+// Entities move to another machine when theirs is full or fails, even in the middle of a method. Your fields then start afresh, while `disk()` keeps what was synced: `disk().write("key", value)`, `disk().sync()`, `disk().read("key", otherwise)`. If a move interrupts a method, all its writes since the last `sync()` are lost together.
 
 // %%
 class MyStock extends Stock {
