@@ -33,7 +33,7 @@ final class Reads {
      *
      * @param asked   when, and {@code answered} when the answer came
      * @param oldest  how old an answer may be if staleness is bounded
-     * @param need    what the learner's session asked for
+     * @param need    what the learner's session asked for, with 0 in place of anything negative
      * @param wrote   the number of the client's last write before it asked
      * @param seen    the most that an answer had known before it asked
      * @param version what this answer knew
@@ -93,9 +93,14 @@ final class Reads {
             // More often than the others: a mistake with it shows only if a weaker read comes between two of them.
             Guarantee guarantee = random().nextInt(3) == 0 ? Guarantee.MONOTONIC_READS : random().pick(List.of(Guarantee.values()));
             Duration oldest = random().pick(OLDEST);
-            Need need = session.need(guarantee, now(), oldest);
+            Need need = fromStart(session.need(guarantee, now(), oldest));
             open = new Read(guarantee, now(), null, oldest, need, wrote, seen, 0);
             read(need == null || need.since() == null ? Need.NOTHING : need);
+        }
+
+        /** A time before the start demands as little as the start does, and would be a negative duration in the picture of the run. */
+        private static Need fromStart(Need need) {
+            return need == null || need.since() == null ? need : need.and(Need.NOTHING);
         }
 
         @Override protected NodeId choose() {

@@ -99,7 +99,7 @@ public final class SessionExercise implements Exercise {
             for (Read read : run.all) {
                 Need most = switch (read.guarantee()) {
                     case STRONG -> new Need(Math.max(read.seen(), read.wrote()), read.asked());
-                    case BOUNDED_STALENESS -> new Need(0, read.asked().minus(read.oldest()));
+                    case BOUNDED_STALENESS -> new Need(0, read.asked().minus(read.oldest())).and(Need.NOTHING);
                     case MONOTONIC_READS -> new Need(read.seen(), Duration.ZERO);
                     case READ_MY_WRITES -> new Need(read.wrote(), Duration.ZERO);
                     case CONSISTENT_PREFIX, EVENTUAL -> Need.NOTHING;
@@ -115,9 +115,10 @@ public final class SessionExercise implements Exercise {
                 }
                 boolean later = !hasNoTime(read.need()) && read.need().since().compareTo(most.since()) > 0;
                 if (!later && read.need().version() <= most.version()) continue;
-                throw broken("It asks for too much with " + read.guarantee() + ".", "For " + read.guarantee()
-                        + (read.guarantee() == Guarantee.BOUNDED_STALENESS ? ", which may be " + Times.text(read.oldest()) + " old," : "")
-                        + " your session asked for " + words(read.need()) + " at " + Times.text(read.asked()) + ". The client had "
+                throw broken("It asks for too much with " + read.guarantee() + ".", "At " + Times.text(read.asked())
+                        + " the client read with " + read.guarantee()
+                        + (read.guarantee() == Guarantee.BOUNDED_STALENESS ? ", which allowed an age of " + Times.text(read.oldest()) : "")
+                        + ". Your session asked for " + words(read.need()) + ". The client had "
                         + (read.wrote() == 0 ? "written nothing" : "written run " + read.wrote()) + ", and its responses had known "
                         + (read.seen() == 0 ? "no run" : "run " + read.seen()) + ".").expected(words(most), words(read.need()))
                         .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
