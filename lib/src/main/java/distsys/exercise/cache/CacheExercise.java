@@ -12,6 +12,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -35,6 +36,7 @@ public final class CacheExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Whichever member a client asks, it finds the value that was put last", mutant = "OrderOfArrival"),
+            @Rule(value = "It does so as soon as the put is acknowledged", mutant = "PutsWhereItIsAsked"),
             @Rule(value = "The value that was put last replaces the one before", mutant = "KeepsTheFirst"),
             @Rule(value = "If there is no value, the answer is null", mutant = "SilentIfAbsent")})
     @DisplayName("Whichever member a client asks, it finds the value that was put last")
@@ -76,7 +78,8 @@ public final class CacheExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "When a member has crashed and the others know it, they own its keys", mutant = "StaleRing"),
-            @Rule(value = "Only the entries that it held may be lost", mutant = "ClearsOnChange")})
+            @Rule(value = "Only the entries that it held may be lost", mutant = "ClearsOnChange"),
+            @Rule(value = "An entry that another member held is still found", mutant = "Modulo")})
     @DisplayName("When a member has crashed, the others own its keys and keep their entries")
     void crash(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -85,11 +88,20 @@ public final class CacheExercise implements Exercise {
             for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(NOTHING, l);
             List<Look> early = run.looks(Stage.KEPT);
             long kept = early.stream().filter(l -> l.found() != null).count();
-            if (kept >= Filled.FEW) return;
+            if (kept >= Filled.FEW) {
+                for (Look l : early) if (run.hasSurvived(l.key()) && !l.isRight()) throw lost(run, l);
+                return;
+            }
             throw broken("The others have lost their entries.", "A client put " + early.size() + " keys before one of " + run.size()
                     + " members crashed. Later it found " + kept + " of them.").expected("what the others held", kept)
                     .upTo(run.trace(), early.getLast().heard());
         });
+    }
+
+    private static Violation lost(Filled run, Look l) {
+        return broken("An entry of another member is lost.", "Right after a member had crashed, the client still found " + l.key()
+                + ", so one of the others held it. Forty seconds later it asked n" + l.node() + " again, and got " + l.got() + ".")
+                .expected(l.wanted(), l.got()).upTo(run.trace(), l.heard());
     }
 
     @Order(4)

@@ -34,7 +34,7 @@ final class Filled {
 
     /** What happens in a run. */
     enum World {
-        /** Every key is put twice, at different members, then asked for at each. */ CALM,
+        /** Every key is put twice, asked for at one member right after the second time, and later at each. */ CALM,
         /** Twice as many keys are put as there is room for. */ FULL,
         /** One member crashes. Keys are put when the others know it, and asked for. It comes back and gets some new values. */ CRASH,
         /** One member is cut off, and keys are put on both sides. After that they are put again, and another member crashes. */ CUT
@@ -43,7 +43,8 @@ final class Filled {
     /** What a client wants to know when it asks for keys. */
     enum Stage {
         /** What has just been put. */ PUT,
-        /** What was put before a crash. */ KEPT,
+        /** What was put before a crash, right after it: only the other members can have what is found then. */ HELD,
+        /** What was put before a crash, when the others know of it. */ KEPT,
         /** After a crash or a partition is over, what was put meanwhile. */ BACK,
         /** What was put after that. */ NEW
     }
@@ -99,6 +100,8 @@ final class Filled {
     private final Map<Integer, Look> looks = new TreeMap<>();
     private final Map<String, Set<Integer>> right = new HashMap<>();
     private final Set<Integer> puts = new TreeSet<>();
+    /** The numbers of the puts whose key is asked for by the very next request. */
+    private final Set<Integer> followed = new TreeSet<>();
     private Duration time = Duration.ofSeconds(1);
 
     private Filled(Trial<Node<?>> trial, World world) {
@@ -122,7 +125,10 @@ final class Filled {
                 .withEvents(60_000).withUntil(time.plusSeconds(2));
         interview = new Interview(trial, size, settings, questions);
         for (Answer a : interview.answers()) {
-            if (a.said() instanceof PutOk(int number)) puts.remove(number);
+            if (a.said() instanceof PutOk(int number) && puts.remove(number) && followed.contains(number)) {
+                // A request that is made before the put is acknowledged may still find the old value.
+                if (a.heard() == null || a.heard().time() > questions.get(number).at().toNanos()) looks.remove(number + 1);
+            }
             if (a.said() instanceof GetOk(int number, Integer value) && looks.get(number) instanceof Look asked && asked.heard() == null) {
                 looks.put(number, new Look(asked.stage(), asked.key(), asked.node(), asked.right(), value, a.heard()));
             }
@@ -144,7 +150,11 @@ final class Filled {
 
     private void calm(List<String> keys, Draws draws) {
         put(keys, all(), draws);
-        put(keys, all(), draws);
+        for (String key : keys) {
+            put(List.of(key), all(), draws);
+            followed.add(questions.size());
+            look(Stage.PUT, List.of(key), List.of(draws.nextInt(size)));
+        }
         time = time.plusSeconds(1);
         look(Stage.PUT, keys, all());
         look(Stage.PUT, List.of("never"), all());
@@ -155,12 +165,14 @@ final class Filled {
         List<String> early = keys("early", EARLY);
         put(early, all(), draws);
         Duration crash = time.plusSeconds(1);
+        time = crash.plus(GAP);
+        look(Stage.HELD, early, others.subList(0, 1));
         time = crash.plus(KNOWN);
+        look(Stage.KEPT, early, others.subList(0, 1));                      // before new keys can evict them
         put(keys, others, draws);
         put(keys, others, draws);                // a stamp that counts per key is now ahead of the one with which a newcomer begins
         time = time.plusSeconds(2);
         look(Stage.PUT, keys, others);
-        look(Stage.KEPT, early, others.subList(0, 1));
         // Among more than two, a stamp may need minutes to reach the one that the newcomer asks: then it gets no new values so early.
         boolean isRace = others.size() == 2;
         Duration back = time.plus(isRace ? EXCHANGED : Duration.ofSeconds(1));
@@ -243,6 +255,11 @@ final class Filled {
     /** Whether the client found anything at all. */
     boolean isFound() {
         return looks.values().stream().anyMatch(l -> l.found() != null);
+    }
+
+    /** Whether this key was found right after the crash. A request that went to the crashed member need not be answered then. */
+    boolean hasSurvived(String key) {
+        return looks.values().stream().anyMatch(l -> l.stage() == Stage.HELD && l.key().equals(key) && l.found() != null);
     }
 
     /** What was found; ends the trial if a request was not answered. */

@@ -289,4 +289,26 @@ final class CacheMutants {
             super.answer(client, asked);
         }
     }
+
+    @Mutant(value = "keeps a put at the member that was asked, and hands it over later", fails = "routes", hints = {
+            "A client had its PutOk, and asked for the key a moment later. Which member had the new value at that time?",
+            "Pass a Put on to the owner, like a Get. Send PutOk only when the owner has the value."})
+    static final class PutsWhereItIsAsked extends Base {
+        @Override void pass(NodeId client, Asked asked) {
+            if (asked instanceof Put) answer(client, asked); else super.pass(client, asked);
+        }
+    }
+
+    @Mutant(value = "takes the hash modulo the number of members, and hands nothing over while one is dead", fails = "crash", hints = {
+            "A member that is alive held this entry. Who owned its key before the crash, and who owns it now?",
+            "On a ring, only the keys of the crashed member get a new owner. With any other rule, hand over the entries that move."})
+    static final class Modulo extends Base {
+        @Override NodeId owner(String key) {
+            return alive().get(Math.floorMod(key.hashCode(), alive().size()));
+        }
+
+        @Override void tidy() {
+            if (alive().size() == group().size()) super.tidy();
+        }
+    }
 }
