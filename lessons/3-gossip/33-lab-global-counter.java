@@ -260,7 +260,7 @@ assert totals.get(a) == 5 && both == 3;
 //
 // - An addition is answered immediately, whether or not any other server is alive.
 // - When the network is calm, every server shows the sum of all additions, at most ten seconds after the last one.
-// - After a partition or a crash, every server eventually does so too: no acknowledged addition is lost. A server that crashes comes back under its old name, with its disk: `disk().read(key, otherwise)`, `disk().write(key, value)`, `disk().sync()`.
+// - After a partition or a crash, every server eventually does so too: no acknowledged addition is lost. A partition lasts only a few seconds here: after a long one, the two sides would consider each other dead and stop calling, which lesson 34 deals with. A server that crashes comes back under its old name, with its disk: `disk().read(key, otherwise)`, `disk().write(key, value)`, `disk().sync()`.
 // - When there is nothing new, the servers send only what membership needs.
 //
 // You may use the library's `PnCounter`. It starts as `PnCounter.ZERO`; `add(who, amount)` and `merge(other)` return a new one; `value()` is the number it shows. Two more methods save messages: `addDelta(who, amount)` returns the addition alone, as a counter that can be merged, and `includes(news)` tells you whether merging `news` would change nothing. Or write your own: the check looks at when and how much your servers send each other, not at how an update is represented.

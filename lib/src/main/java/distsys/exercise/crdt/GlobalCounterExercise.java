@@ -20,6 +20,7 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
+import distsys.run.Fault;
 import distsys.trace.Event;
 import distsys.trace.MessageText;
 import distsys.trace.Times;
@@ -88,10 +89,36 @@ public final class GlobalCounterExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "An addition is answered immediately, whether or not any other server can be reached", mutant = "WaitsForOthers"),
-            @Rule(value = "After a partition every server eventually shows the sum of all additions", mutant = "OnlySpreads")})
+            @Rule(value = "After a partition every server eventually shows the sum of all additions", mutant = "OnlySpreads"),
+            @Rule(value = "Additions that cancel each other out count, too", mutant = "ComparesValues")})
     @DisplayName("Additions are answered during a partition, and after it every server shows what was added on both sides")
     void cut(Trials<Node<?>> trials) {
-        trials.each(trial -> agree(trial, World.CUT));
+        trials.andOnce(GlobalCounterExercise::cancelsOut).each(trial -> agree(trial, World.CUT));
+    }
+
+    /** An exchange repairs the sum, so there are three attempts, which cover the 30 s between two exchanges. */
+    private static void cancelsOut(Trial<Node<?>> trial) {
+        for (int second = 40; second <= 60; second += 10) {
+            // Servers that exchange less often than memberlist get more time to catch up.
+            if (afterCancelling(trial, second) != null && afterCancelling(trial, second + 90) instanceof Violation wrong) throw wrong;
+        }
+    }
+
+    /** Two additions that leave the value as it is are made during a partition, and a third at this second. Null if the sum is right. */
+    private static Violation afterCancelling(Trial<Node<?>> trial, int second) {
+        Duration third = Duration.ofSeconds(second), asked = third.plusMillis(10_100);
+        var questions = List.of(new Question(Duration.ofMillis(2_100), 0, new Add(1, 5)),
+                new Question(Duration.ofMillis(2_200), 0, new Add(2, -5)), new Question(third, 0, new Add(3, 1)),
+                new Question(asked, 1, new Read(4)));
+        var cut = new Fault.Cut(Duration.ofSeconds(2), Duration.ofSeconds(5), List.of(0), List.of(1), false);
+        var run = new Interview(trial, 2, trial.settings().withFaults(List.of(cut)).withUntil(asked.plusMillis(200)), questions);
+        for (Interview.Answer a : run.answers()) {
+            if (!(a.said() instanceof ReadOk(_, long value)) || value == 1) continue;
+            return broken("Additions that cancel each other out are not both counted.", "During a partition a client had n0 add 5 and -5, "
+                    + "and at " + second + " s, long after it, 1. Ten seconds later n1 shows " + value + ".").expected(1, value)
+                    .upTo(run.trace(), a.heard());
+        }
+        return null;
     }
 
     @Order(4)

@@ -395,4 +395,18 @@ final class GlobalCounterMutants {
             spread(theirs);
         }
     }
+
+    @Mutant(value = "ignores news that would leave its value as it is", fails = "cut", hints = {
+            "A server missed the additions 5 and -5, and an exchange brought both at once. What did your server do with them?",
+            "Two counters can differ and show the same value. Ask includes(news), or compare the counters themselves."})
+    static final class ComparesValues extends Base {
+        @Override protected void merge(Totals theirs, boolean join) {
+            var before = new TreeMap<>(totals);
+            long shown = value();
+            theirs.by().forEach(this::take);
+            boolean changes = value() != shown;
+            totals = before;
+            if (changes) learn(theirs);
+        }
+    }
 }
