@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /** The cases that random runs meet rarely, or repair before they show: each way in which two items of a key can differ, once. */
 final class Drill {
@@ -143,7 +142,7 @@ final class Drill {
 
     private static Heard tell(Trial<Node<?>> trial, List<Sync> said) {
         var peer = new Peer[1];
-        List<Supplier<? extends Node<?>>> both = List.of(trial.nodes(), () -> peer[0] = new Peer(said));
+        var both = Encounter.pair(trial, () -> peer[0] = new Peer(said));
         Trace trace = trial.run(2, trial.settings().withFifo(true).withUntil(Duration.ofMillis(2_900)), both).trace();
         return new Heard(trace, peer[0].answers, peer[0].digest);
     }

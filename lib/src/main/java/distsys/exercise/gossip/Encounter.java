@@ -143,9 +143,16 @@ final class Encounter {
         var places = new TreeMap<String, Place>();
         for (int i = 0; i <= trial.length(); i++) places.put("k" + i, Place.values()[draws.nextInt(Place.values().length)]);
         boolean calls = draws.chance(0.5);
-        List<Supplier<? extends Node<?>>> both = List.of(trial.nodes(), () -> peer = new Peer(places, calls));
+        var both = pair(trial, () -> peer = new Peer(places, calls));
         outcome = trial.run(2, trial.settings().withFifo(true).withLatency(Distribution.constant(Duration.ofMillis(10)))
                 .withUntil(Duration.ofMillis(2_900)), both);
+    }
+
+    /** The node under test, and then ours. One supplier makes both, so that they are one {@code group()}. Neither ever restarts. */
+    static List<Supplier<? extends Node<?>>> pair(Trial<Node<?>> trial, Supplier<? extends Node<?>> ours) {
+        var next = List.<Supplier<? extends Node<?>>>of(trial.nodes(), ours).iterator();
+        Supplier<Node<?>> either = () -> next.next().get();
+        return List.of(either, either);
     }
 
     static Encounter of(Trial<Node<?>> trial) {

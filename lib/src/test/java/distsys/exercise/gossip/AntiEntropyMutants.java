@@ -264,7 +264,7 @@ final class AntiEntropyMutants {
     }
 
     @Mutant(value = "takes any item whose number is not smaller", fails = "bothWays", hints = {
-            "Look at the two versions in the report. Which one is newer, and which one does take(…) keep?",
+            "Look at the two versions in the report. Does take(…) keep the newer one, and does call() put it in the digest?",
             "Use item.isNewerThan(items.get(key)): between equal numbers the writer decides."})
     static final class TakesByNumber extends Base {
         @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
@@ -297,6 +297,19 @@ final class AntiEntropyMutants {
     static final class NeverTheLast extends Base {
         @Override NodeId partner() {
             return peers().get(random().nextInt(Math.max(1, peers().size() - 1)));
+        }
+    }
+
+    @Mutant(value = "leaves death certificates out of its digest", fails = "bothWays", hints = {
+            "Your node has a death certificate for a key. What does its digest say about that key?",
+            "In call(), name the version of every item, even if its value is null."})
+    static final class DigestOfTheLiving extends Base {
+        @Override void call(NodeId other) {
+            var versions = new TreeMap<String, Version>();
+            items.forEach((key, item) -> {
+                if (item.value() != null) versions.put(key, item.version());
+            });
+            send(other, new Sync.Digest(versions));
         }
     }
 }
