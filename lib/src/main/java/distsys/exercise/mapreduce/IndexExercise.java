@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 30, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 8, nodes = {2, 3, 5}))
 public final class IndexExercise implements Exercise {
 
-    /** Several begin alike, so that a part has to hold more than one word. */
-    private static final List<String> WORDS = List.of("ant", "apple", "bean", "bee", "cat", "i", "tea", "ten", "toast", "zoo");
+    /** Several begin alike, so that a part has to hold more than one word. Two have a character beyond a to z. */
+    private static final List<String> WORDS = List.of("ant", "apple", "bean", "bee", "café", "i", "tea", "ten", "they're", "zoo");
     private static final List<String> NAMES = List.of("atlas", "bestiary", "cookbook", "diary", "fables", "novel", "poems", "riddles");
 
     /** How many of them are asked for the part of a word. */
@@ -40,6 +40,7 @@ public final class IndexExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
+            @Rule(value = "Words are separated by spaces, and by nothing else", mutant = "OnlyLetters"),
             @Rule(value = "A word that occurs in only one document is left out", mutant = "CountsValues"),
             @Rule(value = "reduce returns the names of the documents in alphabetical order", mutant = "AsTheyCome"),
             @Rule(value = "reduce returns each name once", mutant = "Often")})

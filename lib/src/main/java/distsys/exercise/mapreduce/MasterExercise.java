@@ -155,6 +155,12 @@ public final class MasterExercise implements Exercise {
                 Event before = last.put(task, e);
                 if (before == null || e.time() - before.time() >= LATE - ROUNDING) continue;
                 if (shift.tasks().hasFailed(task, before.time(), e.time())) continue;
+                if (shift.tasks().given().stream().anyMatch(first -> first.seq() < before.seq() && Tasks.name(first).equals(task)
+                        && !shift.tasks().hasFailed(task, first.time(), e.time()))) {
+                    throw broken("A late task was given to several more workers.", "At " + Times.text(before.time()) + " " + before.to()
+                            + " got " + task + " as a backup, and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
+                            .expected("one more worker", "at least two").upTo(shift.trace(), before, e);
+                }
                 throw broken("A task was given out again too early.", "At " + Times.text(before.time()) + " " + before.to() + " got " + task
                         + ", and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                         .expected("a minute in between", Times.text(e.time() - before.time())).upTo(shift.trace(), before, e);

@@ -25,7 +25,7 @@ final class Shift {
     enum World {
         /** There is one worker. */ ALONE,
         /** There are several. In half of the runs one of them pauses, but not for long enough to be considered dead. */ TOGETHER,
-        /** They crash, or are cut off until they are considered dead: one or all of them. At least one comes back. */ CRASHES,
+        /** They crash, or are cut off until they are considered dead: one or all of them. At least one remains or returns. */ CRASHES,
         /** One of them becomes ten thousand times slower; or all need over a minute for their first task, and recover. */ SLOW
     }
 
@@ -62,16 +62,17 @@ final class Shift {
         maps = 2 * workers + trial.length() - 1;
         parts = 2 + draws.nextInt(2);
         boolean recover = world == World.SLOW && trial.draws(10).chance(0.2);
+        boolean dieIdle = world == World.CRASHES && trial.draws(11).chance(0.2);
         var input = new ArrayList<Split>();
         for (int map = 0; map < maps; map++) {
             var words = new ArrayList<String>();
             for (int w = 0; w < WORDS_EACH; w++) words.add(draws.pick(WORDS));
-            input.add(new Split("text" + map, String.join(" ", words), BYTES * (recover ? 1 : 1 + draws.nextInt(7))));
+            input.add(new Split("text" + map, String.join(" ", words), BYTES * (recover || dieIdle ? 1 : 1 + draws.nextInt(7))));
         }
         right = Sequential.run(new Count(), input, parts);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
         for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), input));
-        faults = recover ? slowStart() : faults(world, draws);
+        faults = recover ? slowStart() : dieIdle ? idleDeaths(draws.nextInt(workers)) : faults(world, draws);
         outcome = trial.run(trial.settings().withFifo(true).withUntil(END).withFaults(faults), nodes);
         user = (UserProgram) outcome.nodes().get(1);
         tasks = new Tasks(outcome.trace(), maps, parts);
@@ -110,6 +111,16 @@ final class Shift {
         var faults = new ArrayList<Fault>();
         for (int worker = 0; worker < workers; worker++) {
             faults.add(new Fault.Straggler(Duration.ZERO, Duration.ofSeconds(2), 2 + worker, 1_400));
+        }
+        return faults;
+    }
+
+    /** One worker needs 45 seconds for its first task. The others do all the rest, and crash for good when they have nothing to do. */
+    private List<Fault> idleDeaths(int slow) {
+        var faults = new ArrayList<Fault>();
+        for (int worker = 0; worker < workers; worker++) {
+            if (worker == slow) faults.add(new Fault.Straggler(Duration.ZERO, Duration.ofSeconds(2), 2 + worker, 900));
+            else faults.add(new Fault.Crash(Duration.ofSeconds(12), null, 2 + worker));
         }
         return faults;
     }

@@ -177,4 +177,13 @@ final class IndexMutants {
             return each.size() < 2 ? List.of() : List.copyOf(each);
         }
     }
+
+    @Mutant(value = "splits the text at every character that is not a plain letter", fails = "index", hints = {
+            "Look for the word of the report in the documents. Where does your map think that a word ends?",
+            "Only a space ends a word: use text.split(\" \")."})
+    static final class OnlyLetters extends Base {
+        @Override public List<Pair<String>> map(String name, String text) {
+            return Arrays.stream(text.split("\\W+")).map(word -> new Pair<>(word, name)).toList();
+        }
+    }
 }

@@ -256,7 +256,7 @@ final class MasterMutants {
     }
 
     @Mutant(value = "has all who do the same task write to one file: a backup counts double", fails = "whole", hints = {
-            "Lines are in the result twice. How many workers wrote to this file?",
+            "Lines are in the result twice. How many times did you give out a task with this file name?",
             "Give each ReduceTask a new file name, even when the same part is tried again: count the files."})
     static final class OneFile extends Base {
         @Override String file(int part) {
