@@ -24,6 +24,8 @@ final class HandIns {
     private final Map<String, String> ungraded = new TreeMap<>();
     private final Map<String, Set<String>> missing = new TreeMap<>();
     private final Map<String, List<String>> problems = new TreeMap<>();
+    /** Students with a file that could not be graded and does not say which exercise it is for. */
+    private final Set<String> unsure = new HashSet<>();
 
     /** @param asked the exercises that are wanted now; none for all */
     HandIns(Inbox inbox, List<String> asked) {
@@ -37,24 +39,25 @@ final class HandIns {
         }
         var files = new HashSet<String>();
         for (Submission s : inbox.submissions()) take(s, usual, files);
-        Set<String> read = Set.copyOf(students());
         for (Inbox.Refusal refusal : inbox.refusals()) {
             problems.computeIfAbsent(refusal.student(), _ -> new ArrayList<>()).add(refusal.place() + ": " + ungraded.get(refusal.place()));
             Set<String> ids = missing.computeIfAbsent(refusal.student(), _ -> new TreeSet<>());
             if (!refusal.assignment().isEmpty()) ids.add(refusal.assignment());
-            else if (usual.size() == 1 && !read.contains(refusal.student())) ids.addAll(usual.keySet());
+            else unsure.add(refusal.student());
         }
+        // Such a file may be for any exercise for which its student has no mark, and must not count as 0 in a total.
+        Set<String> all = tasks.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
+        for (String student : unsure) missing.get(student).addAll(all);
     }
 
     private void take(Submission s, Map<String, Map<String, Integer>> usual, Set<String> files) {
         Work work = s.work();
         Set<String> ids = handedIn(s);
-        // What cannot be read says nothing; but where all others hand in one exercise, it was for that one.
-        if (ids.isEmpty() && !work.problem().isEmpty() && usual.size() == 1) ids.addAll(usual.keySet());
         if (!work.problem().isEmpty() || ids.isEmpty()) {
             String why = !work.problem().isEmpty() ? work.problem() : work.files() ? ambiguous(work) : WRITTEN;
             ungraded.put(s.place(), why);
             if (!why.equals(WRITTEN)) problems.computeIfAbsent(s.student(), _ -> new ArrayList<>()).add(s.place() + ": " + why);
+            if (!why.equals(WRITTEN) && ids.isEmpty()) unsure.add(s.student());
             missing.computeIfAbsent(s.student(), _ -> new TreeSet<>()).addAll(ids);
             return;
         }
@@ -101,7 +104,7 @@ final class HandIns {
         return ungraded;
     }
 
-    /** By student, the exercises that were handed in and have no mark because of that. */
+    /** By student, the exercises that such files are or may be for; a mark from another file counts all the same. */
     Map<String, Set<String>> missing() {
         return missing;
     }

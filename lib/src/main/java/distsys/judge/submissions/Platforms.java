@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The same marks in the forms that learning platforms take back. Where there is no mark, they keep what they have. */
 final class Platforms {
@@ -23,7 +24,7 @@ final class Platforms {
     private static final ObjectMapper JSON = new ObjectMapper();
     /**
      * Without it a spreadsheet takes a file for one in the system's old encoding, and garbles names. Canvas would take it for part of a
-     * title.
+     * title: update_column_count in lib/gradebook_importer.rb of instructure/canvas-lms compares the first cell with "LastName".
      */
     static final String MARK = "\uFEFF";
     private static final Pattern NUMBERED = Pattern.compile("(.*)_(\\d+)");
@@ -76,44 +77,56 @@ final class Platforms {
      */
     private List<List<String>> canvas() {
         int first = roster.column("Section") + 1;
-        var columns = new ArrayList<Integer>();
-        for (String id : marks.exercises()) columns.add(column(id, first));
         Row worth = roster.possible();
         var titles = new ArrayList<>(roster.titles().subList(0, first));
         var possible = new ArrayList<String>();
         for (int i = 0; i < first; i++) possible.add(worth == null ? i == 0 ? "Points Possible" : "" : worth.cell(i));
-        int at = 0;
-        for (String id : marks.exercises()) {
-            int column = columns.get(at++);
+        Map<String, Integer> columns = columns(first);
+        // An assignment that exists keeps its points, whatever this row says: process_gradebook_upload.js of canvas-lms sends them only
+        // for new ones. So marks are put on its scale.
+        columns.forEach((id, column) -> {
             titles.add(column < 0 ? id : roster.titles().get(column));
             possible.add(column < 0 || worth == null ? Integer.toString(marks.outOf(id)) : worth.cell(column));
-            if (column < 0) notes.add("canvas.csv: the export has no column for " + id + ", so Canvas will offer to create an assignment.");
-        }
+        });
         var table = new ArrayList<>(List.<List<String>>of(titles, possible));
         for (Row row : roster.rows()) {
             if (!roster.isStudent(row)) continue;
             var line = new ArrayList<String>();
             for (int i = 0; i < first; i++) line.add(row.cell(i));
-            at = 0;
-            for (String id : marks.exercises()) {
-                String known = row.cell(columns.get(at++)), worthHere = possible.get(first + at - 1);
+            columns.forEach((id, column) -> {
+                String known = row.cell(column);
                 Mark mark = students.containsKey(row) ? marks.of(students.get(row)).get(id) : null;
                 boolean hasMark = mark != null && mark.state().isEmpty() && !known.strip().equalsIgnoreCase(EXCUSED);
-                line.add(hasMark ? scaled(mark.points(), marks.outOf(id), worthHere) : known);
-            }
+                line.add(hasMark ? scaled(mark.points(), marks.outOf(id), possible.get(line.size())) : known);
+            });
             table.add(line);
         }
         return table;
     }
 
-    /** The export's column for this exercise; -1 if there is none. An assignment is called like the exercise's id or like its title. */
-    private int column(String id, int first) {
-        String title = Exercises.named(id).title();
-        for (int i = first; i < roster.titles().size(); i++) {
-            String column = roster.titles().get(i), name = letters(column.replaceFirst("\\s*\\(\\d+\\)\\s*$", ""));
-            if (Found.exercise(column).equals(id) || name.equals(letters(id)) || name.equals(letters(title))) return i;
+    /** By exercise, its column in the export; -1 if there is none. One that several columns fit is left out rather than guessed. */
+    private Map<String, Integer> columns(int first) {
+        var columns = new LinkedHashMap<String, Integer>();
+        for (String id : marks.exercises()) {
+            List<Integer> fit = fitting(id, first);
+            if (fit.isEmpty()) {
+                notes.add("canvas.csv: the export has no column for " + id + ", so Canvas will offer to create an assignment.");
+            } else if (fit.size() > 1) {
+                notes.add("canvas.csv leaves out " + id + ", because several assignments fit: "
+                        + String.join(", ", fit.stream().map(roster.titles()::get).toList()) + ". Delete the others from the export.");
+                continue;
+            }
+            columns.put(id, fit.isEmpty() ? -1 : fit.getFirst());
         }
-        return -1;
+        return columns;
+    }
+
+    /** The assignments that are named after the exercise's id or title; if there are none, those that begin with its id. */
+    private List<Integer> fitting(String id, int first) {
+        List<String> titles = roster.titles(), names = List.of(letters(id), letters(Exercises.named(id).title()));
+        List<Integer> all = IntStream.range(first, titles.size()).boxed().toList();
+        List<Integer> exact = all.stream().filter(i -> names.contains(letters(titles.get(i).replaceFirst("\\(\\d+\\)\\s*$", "")))).toList();
+        return exact.isEmpty() ? all.stream().filter(i -> Found.exercise(titles.get(i)).equals(id)).toList() : exact;
     }
 
     private static String letters(String title) {
@@ -159,6 +172,7 @@ final class Platforms {
     private List<List<String>> moodle() {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
         int outOf = marks.exercises().stream().mapToInt(marks::outOf).sum();
+        notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", marks.exercises()) + ".");
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
             var line = new ArrayList<>(row.cells());

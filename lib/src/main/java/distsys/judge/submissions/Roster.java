@@ -81,7 +81,15 @@ final class Roster {
     }
 
     static Roster of(String text) {
+        var tidied = new Roster(lines(text, true));
+        // Moodle saves each comment that comes back different, be it by a blank or a line ending: see Platforms.
+        return tidied.kind == Kind.MOODLE ? new Roster(lines(text, false)) : tidied;
+    }
+
+    private static List<Row> lines(String text, boolean tidy) {
         var settings = new CsvParserSettings();
+        settings.trimValues(tidy);
+        settings.setNormalizeLineEndingsWithinQuotes(tidy);
         settings.setMaxCharsPerColumn(-1);
         settings.setNullValue("");
         settings.setEmptyValue("");
@@ -92,7 +100,7 @@ final class Roster {
             if (Arrays.stream(cells).anyMatch(cell -> !cell.isBlank())) lines.add(new Row(List.of(cells)));
         }
         if (lines.isEmpty()) throw new IllegalArgumentException("grade: the list of students is empty.");
-        return new Roster(lines);
+        return lines;
     }
 
     Kind kind() {
@@ -141,7 +149,7 @@ final class Roster {
      */
     private boolean isCalled(Row row, String name) {
         String known = letters(row.cell(column("Full name"))), given = letters(name);
-        return known.isEmpty() || given.startsWith("participant") || known.startsWith(given) || given.startsWith(known);
+        return known.isEmpty() || given.startsWith("participant") || given.equals(known);
     }
 
     /** Moodle leaves some characters out of a file's name. */

@@ -169,7 +169,7 @@ class ClassOfPlatformsTest {
         return all;
     }
 
-    @Test @DisplayName("keeps its other marks when one exercise is graded anew")
+    @Test @DisplayName("keeps its other marks, and “not graded”, when one exercise is graded again")
     void again() throws Exception {
         Path folder = Files.createDirectories(place.resolve("again"));
         handIn(folder, "nbgrader", CLASS.getFirst());
@@ -178,11 +178,16 @@ class ClassOfPlatformsTest {
                         + " public long receive(long s) { return t = Math.max(t, s) + 1; } }",
                 "grade(\"15-lamport-clock\", LamportClock.class)", "questions(\"15-lamport-clock\", LamportClock.class, \"Ann\")",
                 "answers(\"15-lamport-clock\", \"\", \"\", \"\")"));
+        handIn(folder, "nbgrader", CLASS.get(1));
+        Files.writeString(folder.resolve("bob/homework.ipynb"), "");
         List<Result> results = GradeFolder.grade(GradeOrder.of(folder.toString()));
-        assertEquals(List.of("own run, as “Ann”: 0 of 3 answers are right"), results.getLast().notes());
+        assertEquals(List.of("own run, as “Ann”: 0 of 3 answers are right"), results.get(1).notes());
         String before = Files.readString(place.resolve("again-graded/gradebook.csv"));
-        assertTrue(before.contains("\nann,1,10,11\n"), before);
+        assertTrue(before.endsWith("\nann,1,10,11\nbob,1,not graded,\n"), before);
+        assertTrue(Files.readString(place.resolve("again-graded/students/bob.html")).contains("The file is empty."));
+        Path outdated = Files.writeString(place.resolve("again-graded/canvas.csv"), "of an earlier run");
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE, "--cohort", "other seeds"));
         assertEquals(before, Files.readString(place.resolve("again-graded/gradebook.csv")));
+        assertFalse(Files.exists(outdated));
     }
 }

@@ -91,6 +91,27 @@ class PlatformsTest {
         assertEquals(export.replace("Bob,12,Lab 1,4.00", "Bob,12,Lab 1,10"), table(export, Sender.CANVAS));
     }
 
+    @Test @DisplayName("Canvas: an assignment with a longer name keeps its grades, and where several fit alike, none is guessed")
+    void similarNames() {
+        with("doejane_11", CLOCK, true).with("doejane_11", VOTE, true);
+        Platforms platforms = platforms("""
+                Student,ID,Section,15-lamport-clock essay (1),15-lamport-clock (2),44-vote essay (3),44-vote code (4)
+                Points Possible,,,10,100,10,10
+                Jane,11,Lab 1,B+,,A,
+                """);
+        assertEquals("Student,ID,Section,15-lamport-clock (2)\nPoints Possible,,,100\nJane,11,Lab 1,100\n",
+                platforms.tables(Sender.CANVAS).get("canvas.csv"));
+        assertTrue(platforms.notes().getFirst().startsWith("canvas.csv leaves out 44-vote"), platforms.notes()::toString);
+    }
+
+    @Test @DisplayName("Moodle: blanks and line endings in comments stay, too")
+    void moodleBlanks() {
+        String sheet = "Identifier,Full name,Grade,Last modified (grade),Feedback comments\n"
+                + "Participant 1,Ann,,-,\"one\r\ntwo\"\nParticipant 2,Bob,,-, well done \n";
+        assertEquals("\uFEFF" + sheet, table(sheet, Sender.MOODLE));
+        assertEquals("\uFEFF" + sheet, table(sheet.replaceAll("(?<!\r)\n", "\r\n"), Sender.MOODLE));
+    }
+
     @Test @DisplayName("Canvas: an absent student does not take the row of a namesake")
     void namesakes() {
         with("doejane_11", CLOCK, true);
@@ -131,7 +152,8 @@ class PlatformsTest {
         with("Team A_12", CLOCK, true);
         Roster roster = Roster.of("Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 12,Bob Roe,50,100,-\n"
                 + "Participant 13,Ann O'Neil-Poe,,100,-\n");
-        assertEquals(List.of("Team A_12"), roster.strangers(List.of("Team A_12", "Bob Roe_12", "Ann ONeilPoe_13", "Participant_13")));
+        assertEquals(List.of("Team A_12", "B_12"),
+                roster.strangers(List.of("Team A_12", "B_12", "Bob Roe_12", "Ann ONeilPoe_13", "Participant_13")));
         assertTrue(table("Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 12,Bob Roe,50,100,-\n", Sender.MOODLE)
                 .contains("Participant 12,Bob Roe,50,100,-"));
     }
