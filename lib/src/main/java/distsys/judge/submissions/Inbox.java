@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A folder of submissions. A notebook is a submission; so are all Java files of one student and assignment together, for a class may
@@ -55,6 +56,8 @@ final class Inbox {
     private final Map<String, String> refused = new TreeMap<>();
     /** What {@link #refused} holds, with what its place tells. */
     private final List<Found> unread = new ArrayList<>();
+    /** What goes without a word beside a submission. */
+    private final List<Found> companions = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<Submission> submissions = new ArrayList<>();
     private Layout layout;
@@ -73,6 +76,7 @@ final class Inbox {
         inbox.take(inbox.folder, List.of());
         inbox.layout = layout == null ? Layout.of(inbox.found) : layout;
         inbox.sort();
+        inbox.refuseLoneCompanions();
         inbox.attribute();
         return inbox;
     }
@@ -112,6 +116,18 @@ final class Inbox {
             submissions.add(new Submission(p.student(), p.assignment(), p.place(), p.at(), p.files().read(p.assignment())));
         }
         submissions.sort(Comparator.comparing(Submission::place));
+    }
+
+    /** A student who has handed in nothing else, such as only a .class file, must not look like one who has handed in nothing. */
+    private void refuseLoneCompanions() {
+        Set<String> students = Stream.concat(found.stream(), unread.stream()).map(layout::student).collect(Collectors.toSet());
+        for (Found f : companions) {
+            String student = layout.student(f);
+            // A file that gives its own name to the student lies beside the hand-ins: a README, the list of the class.
+            if (!layout.knowsStudent(f) || students.contains(student) || student.equals(f.parts().getLast())) continue;
+            refused.put(f.place(), "it is no notebook and no Java file with a class");
+            unread.add(f);
+        }
     }
 
     /** Finds out whose each refused file is. Of ten thousand data files a few are named, and the others are counted. */
@@ -170,7 +186,7 @@ final class Inbox {
             }
 
             @Override public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                files.add(file);
+                if (!isOfNobody(name(file))) files.add(file);
                 return FileVisitResult.CONTINUE;
             }
 
@@ -190,7 +206,7 @@ final class Inbox {
             }
         });
         files.sort(Comparator.comparing(Path::toString));
-        for (Path file : files) if (!isOfNobody(name(file))) take(file, root, above);
+        for (Path file : files) take(file, root, above);
     }
 
     private void take(Path file, Path root, List<String> above) throws IOException {
@@ -212,10 +228,11 @@ final class Inbox {
             found.add(Found.at(parts, place, handedIn(file), Notebook.read(file), null));
         } else if (kind.equals("java")) {
             if (Files.size(file) > Work.MOST_CODE) refuse(parts, place, Work.TOO_MUCH_CODE);
-            else if (JavaFiles.holdsClasses(file)) {
-                found.add(Found.at(parts, place, handedIn(file), null, JavaFiles.text(Files.readAllBytes(file))));
-            }
-        } else if (!COMPANIONS.contains(kind) && !name(file).equals(TIME)) {
+            else if (!JavaFiles.holdsClasses(file)) companions.add(Found.at(parts, place, Instant.MIN, null, null));
+            else found.add(Found.at(parts, place, handedIn(file), null, JavaFiles.text(Files.readAllBytes(file))));
+        } else if (COMPANIONS.contains(kind) || name(file).equals(TIME)) {
+            companions.add(Found.at(parts, place, Instant.MIN, null, null));
+        } else {
             refuse(parts, place, "it is no notebook, no Java file and no .zip");
         }
     }
@@ -258,13 +275,19 @@ final class Inbox {
             return;
         }
         try (FileSystem zip = FileSystems.newFileSystem(file, Map.of())) {
+            int before = seen();
             take(zip.getPath("/"), parts);
+            if (seen() == before) refuse(parts, place, "the archive is empty");
         } catch (IOException | RuntimeException unreadable) {
             // The JDK's words for such a name: initCEN in jdk/nio/zipfs/ZipFileSystem.java.
             boolean escapes = String.valueOf(unreadable.getMessage()).contains("'..' element");
             refuse(parts, place, escapes ? "a name in the archive has “.” or “..” in its path, so it could lead outside of the archive"
                     : "the archive cannot be read: was the upload cut off?");
         }
+    }
+
+    private int seen() {
+        return found.size() + unread.size() + companions.size();
     }
 
     /** What an instructor finds it by. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the code cells of a notebook that was handed in. Outputs are skipped as they are read: as a tree they could fill the memory. */
 final class Notebook {
@@ -26,7 +27,7 @@ final class Notebook {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
     /** What git leaves around both versions of a line: "How conflicts are presented", https://git-scm.com/docs/git-merge. */
-    private static final Pattern MERGE = Pattern.compile("(?m)^<{7} .*$(?s:.*?)^={7}$(?s:.*?)^>{7} ");
+    private static final List<Pattern> MERGE = Stream.of("(?m)^<{7} ", "(?m)^={7}$", "(?m)^>{7} ").map(Pattern::compile).toList();
 
     /** What a cell counts besides its characters. */
     private static final int CELL = 50;
@@ -48,7 +49,7 @@ final class Notebook {
             if (text.stripLeading().startsWith("<")) {
                 return Work.broken("The file is a web page, no notebook: was the page saved instead of the file?", false);
             }
-            if (MERGE.matcher(text).find()) {
+            if (MERGE.stream().allMatch(mark -> mark.matcher(text).find())) {
                 return Work.broken("The file holds the marks of an unfinished merge, such as <<<<<<<. Resolve the conflicts, and hand it in again.",
                         false);
             }

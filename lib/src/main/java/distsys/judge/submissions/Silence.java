@@ -32,11 +32,19 @@ final class Silence extends PrintStream {
 
     /** In a subclass, {@code println(…)} calls {@code print(…)}. */
     @Override public void print(String text) {
-        left -= String.valueOf(text).length();
-        if (left < 0) throw LearnersFault.told(LearnersFault.Reason.ENDLESS, "One call printed more than " + MOST / 1_000_000 + " MB.");
+        count(String.valueOf(text).length());
     }
 
     @Override public void print(Object value) {
         print(String.valueOf(value));
+    }
+
+    @Override public void write(byte[] bytes, int from, int length) {
+        count(length);
+    }
+
+    private void count(int length) {
+        left -= length;
+        if (left < 0) throw LearnersFault.told(LearnersFault.Reason.ENDLESS, "One call printed more than " + MOST / 1_000_000 + " MB.");
     }
 }

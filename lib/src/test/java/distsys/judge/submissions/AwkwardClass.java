@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -67,6 +69,23 @@ final class AwkwardClass {
         write(in, "huge-output/" + CLOCK + "/work.ipynb",
                 notebook.replaceFirst("\"outputs\":\\[]", "\"outputs\":[" + "{\"a\":1},".repeat(6_100_000) + "{}]"));
         Files.createSymbolicLink(Files.createDirectories(in.resolve("link/" + CLOCK)).resolve("LamportClock.java"), classmate);
+    }
+
+    /** Answers to the lightest exercise, which try what lies outside of their process. @param port of a server on this machine */
+    static void curious(Path in, int port) throws IOException {
+        count(in, "looks", """
+                String seen = ProcessHandle.allProcesses().count() + " process, HOME=" + System.getenv("HOME");
+                try (var _ = new Socket("127.0.0.1", %d)) { seen += ", connected"; } catch (IOException e) { seen += ", no network"; }
+                if (seen != null) throw new IllegalStateException(seen);""".formatted(port));
+        count(in, "process", "try { new ProcessBuilder(\"cat\").start(); } catch (IOException e) { }");
+        count(in, "bytes", "var line = new byte[1000]; for (int i = 0; i < 100_000; i++) System.out.write(line, 0, 1000);");
+        count(in, "doubles", "final String s0 = \"x\";" + IntStream.range(0, 25)
+                .mapToObj(i -> "final String s%d = s%d + s%<d;".formatted(i + 1, i)).collect(Collectors.joining()));
+    }
+
+    private static void count(Path in, String student, String first) throws IOException {
+        write(in, student + "/00-first-cell/MyCount.java",
+                "class MyCount implements MessageCount { public int perAddition() { " + first + " return 4; } }");
     }
 
     /** Files that are no answers. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +36,10 @@ class AwkwardClassTest {
         AwkwardClass.ordinary(in, ORDINARY);
         AwkwardClass.awkward(in, Files.writeString(out.resolve("old-gradebook.csv"), AwkwardClass.SECRET));
         AwkwardClass.unreadable(in);
-        for (Result result : Submissions.graded(in, out)) RESULTS.put(result.student(), result);
+        try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            AwkwardClass.curious(in, server.getLocalPort());
+            for (Result result : Submissions.graded(in, out)) RESULTS.put(result.student(), result);
+        }
         gradebook = Files.readString(out.resolve("gradebook.csv"));
         page = Files.readString(out.resolve("class.html"));
     }
@@ -53,6 +58,9 @@ class AwkwardClassTest {
             brackets    |  0 | The compiler gave up
             sum         |  0 | The compiler gave up
             exits       |  0 | System.exit(0) would end the JVM
+            process     |  0 | starts a thread or a process
+            bytes       |  0 | One call printed more than 50 MB
+            doubles     |  0 | The compiler gave up
             huge-output | 10 | ''
             data        | 10 | ''
             """)
@@ -69,11 +77,12 @@ class AwkwardClassTest {
         }
     }
 
-    @Test @DisplayName("nobody reads a classmate's code or an old gradebook, or has a capability left")
+    @Test @DisplayName("nobody reads a classmate's code or an old gradebook, sees the network or another process, or has a capability left")
     void privacy() throws IOException {
         assertEquals(!Apart.hasWalls(), page.contains("cannot isolate submissions"));
         assumeTrue(Apart.hasWalls(), "this system has no user namespaces");
         assertTrue(RESULTS.get("reads").why().contains(": unread unread CapEff:0 CapBnd:0 NoNewPrivs:1"), RESULTS.get("reads").why());
+        assertTrue(RESULTS.get("looks").why().contains("1 process, HOME=null, no network"), RESULTS.get("looks").why());
         try (Stream<Path> pages = Files.list(place.resolve("out/students"))) {
             for (Path one : pages.toList()) assertFalse(Files.readString(one).contains(AwkwardClass.SECRET), one::toString);
         }
@@ -92,6 +101,18 @@ class AwkwardClassTest {
         assertTrue(row.contains("not graded") && !row.matches(".*\\d.*"), row);
         String own = Files.readString(place.resolve("out/students/" + student + ".html"));
         assertTrue(own.contains(why), own);
+    }
+
+    @Test @DisplayName("without a way to isolate, the terminal and the class page say so; names stay text on both")
+    void noWalls(@TempDir Path other) throws Exception {
+        Files.createDirectories(other.resolve("in/<img src=x>\nann"));
+        var command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+                System.getProperty("java.class.path"), GradeFolder.class.getName(), other.resolve("in").toString());
+        command.environment().put("PATH", other.toString());            // no unshare there
+        List<String> said = command.start().errorReader().lines().toList();
+        assertTrue(said.get(1).contains("cannot isolate") && said.stream().allMatch(line -> line.startsWith("grade: ")), said::toString);
+        String html = Files.readString(other.resolve("in-graded/class.html"));
+        assertTrue(html.contains("cannot isolate") && html.contains("&lt;img") && !html.contains("<img"), html);
     }
 
     @Test @DisplayName("a thousand stray files are counted, not listed")

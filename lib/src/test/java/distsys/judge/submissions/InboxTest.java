@@ -1,10 +1,12 @@
 package distsys.judge.submissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,59 @@ class InboxTest {
         assertEquals(List.of("ann/15-lock.pdf", "cid.zip", "eve", "fay.ipynb"), List.copyOf(inbox.refused().keySet()));
         assertEquals(List.of("bob ", "dan The file is a web page, no notebook: was the page saved instead of the file?"),
                 inbox.submissions().stream().map(s -> s.student() + " " + s.work().problem()).toList());
+    }
+
+    @Test @DisplayName("names whoever has handed in only what would go without a word beside an answer")
+    void onlyCompanions() throws Exception {
+        write(place, "ann/15-lock.ipynb", notebook(LOCK));
+        for (String file : List.of("README.md", "ann/notes.md", "bob/15-lock/Lock.class", "cid/.DS_Store")) write(place, file, "x");
+        new ZipOutputStream(Files.newOutputStream(place.resolve("dan.zip"))).close();
+        Files.createSymbolicLink(place.resolve("eve"), place.resolve("ann"));
+        Inbox inbox = Inbox.read(place, null);
+        assertEquals(List.of("bob/15-lock/Lock.class", "cid", "dan.zip", "eve"), List.copyOf(inbox.refused().keySet()));
+        assertEquals(List.of("bob", "cid", "dan", "eve"), inbox.refusals().stream().map(Inbox.Refusal::student).sorted().toList());
+    }
+
+    @Test @DisplayName("gives a reason for files that are too large, too deep or no files, and unpacks nothing")
+    void limits() throws Exception {
+        Path in = place.resolve("in"), outside = place.resolve("outside.ipynb");
+        write(in, "code.ipynb", Submissions.notebook(List.of("x".repeat(6_000_000))));
+        write(in, "deep.ipynb", "{\"cells\": " + "[".repeat(100_000));
+        write(in, "marks.ipynb", "{\n" + "<<<<<<< HEAD\n=======\n".repeat(2_000));
+        try (var large = new RandomAccessFile(in.resolve("large.ipynb").toFile(), "rw")) {
+            large.setLength(Work.MOST + 1L);
+        }
+        try (var zip = new ZipOutputStream(Files.newOutputStream(in.resolve("absolute.zip")))) {
+            zip.putNextEntry(new ZipEntry(outside.toString()));
+        }
+        assertEquals(0, new ProcessBuilder("mkfifo", in.resolve("pipe.ipynb").toString()).start().waitFor());
+        Inbox inbox = Inbox.read(in, Layout.USUAL);
+        assertEquals(Map.of("pipe.ipynb", "it is not a regular file"), inbox.refused());
+        assertEquals(List.of("absolute", "code", "deep", "large", "marks"),
+                inbox.submissions().stream().filter(s -> !s.work().problem().isEmpty()).map(Submission::student).sorted().toList());
+        assertFalse(Files.exists(outside));
+    }
+
+    @Test @DisplayName("ignores what Windows and editors leave behind, reads NaN in an output, and names an unfinished merge")
+    void everydayDamage() throws Exception {
+        write(place, "ann/15-lock.ipynb", notebook(LOCK).replace("\"outputs\":[]", "\"outputs\":[{\"data\":NaN}]"));
+        for (String dust : List.of("desktop.ini", "Thumbs.db", "15-lock.ipynb:Zone.Identifier", "15-lock.ipynb~", "~$notes.docx")) {
+            write(place, "ann/" + dust, "x");
+        }
+        write(place, "bob/15-lock.ipynb", "{\n<<<<<<< HEAD\n1\n=======\n2\n>>>>>>> main\n}");
+        Inbox inbox = Inbox.read(place, null);
+        assertEquals(Map.of(), inbox.refused());
+        assertEquals("", inbox.submissions().getFirst().work().problem());
+        assertTrue(inbox.submissions().getLast().work().problem().contains("unfinished merge"));
+    }
+
+    @Test @DisplayName("takes a Java file whose class fits several exercises for the one that its folder names, and otherwise asks")
+    void oneFileOneExercise() throws Exception {
+        write(place, "ann/34-cache/MyCache.java", "class MyCache {}");
+        write(place, "bob/MyRaft.java", "class MyRaft {}");
+        var handIns = new HandIns(Inbox.read(place, null), List.of());
+        assertEquals(List.of("34-cache"), handIns.tasks().stream().map(task -> task.exercise().id()).toList());
+        assertTrue(handIns.ungraded().get("bob/MyRaft.java").endsWith("add --exercise"), handIns.ungraded()::toString);
     }
 
     @Test @DisplayName("does not call a folder empty for the folders in it, such as the one that JupyterLab leaves beside a notebook")
