@@ -1,5 +1,6 @@
 package distsys.judge.submissions;
 
+import distsys.run.Heap;
 import distsys.trace.Plural;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ final class Allowance implements AutoCloseable {
 
     /** @param whole the time that the submission has */
     Allowance(Duration whole) {
-        this(whole, Allowance::isHeapFull);
+        this(whole, () -> Heap.isFullerThan(HEAP));
     }
 
     Allowance(Duration whole, BooleanSupplier heapIsFull) {
@@ -67,14 +68,6 @@ final class Allowance implements AutoCloseable {
 
     private void end(String why) {
         if (spent.isEmpty()) spent = why;
-    }
-
-    /** An OutOfMemoryError would hit whichever submission is graded at that moment, and classes that fail to initialize stay broken. */
-    private static boolean isHeapFull() {
-        Runtime jvm = Runtime.getRuntime();
-        if (jvm.totalMemory() - jvm.freeMemory() < (1 + HEAP) / 2 * jvm.maxMemory()) return false;
-        System.gc();
-        return jvm.totalMemory() - jvm.freeMemory() > HEAP * jvm.maxMemory();
     }
 
     @Override public void close() {

@@ -2,6 +2,7 @@ package distsys.run.explore;
 
 import distsys.model.Node;
 import distsys.model.Steps;
+import distsys.run.Heap;
 import distsys.run.explore.Explored.Coverage;
 import distsys.run.explore.Explored.Failure;
 import distsys.run.explore.Finding.Verdict;
@@ -32,6 +33,10 @@ public final class Explorer<N extends Node<?>> {
 
     /** Longer than any run a course looks at. */
     private static final int SAMPLE_STEPS = 1_000;
+    /** With more than this share of the heap in use, no further level is begun: large states fill it before the budget is used up. */
+    private static final double HEAP = 0.6;
+    /** So few states are not what fills the heap. */
+    private static final int FEW = 10_000;
 
     private final Program<N> program;
     private final Scope scope;
@@ -109,11 +114,12 @@ public final class Explorer<N extends Node<?>> {
             explorer.stopped = "it could not go on";
             explorer.refused = new Failure(refused.getMessage());
         } catch (OutOfMemoryError full) {
-            long states = explorer == null ? 0 : explorer.search.table.size();
+            long states = explorer == null ? 0 : explorer.search.table.size(), steps = explorer == null ? 0 : explorer.search.generated();
+            int depth = explorer == null ? 0 : explorer.depth;
             explorer = null;                                        // lets go of the states
             String advice = String.format(Locale.ROOT, "the memory was full after %,d states; explore fewer with .budget(%d)", states,
                     Math.max(1, states / 4));
-            return new Explored<>(states, states, 0, words(program), Coverage.BOUNDED, "it could not go on", List.of(), new Failure(advice),
+            return new Explored<>(states, steps, depth, words(program), Coverage.BOUNDED, "it could not go on", List.of(), new Failure(advice),
                     null, null);
         }
         return explorer.result();
@@ -208,6 +214,7 @@ public final class Explorer<N extends Node<?>> {
         @Override public boolean next(int level, long frontier) {
             if (anyBroken) stopped = "it stopped at the first violation";
             else if (search.table.size() > scope.states()) stopped = usedUp();
+            else if (search.table.size() > FEW && Heap.isFullerThan(HEAP)) stopped = "the memory was nearly full";
             if (!stopped.isEmpty()) return false;
             depth = level;
             listener.level(level, search.states(), frontier);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.FreshJvm;
 import distsys.algo.counter.Adder;
 import distsys.algo.counter.Store;
 import distsys.model.Node;
@@ -86,6 +87,30 @@ class ExplorationTest {
     void fits() {
         assertEquals(500_000, Scope.fitting(205L << 20));
         assertEquals(Scope.STATES, Scope.fitting(Long.MAX_VALUE));
+    }
+
+    /** Never ends, and each of its states is large. */
+    static final class Talker extends Node<Integer> {
+        int heard;
+
+        @Override protected void start() {
+            broadcast(0);
+        }
+
+        @Override protected void receive(NodeId from, Integer n) {
+            heard++;
+            send(from, n + 1);
+        }
+
+        public static void main(String[] args) {
+            System.out.println(explore(2, Talker::new).always("nothing", _ -> true).text().lines().findFirst().orElseThrow());
+        }
+    }
+
+    @Test @DisplayName("stops before large states have filled a small heap")
+    void smallHeap() throws Exception {
+        String said = FreshJvm.lastLine(Talker.class, "-Xmx64m", "-XX:+UseSerialGC");
+        assertTrue(said.startsWith("bounded (the memory was nearly full): "), said);
     }
 
     @Test @DisplayName("that cannot see every state makes random runs, and says so")
