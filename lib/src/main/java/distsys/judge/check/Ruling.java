@@ -14,8 +14,11 @@ import java.util.List;
  */
 public record Ruling(Verdict verdict, List<String> anomalies, String why, DataType type, List<Operation> part, Operation culprit) implements Judgement {
 
+    /** The most characters of any checker's reason. */
+    public static final int LONGEST = 8_000;
+
     public Ruling {
-        why = Shortened.of(why, 8_000);                 // whichever checker has quoted a huge value
+        why = Shortened.of(why, LONGEST);               // whichever checker has quoted a huge value
         part = List.copyOf(part);
     }
 

@@ -24,6 +24,30 @@ class LimitsTest {
         assertTrue(ruling.line(ruling.culprit()).length() < 600);
     }
 
+    @Test @DisplayName("when a transaction has read such a value")
+    void longValueInATransaction() {
+        History history = HistoryFile.parse("h", """
+                {:process 0, :type :invoke, :f :txn, :value [[:r 1 nil]]}
+                {:process 0, :type :ok, :f :txn, :value [[:r 1 ["%s"]]]}
+                """.formatted("x".repeat(1_000_000)), null);
+        Judgement judgement = Models.named("serializable", "list-append", history).check(history);
+        assertEquals(Verdict.FAIL, judgement.verdict());
+        assertTrue(judgement.why().length() < Ruling.LONGEST + 100, () -> judgement.why().length() + " characters");
+    }
+
+    @Test @DisplayName("when a checker gives up, and then names its limit and advice that needs no option")
+    void advice() {
+        var text = new StringBuilder();
+        for (int i = 0; i < 20_001; i++) {
+            text.append("{:process 0, :type :invoke, :f :write, :value %d}\n{:process 0, :type :ok, :f :write, :value %<d}\n".formatted(i));
+        }
+        History history = HistoryFile.parse("h", text.toString(), null);
+        Judgement causal = Models.named("causal", "register", history).check(history);
+        assertTrue(causal.why().contains("more than the 20,000") && causal.why().contains("check a shorter history"), causal::why);
+        String sequential = Sequential.of(((Ruling) causal).type()).budget(10).check(history).why();
+        assertTrue(sequential.contains("gave up after 10 states; check a shorter history"), sequential);
+    }
+
     @Test @DisplayName("without cutting a character in two")
     void surrogates() {
         for (int most = 0; most < 12; most++) {

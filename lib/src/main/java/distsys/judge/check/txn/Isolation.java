@@ -1,8 +1,10 @@
 package distsys.judge.check.txn;
 
 import distsys.judge.check.Judgement;
+import distsys.judge.check.Ruling;
 import distsys.judge.check.Verdict;
 import distsys.trace.History;
+import distsys.trace.Shortened;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -198,10 +200,10 @@ public final class Isolation {
             case UNKNOWN -> empty ? "nobody read what another wrote, so nothing was tested; let transactions read more"
                     : forbidden.isEmpty() ? model.title() + " cannot be told from transactions"
                     : unresolved.stream().anyMatch(forbidden::contains) ? "the budget was spent before it was known whether there is " + words(unresolved)
-                            + "; give it more steps, or a shorter history"
+                            + "; check a shorter history"
                     : "nothing was found that " + name(model) + " forbids, nor that it is kept: that is only known of histories that keep a stronger model";
         };
-        return new Answer(verdict, List.copyOf(names), why);
+        return new Answer(verdict, List.copyOf(names), Shortened.of(why, Ruling.LONGEST));
     }
 
     private static String name(Model model) {
