@@ -56,7 +56,7 @@ final class ReportText {
         Trace run = f.trace();
         if (run == null) return "";
         // The check's own clients have other names.
-        long nodes = run.nodes().stream().filter(node -> node.equals(NodeId.of(node.index()))).count();
+        long nodes = run.nodes().stream().filter(node -> node.name().equals(NodeId.of(node.index()).name())).count();
         String origin = f.seed() != 0 ? "seed " + f.seed()
                 : run.settings().containsKey(Trace.EXPLORED) ? "found by trying every order" : "a case that needs no seed";
         return (f.detail().contains("\n") ? "\n" : " ") + "Shortest run: " + Plural.of(run.total(), "event")
