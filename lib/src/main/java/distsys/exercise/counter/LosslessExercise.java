@@ -62,18 +62,23 @@ public final class LosslessExercise implements Exercise {
             if (count.isComplete()) return;
             if (count.isQuiet()) {
                 throw broken("A client stopped too early.", "Every client is silent, but " + count.missing() + ".")
-                        .expected(count.wanted(), count.value()).in(count.trace());
+                        .expected(inStore(count.wanted()), count.value()).in(count.trace());
             }
             // That a client tries without end is another property; but an alarm that goes off forever adds nothing.
             if (count.hasStopped()) throw gaveUp(count);
         });
     }
 
+    /** The sentence before it speaks of one client's additions, so this says whose number is meant. */
+    private static String inStore(long number) {
+        return number + " in the store";
+    }
+
     private static Violation gaveUp(Counting count) {
         String since = count.latest() == null ? "No client asks the store to add anything"
                 : "After " + Times.text(count.latest().time()) + " no client asks the store for anything new";
         return broken("A client stopped too early.", since + ", although the run goes on: " + count.missing() + ".")
-                .expected(count.wanted(), count.value()).upTo(count.trace(), count.inVain());
+                .expected(inStore(count.wanted()), count.value()).upTo(count.trace(), count.inVain());
     }
 
     @Order(2)
@@ -126,14 +131,14 @@ public final class LosslessExercise implements Exercise {
         if (count.isComplete()) return;
         throw broken(count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
                 + " clients compete, so they are refused often and use many tickets. No message is lost, but in the end "
-                + count.missing() + ".").expected(count.wanted(), count.value());
+                + count.missing() + ".").expected(inStore(count.wanted()), count.value());
     }
 
     private static void done(Counting count) {
         if (count.isQuiet()) {
             if (count.isComplete()) return;
-            throw broken("Every client waits.", "Nothing is left to happen, but " + count.missing() + ".")
-                    .expected(count.wanted(), count.value()).in(count.trace());
+            throw broken("A client never finishes.", "No message is in flight and no alarm is set, but " + count.missing() + ".")
+                    .expected(inStore(count.wanted()), count.value()).in(count.trace());
         }
         Event restless = count.restless();
         if (restless != null) {
@@ -145,6 +150,6 @@ public final class LosslessExercise implements Exercise {
         if (count.hasStopped()) throw gaveUp(count);
         throw broken("The additions are never finished.", "After " + Plural.of(count.events(), "event")
                 + " the clients are still trying, and " + count.missing() + ". This is how it begins.")
-                .expected(count.wanted(), count.value()).beginning(count.trace(), BEGINNING);
+                .expected(inStore(count.wanted()), count.value()).beginning(count.trace(), BEGINNING);
     }
 }
