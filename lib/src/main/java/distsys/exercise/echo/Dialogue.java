@@ -118,7 +118,8 @@ final class Dialogue {
         Object key = draws.nextInt(3), from = draws.nextInt(5), value = draws.nextInt(5);
         String line = switch (sort) {
             case INIT, INIT_AGAIN -> Envelope.line(client, to, "type", "init", "msg_id", number, "node_id",
-                    sort == Sort.INIT_AGAIN && kinds.chance(0.5) ? "n9" : to, "node_ids", List.of(to, "n9"));
+                    sort == Sort.INIT_AGAIN && kinds.chance(0.5) ? "n9" : to, "node_ids",
+                    seed % 2 == 0 ? List.of(to, "n9") : List.of("n9", to));
             case ECHO -> Envelope.line(client, to, "type", "echo", "msg_id", number, "echo", said(draws.nextInt(128)));
             case ECHO_BARE -> Envelope.line(client, to, "type", "echo", "msg_id", number);
             case UNKNOWN_TYPE -> Envelope.line(client, to, "type", "dance", "msg_id", number);
@@ -128,16 +129,23 @@ final class Dialogue {
             case NO_JSON -> "Please echo " + draws.nextInt(128);
             case NO_BODY -> "{\"src\":\"" + client + "\",\"dest\":\"" + to + "\"}";
             case CAS -> Envelope.line(client, to, "type", "cas", "msg_id", number, "key", key, "from", from, "to", value);
-            case STRANGE_ANSWER -> fromStore("type", "cas_ok", "in_reply_to", 1_000_000 + number);
+            case STRANGE_ANSWER -> strangeAnswer(client, number);
             default -> throw new IllegalArgumentException(sort + " is no line of a client");
         };
-        Turn turn = heard(sort, sort == Sort.STRANGE_ANSWER ? store : id(client), line);
         Envelope asked = Envelope.read(line);
+        Turn turn = heard(sort, id(asked == null ? client : asked.src()), line);
         // whatever is said to that is the business of another property
         if (asked == null) return;
         var request = asked.msgId() == null || sort == Sort.STRANGE_ANSWER ? null : new Request(sort, asked, turn.heard());
         if (request != null) requests.put(client + " " + number, request);
         told(turn, request);
+    }
+
+    /** A response to nothing that the node has asked. Only in_reply_to shows that it is one: neither its sender nor its type does. */
+    private String strangeAnswer(String client, long number) {
+        long unasked = 1_000_000 + number;
+        return kinds.chance(0.5) ? fromStore("type", "cas_ok", "in_reply_to", unasked) : Envelope.line(client, me.name(), "type",
+                kinds.pick(List.of("echo_ok", "init_ok", "cas_ok")), "in_reply_to", unasked, "msg_id", number);
     }
 
     /** A text, for the most part; an echo is whatever JSON holds. */
@@ -155,7 +163,7 @@ final class Dialogue {
 
     /**
      * What the store does with one of its requests, in any order: it does it, refuses, or is not heard of; after the timeout its response
-     * may still come.
+     * may still come, and any response may come twice.
      */
     private void theStoreActs() {
         Long call = kinds.pick(List.copyOf(open.keySet()));
@@ -174,11 +182,15 @@ final class Dialogue {
                 if (fate == 3) told(answered(Sort.STORE_AFTER_ALL, call, draws.chance(0.5)), null);
             }
         }
+        if (fate != 2 && kinds.chance(0.3)) {
+            Turn response = turns.getLast();
+            told(heard(Sort.STORE_AFTER_ALL, store, response.line()), null);
+        }
     }
 
     private Turn answered(Sort sort, long call, boolean done) {
         return heard(sort, store, done ? fromStore("type", "cas_ok", "in_reply_to", call)
-                : fromStore("type", "error", "in_reply_to", call, "code", draws.pick(List.of(11, 20, 22)), "text", "no"));
+                : fromStore("type", "error", "in_reply_to", call, "code", draws.pick(List.of(11, 12, 14, 20, 22)), "text", "no"));
     }
 
     /** The protocol lets a response have a number of its own. */

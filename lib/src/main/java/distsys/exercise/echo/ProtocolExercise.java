@@ -64,6 +64,8 @@ public final class ProtocolExercise implements Exercise {
             @Rule(value = "echo_ok has the same echo", mutant = "EchoesTexts"),
             @Rule(value = "null is an echo, too", mutant = "NullIsNone"),
             @Rule(value = "A response may have a msg_id of its own", mutant = "NumberedIsRequest"),
+            @Rule(value = "A line with in_reply_to is a response, whichever node sent it", mutant = "OnlyTheStoreResponds"),
+            @Rule(value = "A client that has been answered waits no more", mutant = "PassesOnDuplicates"),
             @Rule(value = "A request without msg_id gets no response", mutant = "AnswersUnasked"),
             @Rule(value = "The client is answered when the store has answered", mutant = "DropsResponses"),
             @Rule(value = "The response goes to the client whose request the store has answered", mutant = "AnswersTheOldest"),
@@ -213,8 +215,8 @@ public final class ProtocolExercise implements Exercise {
         return switch (r.fate) {
             case DONE -> broken("What was done is not acknowledged.", r + " was carried out by the store; " + r.envelope.src() + " got "
                     + e.body() + ".").expected("cas_ok", got);
-            case REFUSED -> broken("A refusal is not passed on.", r + " was refused by the store with code " + r.refusal + "; "
-                    + r.envelope.src() + " got " + e.body() + ".").expected("an error with code " + r.refusal, got);
+            case REFUSED -> broken("The client does not get the store's code.", r + " was refused by the store with code " + r.refusal
+                    + "; " + r.envelope.src() + " got " + e.body() + ".").expected("an error with code " + r.refusal, got);
             default -> broken("The node claims to know what it cannot know.", r + " was passed on to the store, and no response came in "
                     + "time: it may have been carried out. " + r.envelope.src() + " got " + e.body() + ".")
                     .expected("an error with code 0 or 13", got);

@@ -18,7 +18,7 @@ final class EchoMutants {
     private EchoMutants() {}
 
     @Mutant(value = "counts its answers itself instead of naming the request", fails = "namesTheRequest", hints = {
-            "The client takes a response for the response to the request that it names. Which request does yours name?",
+            "The client matches each response to a request by its number. Which number does your response carry?",
             "Do not count yourself: the number is ask.msgId()."})
     static final class CountsItself extends Node<Echo> {
         int answers = 0;
@@ -29,7 +29,7 @@ final class EchoMutants {
     }
 
     @Mutant(value = "names the request before", fails = "namesTheRequest", hints = {
-            "The client takes a response for the response to the request that it names. Which request does yours name?",
+            "The client matches each response to a request by its number. Which number does your response carry?",
             "Do not count yourself: the number is ask.msgId()."})
     static final class OffByOne extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {

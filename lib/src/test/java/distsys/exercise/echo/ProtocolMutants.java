@@ -151,7 +151,7 @@ final class ProtocolMutants {
     }
 
     @Mutant(value = "says that it is late, and passes the answer on when it comes after all", fails = "answeredOnce", hints = {
-            "The client had been told that the store was late. Then the store's response came. Does any client still wait for it?",
+            "The client already had its response when this line came from the store. Does any client still wait for it?",
             "Take the request out of serving when you answer it: serving.remove(…) returns it, or null."})
     static final class AnswersAfterAll extends Base {
         @Override Envelope served(long call) {
@@ -405,7 +405,7 @@ final class ProtocolMutants {
     }
 
     @Mutant(value = "takes a response with a msg_id for a request", fails = "answeredOnce", hints = {
-            "Look at the keys in the store's response. How does your node tell a response from a request?",
+            "Look at the keys in the line that your node received. How does your node tell a response from a request?",
             "Whatever has an in_reply_to is a response. Check that before you look at msg_id."})
     static final class NumberedIsRequest extends Base {
         @Override List<String> answered(Envelope e) {
@@ -420,6 +420,37 @@ final class ProtocolMutants {
         @Override List<String> init(Envelope e) {
             if (me != null) me = (String) e.body().get("node_id");
             return super.init(e);
+        }
+    }
+
+    @Mutant(value = "recognizes a response by its sender", fails = "answeredOnce", hints = {
+            "Look at the keys in the line that your node received. How does your node tell a response from a request?",
+            "Whatever has an in_reply_to is a response, whatever its sender and its type. A response is never answered."})
+    static final class OnlyTheStoreResponds extends Base {
+        @Override List<String> answered(Envelope e) {
+            return e.src().equals("lin-kv") || e.msgId() == null ? super.answered(e) : unknown(e);
+        }
+    }
+
+    @Mutant(value = "forgets a request when the store is late, but not when it has responded", fails = "answeredOnce", hints = {
+            "The client already had its response when this line came from the store. Does any client still wait for it?",
+            "Take the request out of serving when you answer it: serving.remove(…) returns it, or null."})
+    static final class PassesOnDuplicates extends Base {
+        @Override List<String> answered(Envelope e) {
+            Envelope request = serving.get(e.inReplyTo());
+            if (request == null) return List.of();
+            return e.type().equals("error") ? refused(request, e) : reply(request, "cas_ok");
+        }
+    }
+
+    @Mutant(value = "takes the first of node_ids for its name", fails = "messagesOnly", hints = {
+            "Whose name is in src? Look at what init says.",
+            "The node's name is e.body().get(\"node_id\")."})
+    static final class FirstName extends Base {
+        @Override List<String> init(Envelope e) {
+            if (me != null) return error(e, 12);
+            me = (String) ((List<?>) e.body().get("node_ids")).getFirst();
+            return reply(e, "init_ok");
         }
     }
 }
