@@ -29,8 +29,9 @@ final class Issuing {
         /** Machines crash, and start again. */ CRASHES,
         /** Clocks are set back, or forth and back. */ CLOCKS,
         /** Both, and both at once. */ ALL,
-        /** One machine gives out more than a thousand ids, and then crashes a thousand times. */ LONG,
-        /** Thirty machines crash a dozen times each, so that names and lives both have two digits. */ CROWD
+        /** Two machines give out more than a thousand ids each; then the first crashes a thousand times. */ LONG,
+        /** Thirty machines crash a dozen times each, so that names and lives both have two digits. */ CROWD,
+        /** One machine starts again and again, at times that its clock has shown at earlier starts. */ STARTS
     }
 
     /** An id that was given out twice, and both times. */
@@ -56,6 +57,10 @@ final class Issuing {
     private static final int FIRST_LIFE = 1_200, LIVES = 1_000, LIFE = 1;
     /** In the crowd: how many machines there are, and how often each of them crashes. */
     private static final int MACHINES = 30, CROWD_LIVES = 12;
+    /** What the clock shows at each restart, in milliseconds: the same as at the last start, as at an earlier one, or just beside it. */
+    private static final List<Integer> READINGS = List.of(10, 10, 10, 20, 10, 11, 20, 5, 12, 11, 2_000, 10, 0, 5, 21, 2_000, 0);
+    /** Milliseconds from one of those restarts to the next. */
+    private static final int BETWEEN_STARTS = 3;
     /** Events of a long run, and how many of them are shown. */
     private static final int EVENTS = 60_000, SHOWN = 25;
 
@@ -66,18 +71,30 @@ final class Issuing {
     private Issuing(Trial<Issuer> trial, World world) {
         boolean isCrowd = world == World.CROWD, isLong = isCrowd || world == World.LONG;
         boolean sameMoment = world == World.CLOCKS || world == World.ALL;
-        machines = isCrowd ? MACHINES : isLong ? 1 : world == World.CALM ? trial.size() : Math.min(trial.size(), FEW);
+        boolean isSteady = isLong || world == World.STARTS;
+        machines = switch (world) {
+            case CROWD -> MACHINES;
+            case LONG -> 2;
+            case STARTS -> 1;
+            case CALM -> trial.size();
+            default -> Math.min(trial.size(), FEW);
+        };
         int firstLife = isCrowd ? 2 : FIRST_LIFE, lives = isCrowd ? CROWD_LIVES : LIVES;
-        int wishes = isLong ? firstLife + lives * LIFE : 6 + 2 * trial.length();
-        int least = isLong || !sameMoment ? 1 : 0, most = isLong ? 1 : 2 * GAP - least;
+        int wishes = isLong ? firstLife + lives * LIFE : isSteady ? BETWEEN_STARTS * (READINGS.size() + 1) : 6 + 2 * trial.length();
+        int least = sameMoment ? 0 : 1, most = isSteady ? 1 : 2 * GAP - least;
+        int crashing = isCrowd ? machines : 1;
         Draws draws = trial.draws(1 + world.ordinal());
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < machines; i++) nodes.add(trial.nodes());
-        for (int i = 0; i < machines; i++) nodes.add(() -> new Client(machines, least, most, wishes));
+        for (int i = 0; i < machines; i++) {
+            // The long run's second machine is there for its first ids: the many lives of its neighbour must not run into them.
+            int requests = isLong && i >= crashing ? firstLife : wishes;
+            nodes.add(() -> new Client(machines, least, most, requests));
+        }
         // Clients and machines are next to each other.
         var near = Distribution.constant(Duration.ofNanos(500_000));
         Duration end = Duration.ofMillis((long) most * wishes + 100);
-        faults = isLong ? manyCrashes(firstLife, lives) : faults(world, wishes, draws);
+        faults = isLong ? manyCrashes(crashing, firstLife, lives) : isSteady ? sameStarts() : faults(world, wishes, draws);
         Settings settings = trial.settings().withLatency(near).withFaults(faults).withUntil(end);
         Outcome<Node<?>> outcome = trial.run(machines, isLong ? settings.withEvents(EVENTS) : settings, nodes);
         trace = outcome.trace();
@@ -92,11 +109,23 @@ final class Issuing {
         return new Issuing(trial, world);
     }
 
-    private List<Fault> manyCrashes(int firstLife, int lives) {
+    private static List<Fault> manyCrashes(int crashing, int firstLife, int lives) {
         var faults = new ArrayList<Fault>();
         for (int i = 0; i < lives; i++) {
             Duration at = Duration.ofMillis(firstLife + i * LIFE);
-            for (int machine = 0; machine < machines; machine++) faults.add(new Fault.Crash(at, at.plusNanos(100_000), machine));
+            for (int machine = 0; machine < crashing; machine++) faults.add(new Fault.Crash(at, at.plusNanos(100_000), machine));
+        }
+        return faults;
+    }
+
+    private static List<Fault> sameStarts() {
+        var faults = new ArrayList<Fault>();
+        int shows = 0;
+        for (int i = 0; i < READINGS.size(); i++) {
+            Duration at = Duration.ofMillis((i + 1L) * BETWEEN_STARTS);
+            faults.add(new Fault.Crash(at, at.plusNanos(100_000), 0));
+            faults.add(new Fault.ClockJump(at.plusNanos(50_000), 0, Duration.ofMillis(READINGS.get(i) - shows - BETWEEN_STARTS)));
+            shows = READINGS.get(i);
         }
         return faults;
     }
@@ -182,6 +211,16 @@ final class Issuing {
         Map<String, Event> first = new HashMap<>();         // only looked up, never iterated
         for (Event e : given()) {
             Event before = first.putIfAbsent(id(e), e);
+            if (before != null) return new Twice(id(e), before, e);
+        }
+        return null;
+    }
+
+    /** The first id that the same machine gave out before; null if there is none. */
+    Twice twiceByOne() {
+        Map<String, Event> first = new HashMap<>();         // only looked up, never iterated
+        for (Event e : given()) {
+            Event before = first.putIfAbsent(e.node() + " " + id(e), e);
             if (before != null) return new Twice(id(e), before, e);
         }
         return null;

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Order;
                 + "number on its disk, and the ids of one life by a count. Only the second needs the disk, once per start. Two faults "
                 + "remain: a disk that is lost, and a machine that is cloned together with its disk.",
         visible = @Runs(seeds = 30, length = 10, nodes = {2, 3, 20}),
-        submission = @Runs(seeds = 300, length = 14, nodes = {2, 3, 5, 20, 30}))
+        submission = @Runs(seeds = 280, length = 14, nodes = {2, 3, 5, 20, 30}))
 public final class UniqueIdsExercise implements Exercise {
 
-    /** A long run is about one machine, and takes long: it is made only in runs of this size and length, one in thirty or fewer. */
+    /** A long run is expensive: it is made only in runs of this size and length, one in thirty or fewer. */
     private static final int LONG_SIZE = 2, LONG_LENGTH = 10;
     private static final String GIVEN = "did a machine of yours give out an id";
 
@@ -42,14 +42,17 @@ public final class UniqueIdsExercise implements Exercise {
             @Rule(value = "Two machines never give out the same id, although they never hear from each other", mutant = "Counts"),
             @Rule(value = "There may be thirty machines, n0 to n29", mutant = "LastLetter"),
             @Rule(value = "The parts of an id stay apart: n1 and 12 are not n11 and 2", mutant = "NoSeparator"),
-            @Rule(value = "Two machines give out different ids after many crashes, too", mutant = "NameGluedToLife")})
+            @Rule(value = "Two machines give out different ids after many crashes, too", mutant = "NameGluedToLife"),
+            @Rule(value = "The ids of a thousand lives do not reach those of the next machine", mutant = "MillionEach")})
     @DisplayName("Two machines that cannot reach each other never give out the same id")
     void unique(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).andOnce(UniqueIdsExercise::crowd).each(trial -> once(trial, World.CALM));
+        trials.ifNever(GIVEN).andOnce(trial -> apart(Issuing.of(trial, World.CROWD))).each(trial -> {
+            once(trial, World.CALM);
+            if (isLong(trial)) apart(Issuing.of(trial, World.LONG));
+        });
     }
 
-    private static void crowd(Trial<Issuer> trial) {
-        var issuing = Issuing.of(trial, World.CROWD);
+    private static void apart(Issuing issuing) {
         Issuing.Twice twice = issuing.twiceByTwo();
         if (twice == null) return;
         throw broken("After many crashes, two machines gave out the same id.", twice.first().node() + " gave out " + twice.id()
@@ -81,7 +84,7 @@ public final class UniqueIdsExercise implements Exercise {
     }
 
     private static void longLived(Issuing issuing) {
-        Issuing.Twice twice = issuing.twice();
+        Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
         int first = issuing.idsOfLife(twice.first()), second = issuing.idsOfLife(twice.second());
         throw broken(first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
@@ -104,11 +107,12 @@ public final class UniqueIdsExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 1, rules =
-            @Rule(value = "Not even a clock that is set back in combination with a crash does", mutant = "RemembersInMemory"))
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "Not even a clock that is set back in combination with a crash does", mutant = "RemembersInMemory"),
+            @Rule(value = "The clock can be set back to the time of any earlier start", mutant = "RemembersOneStart")})
     @DisplayName("A clock that is set back makes no id come twice, not even in combination with a crash")
     void together(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).each(trial -> once(trial, World.ALL));
+        trials.ifNever(GIVEN).andOnce(trial -> once(trial, World.STARTS)).each(trial -> once(trial, World.ALL));
     }
 
     @Order(5)

@@ -393,4 +393,25 @@ final class UniqueIdsMutants {
             return id().name() + "-" + life + "-" + made;
         }
     }
+
+    @Mutant(value = "leaves room for a million ids between two machines", fails = "unique", hints = {
+            "Work out the id for each of the two machines. Where does the name end, and where does the number of the life begin?",
+            "Put something between all the parts: id().name() + \"-\" + life + \"-\" + made."})
+    static final class MillionEach extends Base {
+        @Override protected Object nextId() {
+            return 1_000_000L * id().index() + 2_000L * life + ++made;
+        }
+    }
+
+    @Mutant(value = "names a life by its start time, and avoids only the name of the last one", fails = "together", hints = {
+            "The clock was set back and the machine restarted. Which part of the id could still tell the two lives apart?",
+            "Only the disk survives a crash. Keep the number of the life there, and leave the clock out of the id."})
+    static final class RemembersOneStart extends Base {
+        @Override protected void start() {
+            life = (int) now().toMillis();
+            if (life == disk().read("life", -1)) life++;
+            disk().write("life", life);
+            disk().sync();
+        }
+    }
 }
