@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** A registry, an office, three gates, a forger, and some tills under test; read off the trace: what was booked, and what must not be. */
 final class Reporting {
@@ -36,7 +35,9 @@ final class Reporting {
          * Messages get lost and doubled; at some time the first gate goes and the second takes over, which speaks another version and holds
          * less; in half of the runs a third one follows, which speaks the first one's version again and holds more.
          */
-        MOVING
+        MOVING,
+        /** The answer to a short message is held up until the till has sent a longer one to another gate, which is lost. */ OVERTAKEN,
+        /** The till is cut off for hundreds of alarms. */ OUTAGE
     }
 
     /** A line in the books. */
@@ -51,6 +52,11 @@ final class Reporting {
     private static final long EVENTS_OF_MANY = 10_000;
     /** So many alarms after the last booking show that nothing more will come of them. */
     private static final int ALARMS_TO_SEE = 6;
+    /** The two worlds in which nothing is left to chance have one till with this many sales. */
+    private static final int SCRIPTED_SALES = 6;
+    /** How long the outage lasts, and enough events for a till that tries throughout it as often as it may. */
+    private static final Duration OUTAGE = Duration.ofSeconds(30);
+    private static final long EVENTS_OF_OUTAGE = 40_000;
     /** One sale in five is one whose cents do not fit into 32 bits. */
     private static final int LARGE = 30_000_000, LARGEST = 40_000_000;
 
@@ -66,12 +72,17 @@ final class Reporting {
     private Reporting(Trial<Node<?>> trial, World world) {
         this.world = world;
         Draws draws = trial.draws(1);
-        for (int i = 0; i < trial.size(); i++) sales.add(drawn(trial.length(), draws));
+        boolean scripted = world == World.OVERTAKEN || world == World.OUTAGE;
+        for (int i = 0; i < (scripted ? 1 : trial.size()); i++) sales.add(drawn(scripted ? SCRIPTED_SALES : trial.length(), draws));
         int version = world == World.MOVING ? 1 + draws.nextInt(2) : 1;
         Duration first = Duration.ofMillis(5 + draws.nextInt(95)), second = first.plusMillis(50 + draws.nextInt(250));
         boolean movesAgain = trial.draws(4).chance(0.5);
-        List<Duration> moves = world != World.MOVING ? List.of() : movesAgain ? List.of(first, second) : List.of(first);
-        most = 2 + draws.nextInt(4);
+        List<Duration> moves = switch (world) {
+            case MOVING -> movesAgain ? List.of(first, second) : List.of(first);
+            case OVERTAKEN -> List.of(Duration.ofMillis(40), Duration.ofMillis(50));
+            default -> List.of();
+        };
+        most = scripted ? 2 : 2 + draws.nextInt(4);
         boolean losesMany = world == World.MOVING && trial.draws(3).nextInt(4) == 0;
         String secret = trial.draws(2).pick(SECRETS);
         officeAt = trial.draws(5).chance(0.5) ? 1 : 5;
@@ -84,7 +95,7 @@ final class Reporting {
         nodes.add(() -> new Gate(office, 3 - version, most - 1));
         nodes.add(() -> new Gate(office, version, most + 1));
         List<NodeId> tills = new ArrayList<>();
-        for (int i = 0; i < trial.size(); i++) tills.add(NodeId.of(TILLS + i));
+        for (int i = 0; i < sales.size(); i++) tills.add(NodeId.of(TILLS + i));
         int letters = world == World.FORGED ? 25 : 0;
         Supplier<Node<?>> writes = () -> new Office(secret), forges = () -> new Forger(Duration.ofMillis(7), letters, tills);
         nodes.add(1, officeAt == 1 ? writes : forges);
@@ -101,6 +112,9 @@ final class Reporting {
 
     private Settings network(Settings calm, List<Duration> moves) {
         Settings all = calm.withEvents(EVENTS);
+        var steady = Distribution.constant(Duration.ofMillis(5));
+        var faults = new ArrayList<Fault>();
+        for (int i = 0; i < moves.size(); i++) faults.add(new Fault.Crash(moves.get(i), null, GATE + i));
         return switch (world) {
             // From till to gate to office to till: at most 30 ms, and on every other network just that.
             case CALM -> calm.seed() % 2 == 0 ? all : all.withLatency(Distribution.constant(Duration.ofNanos(9_900_000)));
@@ -108,8 +122,14 @@ final class Reporting {
                     .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(6)));
             case MOVING -> all.withLoss(0.1).withDuplication(0.1)
                     .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(6)))
-                    .withFaults(IntStream.range(0, moves.size())
-                            .<Fault>mapToObj(i -> new Fault.Crash(moves.get(i), null, GATE + i)).toList());
+                    .withFaults(faults);
+            case OVERTAKEN -> {
+                faults.add(new Fault.Clog(Duration.ZERO, Duration.ofMillis(550), List.of(officeAt), List.of(TILLS)));
+                faults.add(new Fault.Cut(Duration.ZERO, Duration.ofMillis(600), List.of(TILLS), List.of(LAST), true));
+                yield all.withLatency(steady).withFaults(faults);
+            }
+            case OUTAGE -> all.withLatency(steady).withEvents(EVENTS_OF_OUTAGE)
+                    .withFaults(List.of(new Fault.Partition(Duration.ofMillis(12), OUTAGE, List.of(TILLS))));
         };
     }
 

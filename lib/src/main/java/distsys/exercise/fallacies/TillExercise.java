@@ -10,6 +10,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Order;
         explanation = "Four habits make it work: number your requests, so that repeating them is harmless; set an alarm with every "
                 + "request; trust the seal, not the sender; and rely on an address, a version or a limit only until it fails. "
                 + "Still open: an office that crashes, and a forger who writes in the name of the registry.",
-        visible = @Runs(seeds = 40, length = 6, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {1, 2, 3, 5}))
+        visible = @Runs(seeds = 40, length = 6, nodes = {1, 2, 3}), submission = @Runs(seeds = 390, length = 12, nodes = {1, 2, 3, 5}))
 public final class TillExercise implements Exercise {
 
     @Order(1)
@@ -68,32 +69,42 @@ public final class TillExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A forged letter does not count", mutant = "BelievesAll"),
-            @Rule(value = "Only the sales whose numbers are in the letter are in the books", mutant = "NumbersNotRead")})
+            @Rule(value = "Only the sales whose numbers are in the letter are in the books", mutant = "NumbersNotRead"),
+            @Rule(value = "A letter can be delayed until the limit has changed", mutant = "CountsOff")})
     @DisplayName("No till falls silent before all its sales are booked, whatever letters it gets")
     void notFooled(Trials<Node<?>> trials) {
-        trials.ifNever("did a till of yours send anything").each(trial -> {
+        trials.ifNever("did a till of yours send anything").andOnce(TillExercise::overtaken).each(trial -> {
             var run = Reporting.of(trial, World.FORGED);
             if (run.tills().stream().anyMatch(till -> run.sentBy(till) > 0)) trial.acted();
             if (run.forgedInTime()) trial.saw("a forged letter in time");
-            // A till that asks without end is another property's business; but one that is silent books nothing, whatever else goes on.
-            run.missing().forEach((till, sale) -> {
-                Event last = run.last(till);
-                if (last == null) return;
-                throw broken("A till stopped too early.", till + " sends nothing after " + Times.text(last.time()) + ", and its sale "
-                        + sale + " is not booked.").expected("every sale booked", "sale " + sale + " missing").upTo(run.trace(), last);
-            });
-            if (!run.isQuiet() || run.missing().isEmpty()) return;
-            var first = run.missing().entrySet().iterator().next();
-            throw broken("A till stopped too early.", "No message is in flight, no alarm is set, and sale " + first.getValue() + " of "
-                    + first.getKey() + " is not booked.")
-                    .expected("every sale booked", "sale " + first.getValue() + " missing").in(run.trace());
+            notTooEarly(run);
         });
+    }
+
+    private static void overtaken(Trial<Node<?>> trial) {
+        notTooEarly(Reporting.of(trial, World.OVERTAKEN));
+    }
+
+    private static void notTooEarly(Reporting run) {
+        // A till that asks without end is another property's business; but one that is silent books nothing, whatever else goes on.
+        run.missing().forEach((till, sale) -> {
+            Event last = run.last(till);
+            if (last == null) return;
+            throw broken("A till stopped too early.", till + " sends nothing after " + Times.text(last.time()) + ", and its sale "
+                    + sale + " is not booked.").expected("every sale booked", "sale " + sale + " missing").upTo(run.trace(), last);
+        });
+        if (!run.isQuiet() || run.missing().isEmpty()) return;
+        var first = run.missing().entrySet().iterator().next();
+        throw broken("A till stopped too early.", "No message is in flight, no alarm is set, and sale " + first.getValue() + " of "
+                + first.getKey() + " is not booked.")
+                .expected("every sale booked", "sale " + first.getValue() + " missing").in(run.trace());
     }
 
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Messages are lost: a till tries again", mutant = "UnboundedTimeout"),
             @Rule(value = "It does not give up before every sale is booked", mutant = "GivesUp"),
+            @Rule(value = "That holds however long it hears nothing", mutant = "GivesUpLater"),
             @Rule(value = "The next gate has a different address", mutant = "CachesAddress"),
             @Rule(value = "The next gate has a different limit", mutant = "FirstLimit"),
             @Rule(value = "The next gate has a different version", mutant = "VersionIgnored"),
@@ -102,27 +113,31 @@ public final class TillExercise implements Exercise {
             @Rule(value = "When every sale is booked, the till is silent", mutant = "NeverSilent")})
     @DisplayName("Eventually every sale is booked and every till is silent, whatever is lost, duplicated or moved")
     void allBooked(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> finished(Reporting.of(trial, World.OUTAGE))).each(trial -> {
             var run = Reporting.of(trial, World.MOVING);
             if (run.moved(2)) trial.saw("a move in time");
             if (run.moved(3)) trial.saw("a second move in time");
-            var missing = run.missing();
-            if (run.isQuiet() && missing.isEmpty()) return;
-            if (missing.isEmpty()) {
-                throw endless(run, "A till never falls silent.",
-                        String.format(Locale.ROOT, "All sales are booked, and after %,d events a till still sends messages or sets alarms.",
-                        run.trace().total()));
-            }
-            var first = missing.entrySet().iterator().next();
-            String sale = "sale " + first.getValue() + " of " + first.getKey();
-            if (run.isQuiet()) {
-                throw broken("A till waits forever.", "No message is in flight, no alarm is set, and " + sale + " is not booked.")
-                        .expected("every sale booked", sale + " missing").in(run.trace());
-            }
-            throw endless(run, "A till tries and never succeeds.",
-                    String.format(Locale.ROOT, "After %,d events %s is still not booked.", run.trace().total(), sale))
-                    .expected("every sale booked", sale + " missing");
+            finished(run);
         });
+    }
+
+    private static void finished(Reporting run) {
+        var missing = run.missing();
+        if (run.isQuiet() && missing.isEmpty()) return;
+        if (missing.isEmpty()) {
+            throw endless(run, "A till never falls silent.",
+                    String.format(Locale.ROOT, "All sales are booked, and after %,d events a till still sends messages or sets alarms.",
+                    run.trace().total()));
+        }
+        var first = missing.entrySet().iterator().next();
+        String sale = "sale " + first.getValue() + " of " + first.getKey();
+        if (run.isQuiet()) {
+            throw broken("A till waits forever.", "No message is in flight, no alarm is set, and " + sale + " is not booked.")
+                    .expected("every sale booked", sale + " missing").in(run.trace());
+        }
+        throw endless(run, "A till tries and never succeeds.",
+                String.format(Locale.ROOT, "After %,d events %s is still not booked.", run.trace().total(), sale))
+                .expected("every sale booked", sale + " missing");
     }
 
     /** A run without end is shown up to some alarms after the last thing that came of it. */

@@ -157,8 +157,8 @@ final class TillMutants {
     }
 
     @Mutant(value = "counts cents in 32 bits", fails = "onceAndRight", hints = {
-            "Only large amounts are wrong. How many cents are they, and what is the greatest int?",
-            "Compute with long: 100L * euros."})
+            "Only large amounts are wrong. In which type does your till compute the cents, and can it hold them exactly?",
+            "Compute with long: 100L * euros. An int overflows, and a float loses digits."})
     static final class IntCents extends Base {
         IntCents(String secret, List<Integer> euros) {
             super(secret, euros);
@@ -430,6 +430,36 @@ final class TillMutants {
 
         @Override int patience() {
             return 12;
+        }
+    }
+
+    @Mutant(value = "takes a letter with news for the answer to a full message of today's size", fails = "notFooled", hints = {
+            "The letter is genuine, but it can be late or a duplicate. Which sales does it name?",
+            "Remove letter.numbers() from open, not what you sent last."})
+    static final class CountsOff extends Base {
+        CountsOff(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void booked(Booked letter) {
+            if (!believes(letter) || letter.numbers().stream().noneMatch(open::containsKey)) return;
+            for (int i = 0; i < most; i++) open.pollFirstEntry();
+            next();
+        }
+    }
+
+    @Mutant(value = "gives up after two hundred alarms", fails = "allBooked", hints = {
+            "How many times does your till try? How many messages can the network lose in a row?",
+            "Do not limit the number of attempts. Only an empty open ends them."})
+    static final class GivesUpLater extends Base {
+        private int left = 200;
+
+        GivesUpLater(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void alarm() {
+            if (left-- > 0) ask();
         }
     }
 }
