@@ -160,8 +160,8 @@ values.mark(10, "cut").mark(30, "whole")
 // Clients send `Write(number, value)`, `Remove(number)` and `Read(number)`. They expect `WriteOk(number)` for the first two and `ReadOk(number, value)` for the last, with the number of the request, and `null` if there is no value. At the beginning there is none.
 //
 // - Every request is answered immediately.
-// - Fifteen seconds after the last write, all servers show the same value. If each write had reached every server before the next one was made, it is the value written last, whichever server it was written at. After two writes at the same moment, or a write and a removal, it is one of those two.
-// - When a partition has healed, all servers agree again, on the value that one side has written last. A removed value stays removed.
+// - Fifteen seconds after the last write, all servers show the same value, even if there are a hundred. If each write had reached every server before the next one was made, it is the value written last, whichever server it was written at. After two writes at the same moment, or a write and a removal, it is one of those two.
+// - A partition may last for minutes. When it has healed, all servers agree again, on the value that one side has written last. A removed value stays removed.
 // - When nothing is new, a server sends at most 8 messages a second, however many servers there are.
 // - Clocks may be a minute apart.
 //

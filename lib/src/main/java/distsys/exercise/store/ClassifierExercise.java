@@ -38,8 +38,9 @@ public final class ClassifierExercise implements Exercise {
             trial.saw(it.isAvailable() ? "an available store" : "a store that leaves requests open");
             String letters = letters(trial.make(), it), expected = it.isAvailable() ? "PA" : "PC";
             if (letters.startsWith(expected)) return;
-            throw broken("PA or PC: the wrong one.", "The cable was cut from " + Times.text(it.cut()) + " to " + Times.text(it.healed())
-                    + ". Requests sent during the cut:" + it.lines(true)).expected(expected, letters.substring(0, 2));
+            throw broken("The first half, PA or PC, is wrong.", "The cable was cut from " + Times.text(it.cut()) + " to "
+                    + Times.text(it.healed()) + ". Requests sent during the cut:" + it.lines(true))
+                    .expected(expected, letters.substring(0, 2));
         });
     }
 
@@ -56,7 +57,7 @@ public final class ClassifierExercise implements Exercise {
             trial.saw(it.isQuick() ? "a quick store" : "a slow store");
             String letters = letters(trial.make(), it), expected = it.isQuick() ? "EL" : "EC";
             if (letters.endsWith(expected)) return;
-            throw broken("EL or EC: the wrong one.", "A round trip to another region takes at least " + Times.text(it.far())
+            throw broken("The second half, EL or EC, is wrong.", "A round trip to another region takes at least " + Times.text(it.far())
                     + ". The cable was cut from " + Times.text(it.cut()) + " to " + Times.text(it.healed())
                     + ". The responses to other requests took " + Times.text(it.mean()) + " on average:" + it.lines(false))
                     .expected(expected, letters.substring(3));

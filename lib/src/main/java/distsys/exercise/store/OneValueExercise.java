@@ -11,7 +11,6 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -25,27 +24,26 @@ import org.junit.jupiter.api.Order;
                 + "and all end up with the greatest. A generation alone does not order two writes at the same moment. With a rule for "
                 + "these, all agree, and still one of the two writes is lost: a server that answers without asking the others cannot "
                 + "prevent that.",
-        visible = @Runs(seeds = 16, length = 3, nodes = {3, 4, 5}), submission = @Runs(seeds = 120, length = 4, nodes = {3, 4, 5, 7}))
+        visible = @Runs(seeds = 16, length = 3, nodes = {3, 4, 5}), submission = @Runs(seeds = 90, length = 4, nodes = {3, 4, 5, 7}))
 public final class OneValueExercise implements Exercise {
 
     /** Two others a second, and membership's own messages for answers that build on it. */
     private static final int BUDGET = 8;
+    private static final String BACK = "A removed value is back.";
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Every request is answered immediately", mutant = "AnswersLater"),
             @Rule(value = "If each write had reached every server before the next one, all show the one written last",
                     mutant = "ForgetsTheGeneration"),
-            @Rule(value = "Fifteen seconds are enough, even among many servers", mutant = "TellsItsNeighbour"),
+            @Rule(value = "Fifteen seconds are enough, even among a hundred servers", mutant = "TellsItsNeighbour"),
             @Rule(value = "Clocks may be a minute apart", mutant = "WallClock"),
             @Rule(value = "null means that there is no value, and 0 is a value", mutant = "ZeroIsNone"),
             @Rule(value = "A value can be written again after it was removed", mutant = "RemovedForever")})
     @DisplayName("If each write has reached every server before the next one, all show the last one after 15 seconds")
     void turns(Trials<Node<?>> trials) {
-        trials.each(trial -> {
-            Written.of(trial, World.TURNS).showLast("The last write is not everywhere.");
-            if (Written.hasMany(trial)) Written.of(trial, World.MANY).mostShowLast();
-        });
+        trials.andOnce(trial -> Written.of(trial, World.HUNDRED).mostShowLast())
+                .each(trial -> Written.of(trial, World.TURNS).showLast("The last write is not everywhere."));
     }
 
     @Order(2)
@@ -58,23 +56,25 @@ public final class OneValueExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 2, rules =
-            @Rule(value = "When a partition has healed, all servers agree again", mutant = "CallsItsFriends"))
+    @Property(kind = Kind.LIVENESS, points = 2, rules = {
+            @Rule(value = "When a partition has healed, all servers agree again", mutant = "CallsItsFriends"),
+            @Rule(value = "A partition may last for minutes", mutant = "FallsSilent")})
     @DisplayName("When a partition has healed, all servers agree on the last value of one side")
     void cut(Trials<Node<?>> trials) {
-        trials.each(trial -> Written.of(trial, World.CUT).agree());
+        trials.andOnce(trial -> Written.of(trial, World.LONG_CUT).agree()).each(trial -> Written.of(trial, World.CUT).agree());
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, rules =
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A removed value stays removed, even if a server was cut off when it was removed",
-                    mutant = "ForgetsThatItIsGone"))
+                    mutant = "ForgetsThatItIsGone"),
+            @Rule(value = "It stays removed however long that server was cut off", mutant = "RemovalExpires")})
     @DisplayName("A removed value stays removed, even if a server was cut off in the meantime")
     void removed(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> Written.of(trial, World.LONG_REMOVED).showLast(BACK)).each(trial -> {
             var run = Written.of(trial, World.REMOVED);
             if (run.isHealed()) trial.saw("a removal that a server misses");
-            run.showLast("A removed value is back.");
+            run.showLast(BACK);
         });
     }
 
@@ -84,18 +84,24 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "That holds for any number of servers", mutant = "TellsAll")})
     @DisplayName("When nothing is new, a server sends at most " + BUDGET + " messages a second, however many servers there are")
     void quiet(Trials<Node<?>> trials) {
-        trials.ifNever("did your server send another one anything").each(trial -> {
-            for (World world : Written.hasMany(trial) ? List.of(World.REMOVED, World.MANY) : List.of(World.REMOVED)) {
-                var run = Written.of(trial, world);
-                if (run.isShared()) trial.acted();
-                run.ends();
-                for (int server = 0; server < run.size(); server++) {
-                    long rate = run.rate(server);
-                    if (rate <= BUDGET) continue;
-                    throw broken("Too much is sent.", "Nothing has been new for ten seconds, and n" + server + " of " + run.size()
-                            + " servers still sends " + rate + " messages a second.").expected("at most " + BUDGET, rate).in(run.trace());
-                }
-            }
+        trials.ifNever("did your server send another one anything").andOnce(trial -> {
+            keepsBudget(Written.of(trial, World.MANY));
+            keepsBudget(Written.of(trial, World.HUNDRED));
+        }).each(trial -> {
+            var run = Written.of(trial, World.REMOVED);
+            if (run.isShared()) trial.acted();
+            keepsBudget(run);
         });
+    }
+
+    private static void keepsBudget(Written run) {
+        run.ends();
+        long[] rates = run.rates();
+        for (int server = 0; server < run.size(); server++) {
+            long rate = rates[server];
+            if (rate <= BUDGET) continue;
+            throw broken("Too much is sent.", "Nothing has been new for ten seconds, and n" + server + " of " + run.size()
+                    + " servers still sends " + rate + " messages a second.").expected("at most " + BUDGET, rate).in(run.trace());
+        }
     }
 }

@@ -21,6 +21,7 @@ import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -34,7 +35,10 @@ final class Written {
         /** The same, and at the end two at the same moment; one of them may be a removal. */ TOGETHER,
         /** One server is cut off for 20 s, while values are written on both sides. */ CUT,
         /** Writes, and 15 s later a removal, which a server that is cut off may miss. */ REMOVED,
-        /** A single write, among more servers than any lesson has. */ MANY
+        /** A single write, among so many servers that they cannot all tell each other every second. */ MANY,
+        /** The same among a hundred, where news that moves on by a few servers a second is too slow. */ HUNDRED,
+        /** Like {@link #CUT}, for five minutes: longer than a server repeats news, if it ever stops. */ LONG_CUT,
+        /** Like {@link #REMOVED}, and the server is cut off for five minutes: longer than a removal is kept, if it expires. */ LONG_REMOVED
     }
 
     /** What a server shows, and when the client heard it. */
@@ -45,13 +49,17 @@ final class Written {
     /** So far apart are clocks: a write may be stamped with a time that is over, or far ahead. */
     private static final Duration SKEW = Duration.ofSeconds(60);
     private static final Duration CUT_FROM = Duration.ofSeconds(5), CUT_FOR = Duration.ofSeconds(20);
+    /** A server that has called in vain for minutes may call less often, so after a long partition they have more time. */
+    private static final Duration LONG = Duration.ofMinutes(5), AFTER_LONG = Duration.ofMinutes(2);
     /** The last part of a run, when nothing is new. */
     private static final Duration LISTEN = Duration.ofSeconds(5);
     /** A message takes up to 20 ms. */
     private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
-    private static final int MANY = 32;
+    private static final int MANY = 32, HUNDRED = 100;
     /** Enough for so many servers that all tell each other every second: then the report can say how much they send. */
     private static final int EVENTS_OF_MANY = 40_000;
+    /** Enough for a hundred servers that use up their budget, and each tell all the others what is new. */
+    private static final int EVENTS_OF_HUNDRED = 90_000;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINS = 60;
     /** The number of the request to read before anything is written. */
@@ -68,7 +76,9 @@ final class Written {
     private final boolean isHealed;
 
     private Written(Trial<Node<?>> trial, World world) {
-        size = world == World.MANY ? MANY : trial.size();
+        size = world == World.MANY ? MANY : world == World.HUNDRED ? HUNDRED : trial.size();
+        boolean isLong = world == World.LONG_CUT || world == World.LONG_REMOVED;
+        Duration apart = isLong ? LONG : CUT_FOR;
         Draws draws = trial.draws(1 + world.ordinal());
         int chosen = draws.nextInt(size), other = (chosen + 1 + draws.nextInt(size - 1)) % size;
         last = switch (world) {
@@ -85,39 +95,36 @@ final class Written {
                 write(time, other, isRemoval ? null : value(draws));
                 yield time;
             }
-            case REMOVED -> {
+            case REMOVED, LONG_REMOVED -> {
                 Duration time = turns(trial.length(), false, draws);
                 write(time, other, null);
-                yield draws.chance(0.5) ? time : cut(time.minusSeconds(1), chosen);
+                yield !isLong && draws.chance(0.5) ? time : cut(time.minusSeconds(1), apart, chosen);
             }
-            case MANY -> {
+            case MANY, HUNDRED -> {
                 write(Duration.ofSeconds(1), chosen, value(draws));
                 yield Duration.ofSeconds(1);
             }
-            case CUT -> {
+            case CUT, LONG_CUT -> {
                 Duration time = CUT_FROM.plusSeconds(8);
                 write(time, chosen, value(draws));
                 for (int i = 0; i < trial.length(); i++) write(time = time.plusMillis(100 + draws.nextInt(1_500)), other, value(draws));
-                yield cut(CUT_FROM, chosen);
+                yield cut(CUT_FROM, apart, chosen);
             }
         };
         isHealed = !faults.isEmpty();
-        asked = last.plus(isHealed ? PATIENCE.multipliedBy(2) : PATIENCE);
+        asked = last.plus(isLong ? AFTER_LONG : isHealed ? PATIENCE.multipliedBy(2) : PATIENCE);
         var all = new ArrayList<>(questions);
         all.add(new Question(Duration.ofMillis(500), chosen, new Read(BEGINNING)));
         for (int i = 0; i < size; i++) all.add(new Question(asked, i, new Read(-i - 1)));
         var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), SLOWEST)).withSkew(SKEW).withFaults(faults)
                 .withUntil(asked.plusSeconds(1));
-        interview = new Interview(trial, size, world == World.MANY ? settings.withEvents(EVENTS_OF_MANY) : settings, all);
+        if (world == World.MANY || isLong) settings = settings.withEvents(EVENTS_OF_MANY);
+        if (world == World.HUNDRED) settings = settings.withEvents(EVENTS_OF_HUNDRED);
+        interview = new Interview(trial, size, settings, all);
     }
 
     static Written of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Written(trial, world));
-    }
-
-    /** A run of {@link World#MANY} costs several others, so only some trials have one. */
-    static boolean hasMany(Trial<Node<?>> trial) {
-        return trial.draws(1 + World.values().length).chance(0.2);
     }
 
     /** So many writes, and perhaps a removal among them. Gives the time of the next one. */
@@ -131,9 +138,9 @@ final class Written {
     }
 
     /** Gives the time at which the network is whole again. */
-    private Duration cut(Duration from, int one) {
-        faults.add(new Fault.Cut(from, from.plus(CUT_FOR), List.of(one), Interview.others(size, one), false));
-        return from.plus(CUT_FOR);
+    private Duration cut(Duration from, Duration apart, int one) {
+        faults.add(new Fault.Cut(from, from.plus(apart), List.of(one), Interview.others(size, one), false));
+        return from.plus(apart);
     }
 
     /** Now and then 0, and now and then a value that has been written before. */
@@ -149,10 +156,11 @@ final class Written {
         written.add(value);
     }
 
-    /** Messages that this server sends to the others, a second, when nothing has been new for long. */
-    long rate(int node) {
-        return interview.sent(asked.minus(LISTEN)).stream().filter(e -> e.from().index() == node && e.time() < asked.toNanos()).count()
-                / LISTEN.toSeconds();
+    /** By server, the messages that it sends to the others, a second, when nothing has been new for long. */
+    long[] rates() {
+        long[] sent = new long[size];
+        for (Event e : interview.sent(asked.minus(LISTEN))) if (e.time() < asked.toNanos()) sent[e.from().index()]++;
+        return Arrays.stream(sent).map(count -> count / LISTEN.toSeconds()).toArray();
     }
 
     /** Ends the trial if the servers sent so much that the run was ended early. */

@@ -248,7 +248,7 @@ final class OneValueMutants {
     }
 
     @Mutant(value = "tells only the next server, once a second", fails = "turns", hints = {
-            "How many more servers know the value after each second? How long does that take with thirty servers?",
+            "How many more servers know the value after each second? How long does that take with a hundred servers?",
             "Tell servers that are chosen at random: then the number that know grows exponentially."})
     static final class TellsItsNeighbour extends Base {
         @Override void tell() {
@@ -275,6 +275,41 @@ final class OneValueMutants {
         @Override boolean isAfter(Version theirs) {
             if (theirs.generation() != now.generation()) return theirs.generation() > now.generation();
             return (theirs.value() == null ? 0 : theirs.value()) > (now.value() == null ? 0 : now.value());
+        }
+    }
+
+    @Mutant(value = "stops telling a version after a minute", fails = "cut", hints = {
+            "The partition lasted five minutes. What do your servers send each other after it has healed?",
+            "A server cannot know that all others have its version. Keep telling one or two of them every second."})
+    static final class FallsSilent extends Base {
+        private Version told;
+        private int rounds;
+
+        @Override void tell() {
+            rounds = now.equals(told) ? rounds + 1 : 0;
+            told = now;
+            if (rounds < 60) super.tell();
+        }
+    }
+
+    @Mutant(value = "forgets a removal after two minutes", fails = "removed", hints = {
+            "A server was cut off for five minutes, and still has the old value. What do the others remember of the removal by then?",
+            "Keep the version of a removal until a write replaces it: you cannot know how long another server is away."})
+    static final class RemovalExpires extends Base {
+        private long expired;
+        private int age;
+
+        @Override void hear(NodeId from, Version theirs) {
+            if (theirs.value() != null || theirs.generation() > expired) super.hear(from, theirs);
+        }
+
+        @Override void tell() {
+            age = now.value() == null && now.generation() > 0 ? age + 1 : 0;
+            if (age > 120) {
+                expired = now.generation();
+                now = new Version(0, null);
+            }
+            super.tell();
         }
     }
 }
