@@ -178,8 +178,9 @@ public final class TabletExercise implements Exercise {
                             .upTo(run.trace, line);
                 }
                 if (!all && now > stored + writes) {
-                    throw broken("The log is not empty.", when + "After the compaction before it there had been " + stored + ", and "
-                            + Plural.of(writes, "write") + " followed.")
+                    throw broken("A minor compaction leaves too much.", when + "After the compaction before it there had been " + stored
+                            + ", and " + Plural.of(writes, "write") + " followed. Either the log is not empty, or the new file repeats "
+                            + "older versions.")
                             .expected("at most " + (stored + writes), now).upTo(run.trace, line);
                 }
                 if (!all && writes > 0 && filesNow <= files) {
