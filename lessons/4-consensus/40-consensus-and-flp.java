@@ -767,7 +767,7 @@ table
 // - `valence(c)`: every value that can still be decided from c, in increasing order. Moves may lead back to an earlier configuration, and a protocol may go on after a decision.
 // - `next(c)`: the index of a move that keeps both values possible, or −1 if there is none. `next` is then called for the configuration that this move led to, and so on, 50 times. And your network must be **fair**: in any 6 consecutive moves, each of the three processes has at least one.
 //
-// The check plays your network against three voters, which vote in rounds until two agree, and need never decide: up to twelve games of 50 moves, on a protocol of 2,192 configurations. Searching all of it again for every move is fast enough. The check also asks about larger protocols and about made-up ones; one of them waits for all processes, and on another it plays 50 moves, too. Where every move settles the outcome, the right answer is −1.
+// The check plays your network against three voters, which vote in rounds until two agree, and need never decide: up to twelve games of 50 moves, on a protocol of 2,192 configurations. Searching all of it again for every move is fast enough. The check also asks about larger protocols and about made-up ones; one of them waits for all processes, and on others it plays 50 moves, too. In these, a process does not always have a move that keeps both values possible. Where every move settles the outcome, the right answer is −1.
 // %%
 class Villain implements Adversary {
     final Protocol protocol;

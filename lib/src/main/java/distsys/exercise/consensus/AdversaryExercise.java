@@ -119,7 +119,8 @@ public final class AdversaryExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "In any 6 consecutive moves, each of the three processes has at least one", mutant = "Starves"),
-            @Rule(value = "That is so even after one process has had fewer moves for a while", mutant = "EvensOut")})
+            @Rule(value = "That is so even after one process has had fewer moves for a while", mutant = "EvensOut"),
+            @Rule(value = "That is so even if a process cannot move whenever its turn comes", mutant = "TakesTurns")})
     @DisplayName("In 50 moves, each of the three processes has at least one in any 6 consecutive moves")
     void fair(Trials<Adversary> trials) {
         trials.each(trial -> {
@@ -127,6 +128,13 @@ public final class AdversaryExercise implements Exercise {
             Protocol uneven = Protocols.uneven(FORCED, STEPS, trial.draws(PROTOCOLS + 4 + ASKED));
             fair(play(trial.make(uneven), uneven, Protocols.truth(uneven), 0), " The protocol was a made-up one: for the first " + FORCED
                     + " moves only one process could keep both values possible each time, and after that all three could.");
+            int blocked = Math.floorMod(trial.seed(), PROCESSES);
+            for (int phase = 0; phase < PROCESSES; phase++) {
+                Protocol periodic = Protocols.periodic(blocked, phase, STEPS, trial.draws(PROTOCOLS + 5 + ASKED + phase));
+                fair(play(trial.make(periodic), periodic, Protocols.truth(periodic), 0), " The protocol was a made-up one: every move kept "
+                        + "both values possible, except those of process " + blocked + " at move " + (phase + 1)
+                        + " and at every third move after it.");
+            }
         });
     }
 
@@ -170,7 +178,7 @@ public final class AdversaryExercise implements Exercise {
             Move move = chosen(p, c, adversary.next(c));
             int step = processes.size() + 1;
             if (move == null) {
-                return new Game(processes, 0, "After " + (step - 1) + " moves, at configuration " + c + ", next(" + c
+                return new Game(processes, 0, "For move " + step + ", at configuration " + c + ", next(" + c
                         + ") returned -1, although a move there keeps both values possible.");
             }
             processes.add(move.process());

@@ -147,14 +147,27 @@ final class Protocols {
      * only every fifth; then every process can always move. A network that makes up for the past starves the other two.
      */
     static Protocol uneven(int forced, int length, Keyed draws) {
-        int rare = draws.nextInt(3), first = draws.nextInt(3), zero = length + 1, one = length + 2;
+        int rare = draws.nextInt(3);
+        return chain(length, draws, (c, process) -> c >= forced || process == (c % 5 == 4 ? rare : (rare + 1 + c % 5 % 2) % 3));
+    }
+
+    /**
+     * A chain in which every process can always move, except {@code blocked} at every third move, from number {@code phase} (counted
+     * from 0). A network that takes turns, and does not make up for a missed one, starves it in one of the three phases.
+     */
+    static Protocol periodic(int blocked, int phase, int length, Keyed draws) {
+        return chain(length, draws, (c, process) -> process != blocked || c % 3 != phase);
+    }
+
+    /** @param keeps by configuration and process, whether that move keeps both values possible */
+    private static Protocol chain(int length, Keyed draws, BiPredicate<Integer, Integer> keeps) {
+        int first = draws.nextInt(3), zero = length + 1, one = length + 2;
         var all = new ArrayList<Configuration>();
         for (int c = 0; c < length; c++) {
-            int only = c % 5 == 4 ? rare : (rare + 1 + c % 5 % 2) % 3;
             var moves = new ArrayList<Move>();
             for (int i = 0; i < 3; i++) {
                 int process = (first + i) % 3;
-                moves.add(new Move(process, c >= forced || process == only ? c + 1 : zero + draws.nextInt(2)));
+                moves.add(new Move(process, keeps.test(c, process) ? c + 1 : zero + draws.nextInt(2)));
             }
             all.add(new Configuration(-1, List.copyOf(moves)));
         }

@@ -335,7 +335,7 @@ final class AdversaryMutants {
 
     @Mutant(value = "prefers the process that has had the fewest moves in all", fails = "fair", hints = {
             "Look at the six moves in the report. Why did your network pass over the starved process each time?",
-            "Only the last moves count, not the total. Take the move whose process has waited longest since its last one."})
+            "Neither totals nor fixed turns are enough. Take the move whose process has waited longest since its last one."})
     static final class EvensOut extends Base {
         private final int[] had = new int[3];
 
@@ -348,6 +348,23 @@ final class AdversaryMutants {
             int move = super.next(configuration);
             if (move >= 0) had[protocol.at(configuration).moves().get(move).process()]++;
             return move;
+        }
+    }
+
+    @Mutant(value = "lets the processes take turns, and one that cannot move loses its turn", fails = "fair", hints = {
+            "Look at the six moves in the report. Why did your network pass over the starved process each time?",
+            "Neither totals nor fixed turns are enough. Take the move whose process has waited longest since its last one."})
+    static final class TakesTurns extends Base {
+        private int turn;
+
+        TakesTurns(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public int next(int configuration) {
+            for (int p = 0; p < 3; p++) waited[p] = p == turn ? 1 : 0;
+            turn = (turn + 1) % 3;
+            return super.next(configuration);
         }
     }
 }

@@ -232,8 +232,8 @@ final class CheckersMutants {
     }
 
     @Mutant(value = "minds a second decision only if it differs", fails = "once", hints = {
-            "A process decided the same value again. How many decisions are that?",
-            "Any second decision of a process counts, whatever its value."})
+            "In the expected line, a process decides the same value again. What does your code do when it gets there?",
+            "Any second decision of a process counts, whatever its value. Return its own number: indexOf finds the earlier, equal line."})
     static final class SameAgain extends Base {
         @Override public int once(Logbook log) {
             var decided = new TreeMap<Integer, Integer>();
