@@ -35,9 +35,13 @@ final class Door {
     /** A client that waited for another one's entry was woken, and was not the first. */
     record Herd(String entry, Set<NodeId> woken, Event event) {}
 
-    /** How often a client has asked for all names, and how often it had a reason to: an entry of its own, or one that was gone. */
+    /**
+     * How often a client has asked for all names, and its reasons to: it wanted the lock, or an entry was gone. An entry counts once,
+     * because a client can be told about it again as often as it likes.
+     */
     static final class Questions {
-        int asked, reasons;
+        int asked, wanted;
+        final Set<String> gone = new HashSet<>();
     }
 
     final Trace trace;
@@ -78,7 +82,10 @@ final class Door {
 
     private void said(Event e) {
         switch (LogLine.of(e).text()) {
-            case Locker.WANTS -> waiting.put(e.node(), e);
+            case Locker.WANTS -> {
+                waiting.put(e.node(), e);
+                questions.computeIfAbsent(e.node(), _ -> new Questions()).wanted++;
+            }
             case Locker.HAS -> {
                 entered++;
                 waiting.remove(e.node());
@@ -110,8 +117,8 @@ final class Door {
     private void client(Event e) {
         Questions client = questions.computeIfAbsent(e.node(), _ -> new Questions());
         if (e.kind() == Kind.SEND && e.type().equals("Names")) client.asked++;
-        if (e.kind() != Kind.DELIVER || !e.message().has("name")) return;
-        if (entries.contains(e.message().text("name"))) client.reasons++;
+        if (e.kind() != Kind.DELIVER || !e.type().equals("Gone")) return;
+        if (entries.contains(e.message().text("name"))) client.gone.add(e.message().text("name"));
     }
 
     static Door of(Trial<Locker> trial) {

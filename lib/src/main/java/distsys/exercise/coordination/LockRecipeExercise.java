@@ -62,7 +62,8 @@ public final class LockRecipeExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "A client that leaves wakes only one of those that wait", mutant = "Herd"),
-            @Rule(value = "A client that waits does not keep asking", mutant = "Impatient")})
+            @Rule(value = "A client that waits does not keep asking", mutant = "Impatient"),
+            @Rule(value = "That holds even if the client before it has crashed", mutant = "NumberBefore")})
     @DisplayName("A client that leaves wakes only one, and no client keeps asking")
     void few(Trials<Locker> trials) {
         trials.ifNever(ENTERED).each(trial -> {
@@ -75,9 +76,10 @@ public final class LockRecipeExercise implements Exercise {
                         + " were both woken.").upTo(door.trace, door.herd.event());
             }
             door.questions.forEach((client, all) -> {
-                if (all.asked <= 2 * all.reasons + 2) return;
-                throw broken("A client keeps asking.", client + " asked for all names " + all.asked + " times. It had created an entry, or "
-                        + "been told that one is gone, " + all.reasons + " times.").in(door.trace);
+                if (all.asked <= 2 * (all.wanted + all.gone.size()) + 2) return;
+                throw broken("A client keeps asking.", client + " asked for all names " + all.asked + " times. Its calls of lock(): "
+                        + all.wanted + ". Different entries that it was told are gone: " + all.gone.size() + "." + crashes(door))
+                        .in(door.trace);
             });
         });
     }

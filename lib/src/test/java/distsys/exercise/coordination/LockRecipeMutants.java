@@ -4,6 +4,7 @@ import distsys.algo.coordination.Locker;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.List;
+import java.util.Locale;
 
 /** Wrong answers to 49-lock. */
 @Mutants(value = "49-lock", shows = {"a client that crashes", "a client that is woken"})
@@ -170,6 +171,15 @@ final class LockRecipeMutants {
         @Override protected void lock() {
             woken = false;
             create();
+        }
+    }
+
+    @Mutant(value = "watches the number before its own, even if that entry is gone", fails = "few", hints = {
+            "Look at what your client does between two calls of list(). What does it wait for?",
+            "Watch the youngest older entry that is in the list. For an entry that is already gone, gone(…) is called at once."})
+    static final class NumberBefore extends Base {
+        @Override String watched(List<String> before) {
+            return String.format(Locale.ROOT, "lock-%06d", Integer.parseInt(mine.substring("lock-".length())) - 1);
         }
     }
 }
