@@ -143,10 +143,18 @@ final class RegisterCalls {
 
     private void repeated() {
         long a = next, b = next + 1;
-        switch (draws.nextInt(4)) {
+        switch (draws.nextInt(6)) {
             case 0 -> row(write("a", a), write("b", b), write("a", a), read("c", a));
             case 1 -> row(write("a", a), read("c", a), write("b", b), write("a", a));
             case 2 -> row(write("a", a), write("b", b), write("a", a), read("c", b));
+            case 3, 4 -> {
+                // Two concurrent writes of one value are not interchangeable: only the slow one can explain the read.
+                int slow = 1 + draws.nextInt(2);
+                add(write("a", a), slow, 20);
+                add(write("b", a), 3 - slow, 4);
+                add(write("b", b), 5, 6);
+                add(read("c", a), 7, 8);
+            }
             default -> { }
         }
     }

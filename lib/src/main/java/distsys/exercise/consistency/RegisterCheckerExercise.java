@@ -78,8 +78,9 @@ public final class RegisterCheckerExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "The same value may be written more than once", mutant = "DistinctValues"))
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "The same value may be written more than once", mutant = "DistinctValues"),
+            @Rule(value = "Concurrent writes of the same value may take effect in either order", mutant = "OneWritePerValue")})
     @DisplayName("It is right where one value is written more than once")
     void repeated(Trials<RegisterChecker> trials) {
         judge(trials, Subject.REPEATED);

@@ -210,4 +210,15 @@ final class RegisterCheckerMutants {
             return tried.add(left + " " + held) && super.goesOn(left, held, end);
         }
     }
+
+    @Mutant(value = "of the writes of one value that can come first, tries only one", fails = "repeated", hints = {
+            "Two writes of the same value overlap. In the order that the report shows, which of them takes effect first?",
+            "Writes of the same value are not interchangeable: one may return later than the other. Try each of them."})
+    static final class OneWritePerValue extends Search {
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            var tried = new HashSet<Long>();
+            return left.stream().filter(c -> mayBeNext(c, end) && (c.write() ? tried.add(c.value()) : same(c.value(), held)))
+                    .anyMatch(c -> explains(without(c, left), c.write() ? c.value() : held));
+        }
+    }
 }
