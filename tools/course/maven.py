@@ -12,10 +12,16 @@ from .paths import ROOT
 from .process import must, without_java_options
 
 OLDEST = (3, 8)
+# During set-up the other core installs Python packages, so none is left for a concurrent collector.
+MEMORY = "-XX:+UseSerialGC -Xms400m -Xmn250m"
 
 
 def environment() -> dict[str, str]:
-    return without_java_options() | {"JAVA_HOME": str(jdk.find().home), "LC_ALL": "C.UTF-8"}  # UTF-8: the path of the checkout
+    given = without_java_options()
+    own = given.get("MAVEN_OPTS", "")
+    # Not in .mvn/jvm.config, because the JVM refuses to start if the user's options name another collector or a smaller heap.
+    options = own if re.search(r"-XX:|-Xm", own) else f"{MEMORY} {own}"
+    return given | {"JAVA_HOME": str(jdk.find().home), "LC_ALL": "C.UTF-8", "MAVEN_OPTS": options}  # UTF-8: the path of the checkout
 
 
 @cache
