@@ -175,6 +175,7 @@ final class GlobalCounterMutants {
     }
 
     @Mutant(value = "clears the news that it has gathered when others' news arrives, and exchanges only that", fails = "sum", hints = {
+            "A server never learns of an addition. If gossip misses it, does localState(…) contain it, and does merge(…) take it in?",
             "News has arrived from another server. What has become of the news that this server has not sent yet?",
             "Forget an addition that you have gathered only after you have spread it, and let localState(…) return the whole counter."})
     static final class ClearsItsDelta extends Gathers {
