@@ -50,6 +50,7 @@ public final class CacheExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "A member holds at most 20 entries", mutant = "Unbounded"),
+            @Rule(value = "Entries that it is handed count towards the 20, too", mutant = "HandedWithoutLimit"),
             @Rule(value = "When it is full, a new entry replaces an old one", mutant = "Full")})
     @DisplayName("A member holds at most " + Filled.ROOM + " entries, and a new one replaces an old one")
     void bounded(Trials<Node<?>> trials) {
@@ -71,6 +72,12 @@ public final class CacheExercise implements Exercise {
             if (last.found() == null) {
                 throw broken("The cache is full and takes nothing new.", "The key that was put last, " + last.key() + ", is not there.")
                         .expected(last.wanted(), "nothing").upTo(run.trace(), last.heard());
+            }
+            List<Look> held = run.foundAlone();
+            if (held.size() > Filled.ROOM) {
+                throw broken("A member holds too much.", "n" + held.getFirst().node() + " came back after a crash, and a client put many "
+                        + "keys there. Later it was cut off from the others, and still found " + held.size() + " keys.")
+                        .expected("at most " + Filled.ROOM, held.size()).upTo(run.trace(), held.getLast().heard());
             }
         });
     }

@@ -35,7 +35,7 @@ final class Filled {
     /** What happens in a run. */
     enum World {
         /** Every key is put twice, asked for at one member right after the second time, and later at each. */ CALM,
-        /** Twice as many keys are put as there is room for. */ FULL,
+        /** Twice as many keys are put as there is room for. Among three members, one is then handed entries when it is full. */ FULL,
         /** One member crashes. Keys are put when the others know it, and asked for. It comes back and gets some new values. */ CRASH,
         /** One member is cut off, and keys are put on both sides. After that they are put again, and another member crashes. */ CUT
     }
@@ -46,7 +46,8 @@ final class Filled {
         /** What was put before a crash, right after it: only the other members can have what is found then. */ HELD,
         /** What was put before a crash, when the others know of it. */ KEPT,
         /** After a crash or a partition is over, what was put meanwhile. */ BACK,
-        /** What was put after that. */ NEW
+        /** What was put after that. */ NEW,
+        /** What one member has while it is cut off from the others. */ ALONE
     }
 
     /** So many entries a member may hold. */
@@ -117,6 +118,7 @@ final class Filled {
                 put(keys, all(), draws);
                 time = time.plusSeconds(1);
                 look(Stage.PUT, keys, List.of(chosen));
+                if (size == 3) faults.addAll(overfill(chosen, draws));
             }
             case CRASH -> faults.add(crash(keys("k", many), chosen, draws));
             case CUT -> faults.addAll(cut(keys("k", many), chosen, other, draws));
@@ -158,6 +160,29 @@ final class Filled {
         time = time.plusSeconds(1);
         look(Stage.PUT, keys, all());
         look(Stage.PUT, List.of("never"), all());
+    }
+
+    /**
+     * A member comes back, is filled before the others can reach it, and is then handed their entries. Finally it is cut off, so that it
+     * can only answer with what it holds. No request needs an answer, so the waits can be short: a slower cache just holds less.
+     */
+    private List<Fault> overfill(int chosen, Draws draws) {
+        List<Integer> others = Interview.others(size, chosen), one = List.of(chosen);
+        List<String> handed = keys("handed", ROOM * others.size()), own = keys("own", ROOM * (size + 1));
+        int before = questions.size();
+        Duration crash = time.plusSeconds(1);
+        time = crash.plusSeconds(12);
+        put(handed, others, draws);
+        Duration back = time;
+        time = back.plus(JUST_BACK);
+        put(own, one, draws);
+        puts.removeIf(number -> number > before);
+        Duration whole = time, alone = whole.plusSeconds(8);
+        time = alone.plus(GAP);
+        look(Stage.ALONE, handed, one);
+        look(Stage.ALONE, own, one);
+        return List.of(new Fault.Crash(crash, back, chosen), new Fault.Cut(back, whole, one, others, false),
+                new Fault.Cut(alone, null, one, others, false));
     }
 
     private Fault crash(List<String> keys, int chosen, Draws draws) {
@@ -260,6 +285,11 @@ final class Filled {
     /** Whether this key was found right after the crash. A request that went to the crashed member need not be answered then. */
     boolean hasSurvived(String key) {
         return looks.values().stream().anyMatch(l -> l.stage() == Stage.HELD && l.key().equals(key) && l.found() != null);
+    }
+
+    /** The keys that a member still found while it was cut off from the others. */
+    List<Look> foundAlone() {
+        return looks.values().stream().filter(l -> l.stage() == Stage.ALONE && l.found() != null).toList();
     }
 
     /** What was found; ends the trial if a request was not answered. */

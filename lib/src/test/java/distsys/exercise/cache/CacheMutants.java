@@ -159,6 +159,16 @@ final class CacheMutants {
         }
     }
 
+    @Mutant(value = "makes room for a client's entry, but not for one that it is handed", fails = "bounded", hints = {
+            "One member has more than 20 entries. In which places does your code add an entry, and does each of them make room?",
+            "An entry that another member hands over needs room, too. Keep all entries in one Lru(20)."})
+    static final class HandedWithoutLimit extends Base {
+        @Override protected void hear(NodeId from, Object msg) {
+            if (msg instanceof Yours(String key, Entry theirs) && !entries.containsKey(key)) entries.put(key, theirs);
+            super.hear(from, msg);
+        }
+    }
+
     @Mutant(value = "takes nothing new when it is full", fails = "bounded", hints = {
             "The members are full, and a client puts one more key. Which entry makes room for it?",
             "When there is no room, remove an old entry, such as the least recently used one, and keep the new one."})
