@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Order;
         explanation = "Two records make it safe: that a participant is prepared, before it votes, and what was decided, before any node "
                 + "hears it. One question makes it fast: ask the others, too. It does not help if all have voted yes and only the "
                 + "coordinator knew more; then waiting is the only right answer.",
-        visible = @Runs(seeds = 60, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 500, length = 10, nodes = {2, 3, 4}))
+        visible = @Runs(seeds = 48, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 4}))
 public final class CommitExercise implements Exercise {
 
     private static final String VOTED = "did a participant vote yes";
@@ -68,11 +68,12 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "A participant that has voted yes does not abort on its own", mutant = "Impatient"),
             @Rule(value = "A participant that has said abort does not vote yes afterwards", mutant = "BreaksItsWord"),
             @Rule(value = "Nor does one that has aborted, even if the coordinator is the first to time out", mutant = "YesAfterRestart"),
-            @Rule(value = "The coordinator decides once, even if votes are late", mutant = "ChangesItsMind")})
+            @Rule(value = "The coordinator decides once, even if votes are late", mutant = "ChangesItsMind"),
+            @Rule(value = "It announces only what it has decided", mutant = "AnnouncesLateCommit")})
     @DisplayName("It is all or nothing, whichever nodes crash and whatever is lost or late")
     void agree(Trials<Party> trials) {
         trials.ifNever(VOTED).each(trial -> {
-            for (Weather weather : List.of(Weather.ROUGH, Weather.ALONE, Weather.LATE)) {
+            for (Weather weather : List.of(Weather.ROUGH, Weather.ALONE, Weather.LATE, Weather.DEAF)) {
                 var all = Transaction.of(trial, weather);
                 if (!all.yes.isEmpty()) trial.acted();
                 if (all.finishes.isEmpty()) continue;
@@ -111,12 +112,13 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "When all nodes are up again, every participant that has voted yes finishes, even if messages were lost",
                     mutant = "AsksOnce"),
             @Rule(value = "A node that comes back remembers that it has voted yes", mutant = "Sleeps"),
+            @Rule(value = "Its questions may be lost after a restart, too", mutant = "AsksOnceAfterRestart"),
             @Rule(value = "The coordinator finishes, too", mutant = "CoordinatorForgets")})
     @DisplayName("When all nodes are up again, the coordinator finishes, and so does every participant that has voted yes")
     void ends(Trials<Party> trials) {
         trials.ifNever(VOTED).each(trial -> {
             trial.saw("crashes and losses");
-            for (Weather weather : List.of(Weather.ROUGH, Weather.LATE)) {
+            for (Weather weather : List.of(Weather.ROUGH, Weather.LATE, Weather.DEAF)) {
                 var all = Transaction.of(trial, weather);
                 String up = " From " + all.whole() + " on all nodes were up, and no message was lost.";
                 waits(all, trial::acted, up);

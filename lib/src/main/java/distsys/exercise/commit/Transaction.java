@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One transaction on nodes of the learner's class, and what became of it: read off the trace, for a learner's node cannot be asked. */
 final class Transaction {
@@ -30,7 +31,8 @@ final class Transaction {
         /** Nothing, but messages may arrive twice. */ CALM,
         /** Nodes crash and come back, and messages are lost or late. */ ROUGH,
         /** The coordinator is cut off from one participant, and then crashes for good. */ ALONE,
-        /** Some messages between the coordinator and one participant take long, and a participant may crash in the meantime. */ LATE
+        /** Some messages between the coordinator and one participant take long, and a participant may crash in the meantime. */ LATE,
+        /** One participant votes, and then hears nothing for a long time. It restarts in that time, or the votes are late. */ DEAF
     }
 
     static final Duration END = Duration.ofSeconds(4);
@@ -122,6 +124,7 @@ final class Transaction {
                         ms(lag)));
                 if (!toCoordinator) faults.addAll(meanwhile(trial.draws(MEANWHILE), chosen, lag));
             }
+            case DEAF -> faults.addAll(deaf(draws, chosen));
         }
         for (Fault fault : faults) if (fault.until() != null && fault.until().compareTo(whole) > 0) whole = fault.until();
         return settings.withFaults(faults);
@@ -135,6 +138,18 @@ final class Transaction {
         // Another one crashes between its record and its vote, in whichever order they come, and misses the decision.
         if (kind < 7) return List.of(new Fault.CrashInside(ms(8), ms(lag + 40), 1 + chosen % participants, 1));
         return List.of();
+    }
+
+    /** {@code chosen} gets its Prepare, and then misses the decision and the answers to its questions. */
+    private List<Fault> deaf(Keyed draws, int chosen) {
+        List<Integer> others = IntStream.range(0, machines).filter(i -> i != chosen).boxed().toList();
+        var cut = new Fault.Cut(ms(15), ms(LONGEST + 10), others, List.of(chosen), true);
+        int kind = draws.nextInt(4);
+        if (kind < 2) return List.of(cut, new Fault.Crash(ms(17), ms(21 + draws.nextInt(200)), chosen));
+        // The votes arrive just after the cut has ended, so whatever the coordinator says then is the first thing that chosen hears.
+        var late = new Fault.Lag(ms(0), ms(50), IntStream.range(1, machines).boxed().toList(), List.of(0), ms(LONGEST));
+        // A restart makes even a very patient coordinator abort before that.
+        return kind == 2 ? List.of(cut, late) : List.of(cut, late, new Fault.Crash(ms(17), ms(21), 0));
     }
 
     private static Duration ms(long n) {
@@ -180,6 +195,9 @@ final class Transaction {
             if (!e.message().type().equals("Decision") || !e.message().has("commit")) continue;
             boolean commit = e.message().text("commit").equals("true");
             if (finishes.stream().anyMatch(f -> f.node().equals(e.node()) && f.commit() == commit && f.event().seq() < e.seq())) continue;
+            if (commit && finishes.stream().anyMatch(f -> f.node().equals(e.node()) && f.event().seq() < e.seq())) {
+                return "A node says commit after it has aborted.";
+            }
             return (e.node().index() == 0 ? "The coordinator" : "A participant") + (commit ? " says commit before it has committed."
                     : " says abort, and has not aborted.");
         }

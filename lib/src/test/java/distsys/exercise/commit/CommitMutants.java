@@ -355,4 +355,27 @@ final class CommitMutants {
             send(coordinator(), new Vote(possible()));
         }
     }
+
+    @Mutant(value = "asks only once after a restart", fails = "ends", hints = {
+            "The participant came back with its part still open. How often did it ask for the outcome after that?",
+            "A crash cancels the timer. Call patience(…) in recover(), too: the question or the answer may be lost."})
+    static final class AsksOnceAfterRestart extends Base {
+        @Override void wake() {
+            if (prepared() && finished() == null) ask();
+        }
+    }
+
+    @Mutant(value = "announces commit when the last vote arrives, although it has aborted", fails = "agree", hints = {
+            "The coordinator had aborted, and then the last vote arrived. What did it do?",
+            "In vote(…), do nothing if finished() is no longer null: a decision is final."})
+    static final class AnnouncesLateCommit extends Patient {
+        @Override protected void vote(NodeId from, boolean vote) {
+            count(from, vote);
+        }
+
+        @Override void decide(boolean commit) {
+            if (finished() == null) finish(commit);
+            tell(new Decision(commit));
+        }
+    }
 }
