@@ -18,6 +18,9 @@ final class Delays {
     /** In a large company, so many times as many: then the sum of all waiting is no int. */
     private static final int LARGE = 200_000;
 
+    /** On some maps the round trips are multiples of this, in ms, so that cities are often equally far away. */
+    private static final int COARSE = 50;
+
     private Delays() {}
 
     /** A map with this number of cities. */
@@ -30,8 +33,10 @@ final class Delays {
             y[i] = draws.nextInt(SQUARE);
             writes.add(size * TRAFFIC[draws.nextInt(TRAFFIC.length)]);
         }
+        int step = draws.nextInt(3) == 0 ? COARSE : 1;
         return new Sites(IntStream.range(0, cities).mapToObj(a -> IntStream.range(0, cities)
-                .mapToObj(b -> a == b ? 0 : 1 + (int) Math.round(Math.hypot(x[a] - x[b], y[a] - y[b]))).toList()).toList(), writes);
+                .mapToObj(b -> a == b ? 0 : step * (1 + (int) Math.round(Math.hypot(x[a] - x[b], y[a] - y[b]) / step)))
+                .toList()).toList(), writes);
     }
 
     /** The round trip to the last server that a majority needs; the leader is one of the majority, at no distance. */

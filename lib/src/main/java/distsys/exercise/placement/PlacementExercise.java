@@ -50,6 +50,7 @@ public final class PlacementExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "The leader does not wait for all followers", mutant = "Everybody"),
             @Rule(value = "A majority of the servers is enough; a majority of the followers is not needed", mutant = "ForgetsItself"),
+            @Rule(value = "Followers that are equally far away all count", mutant = "DropsTies"),
             @Rule(value = "Only the slowest server of the majority counts, not the mean", mutant = "Mean")})
     @DisplayName("A write is committed as soon as the leader knows that a majority has it")
     void atOnce(Trials<Placement> trials) {

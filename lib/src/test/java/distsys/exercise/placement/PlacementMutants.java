@@ -127,8 +127,8 @@ final class PlacementMutants {
     }
 
     @Mutant(value = "puts a follower in the leader's city", fails = "whole", hints = {
-            "In which cities are the servers of your plan? Look for one that is there twice.",
-            "Leave out the leader's city when you choose the followers."})
+            "Count the servers of your plan, the leader included, and the different cities that they are in.",
+            "A plan needs servers - 1 followers, each in a city of its own, and none in the leader's city."})
     static final class Together extends Base {
         @Override List<Integer> followers(Sites sites, int leader, int servers) {
             var followers = new ArrayList<>(super.followers(sites, leader, servers - 1));
@@ -240,6 +240,16 @@ final class PlacementMutants {
             long sum = commit(sites, plan.leader(), plan.followers());
             for (int p = 0; p < sites.count(); p++) sum += (long) sites.writes(p) * sites.roundTrip(p, plan.leader());
             return sum;
+        }
+    }
+
+    @Mutant(value = "counts followers that are equally far away as one", fails = "atOnce", hints = {
+            "Look at the round trips in the report. How many servers have the write after the expected time?",
+            "Two followers may be equally far away. Sort the round trips in a list: a set keeps only one of them."})
+    static final class DropsTies extends Base {
+        @Override public int commit(Sites sites, int leader, List<Integer> followers) {
+            List<Integer> trips = trips(sites, leader, followers).stream().distinct().toList();
+            return trips.get(Math.min(majority(followers.size() + 1), trips.size()) - 1);
         }
     }
 }
