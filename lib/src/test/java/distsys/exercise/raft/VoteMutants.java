@@ -151,8 +151,8 @@ final class VoteMutants {
     }
 
     @Mutant(value = "looks at the last terms only", fails = "upToDate", hints = {
-            "The last entries have the same term. Which of the two logs is longer?",
-            "If the terms of the last entries are equal, compare index(), too."})
+            "Compare the last entries of the two logs, first by term and then by index. Which log is more up to date?",
+            "The later last term wins. If the terms are equal, and only then, compare index()."})
     static final class TermOnly extends Base {
         @Override boolean isUpToDate(Last candidate, Last voter) {
             return candidate.term() >= voter.term();
