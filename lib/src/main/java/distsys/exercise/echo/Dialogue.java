@@ -11,6 +11,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -141,8 +142,14 @@ final class Dialogue {
         told(turn, request);
     }
 
-    /** A response to nothing that the node has asked. Only in_reply_to shows that it is one: neither its sender nor its type does. */
+    /**
+     * A response to nothing that the node has asked its sender. Only in_reply_to shows that it is one: neither its sender nor its type
+     * does. A client's may carry the number of a request that the store has yet to answer.
+     */
     private String strangeAnswer(String client, long number) {
+        if (!open.isEmpty() && kinds.chance(0.7)) {
+            return Envelope.line(client, me.name(), "type", "cas_ok", "in_reply_to", kinds.pick(List.copyOf(open.keySet())));
+        }
         long unasked = 1_000_000 + number;
         return kinds.chance(0.5) ? fromStore("type", "cas_ok", "in_reply_to", unasked) : Envelope.line(client, me.name(), "type",
                 kinds.pick(List.of("echo_ok", "init_ok", "cas_ok")), "in_reply_to", unasked, "msg_id", number);
@@ -154,7 +161,7 @@ final class Dialogue {
             case 0 -> number;
             case 1 -> number + 0.5;
             case 2 -> number % 2 == 0;
-            case 3 -> List.of("a list", number);
+            case 3 -> Arrays.asList("a list", null, number);
             case 4 -> Map.of("number", number);
             case 5 -> number % 3 == 0 ? "" : null;
             default -> "Please echo " + number;

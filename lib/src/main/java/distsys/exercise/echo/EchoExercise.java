@@ -35,6 +35,8 @@ public final class EchoExercise implements Exercise {
             @Rule(value = "Each client numbers its own requests: equal numbers of two clients are two requests", mutant = "OnePerNumber"),
             @Rule(value = "A request that a later one has overtaken is answered, too", mutant = "IgnoresOlder"),
             @Rule(value = "Whatever JSON can hold is answered", mutant = "SomeKinds"),
+            @Rule(value = "A list may contain null", mutant = "CopiesLists"),
+            @Rule(value = "An object may contain null", mutant = "CopiesObjects"),
             @Rule(value = "Each request is answered, however many there are", mutant = "Tires")})
     @DisplayName("Every request that arrives is answered, even one that has been answered before")
     void answered(Trials<Node<?>> trials) {

@@ -15,6 +15,8 @@ import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -116,12 +118,17 @@ final class Echoing {
         return switch (draws.nextInt(7)) {
             case 0 -> draws.nextInt(100) + 0.5;
             case 1 -> draws.chance(0.5);
-            case 2 -> Map.of("number", draws.nextInt(10));
+            case 2 -> anObject(draws.nextInt(10));
             case 3 -> -5_000_000_000L - draws.nextInt(10);
             case 4 -> "\"Two\"\nlines, " + draws.nextInt(10);
-            case 5 -> List.of(List.of(), "", draws.nextInt(10));
+            case 5 -> Collections.unmodifiableList(Arrays.asList(List.of(), "", null, draws.nextInt(10)));
             default -> null;
         };
+    }
+
+    /** JSON allows null inside an object or a list, where Java's immutable collections do not. */
+    private static Object anObject(int number) {
+        return number % 2 == 0 ? Map.of("number", number) : Collections.singletonMap("key " + number, null);
     }
 
     /** The number that an answer names; null if the message is no {@code EchoOk}. */

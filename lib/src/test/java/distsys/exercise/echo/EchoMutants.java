@@ -7,6 +7,7 @@ import distsys.exercise.Mutants;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -162,6 +163,24 @@ final class EchoMutants {
     static final class SilentOnNull extends Node<Echo> {
         @Override protected void receive(NodeId from, Echo ask) {
             if (ask.echo() != null) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "copies a list, which fails if it contains null", fails = "answered", hints = {
+            "Look at what is inside the echo in this request. What does your server do with it?",
+            "List.copyOf and Map.copyOf reject null, which JSON allows. Pass on ask.echo() itself: it needs no copy."})
+    static final class CopiesLists extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            send(from, new EchoOk(ask.msgId(), ask.echo() instanceof List<?> list ? List.copyOf(list) : ask.echo()));
+        }
+    }
+
+    @Mutant(value = "copies an object, which fails if it contains null", fails = "answered", hints = {
+            "Look at what is inside the echo in this request. What does your server do with it?",
+            "List.copyOf and Map.copyOf reject null, which JSON allows. Pass on ask.echo() itself: it needs no copy."})
+    static final class CopiesObjects extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            send(from, new EchoOk(ask.msgId(), ask.echo() instanceof Map<?, ?> map ? Map.copyOf(map) : ask.echo()));
         }
     }
 
