@@ -71,7 +71,8 @@ public final class CartExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Changes arrive in any order: a piece may be taken out before it was put in", mutant = "PassesOver"),
-            @Rule(value = "More may be taken out than is there, and that counts, too", mutant = "CutsOff")})
+            @Rule(value = "More may be taken out than is there, and that counts, too", mutant = "CutsOff"),
+            @Rule(value = "A negative sum still counts after a call of contents()", mutant = "PrunesWhenAsked")})
     @DisplayName("In whatever order the changes arrive, the contents are the same")
     void anyOrder(Trials<Cart> trials) {
         trials.each(trial -> {
@@ -79,8 +80,12 @@ public final class CartExercise implements Exercise {
             List<Change> shuffled = trial.draws(3).shuffled(story);
             if (!shuffled.equals(story)) trial.saw("another order");
             Cart cart = trial.make();
-            for (Change change : shuffled) cart.hear(change);
-            compare("The replica heard " + text(shuffled) + ".", story, cart.contents());
+            for (int i = 0; i < shuffled.size(); i++) {
+                cart.hear(shuffled.get(i));
+                // A look in between must leave no trace, even while a sum is negative.
+                List<Change> heard = shuffled.subList(0, i + 1);
+                compare("The replica heard " + text(heard) + ". contents() was called after each change.", heard, cart.contents());
+            }
         });
     }
 

@@ -169,4 +169,21 @@ final class CartMutants {
             return known || !changes.containsKey(change.id()) ? change.id() : change.id() + "/" + changes.size();
         }
     }
+
+    @Mutant(value = "forgets negative sums when it is asked for the contents", fails = "anyOrder", hints = {
+            "For a while, more had been taken out than put in. Does your cart still know that when the next change arrives?",
+            "contents() must change nothing. Remove the items whose sum is less than 1 from a copy of your sums."})
+    static final class PrunesWhenAsked extends Base {
+        private final Map<String, Integer> sums = new TreeMap<>();
+
+        @Override public void hear(Change change) {
+            if (!changes.containsKey(change.id())) sums.merge(change.item(), change.count(), Integer::sum);
+            super.hear(change);
+        }
+
+        @Override public Map<String, Integer> contents() {
+            sums.values().removeIf(count -> count < 1);
+            return new TreeMap<>(sums);
+        }
+    }
 }
