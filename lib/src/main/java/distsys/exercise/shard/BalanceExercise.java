@@ -63,6 +63,7 @@ public final class BalanceExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The numbers of shards differ by at most 1", mutant = "Content"),
             @Rule(value = "A group that has nothing yet counts, too", mutant = "ForgetsNew"),
+            @Rule(value = "The shards are balanced even if no group has joined or left", mutant = "SameGroups"),
             @Rule(value = "Groups may have large numbers", mutant = "ComparesBoxes")})
     @DisplayName("The groups' numbers of shards differ by at most 1")
     void even(Trials<Balance> trials) {
@@ -126,7 +127,7 @@ public final class BalanceExercise implements Exercise {
 
     /** Groups come and go. Mostly a question begins with a right answer to the one before, and now and then with any assignment. */
     private static List<Question> questions(Trial<Balance> trial) {
-        Keyed draws = trial.draws(1);
+        Keyed draws = trial.draws(1), uneven = trial.draws(2);
         int shards = SHARDS[draws.nextInt(SHARDS.length)], step = STEPS[draws.nextInt(STEPS.length)];
         var questions = new ArrayList<Question>();
         List<Integer> owner = Collections.nCopies(shards, 0);
@@ -138,6 +139,8 @@ public final class BalanceExercise implements Exercise {
             var order = new ArrayList<>(there);
             if (draws.nextInt(2) == 0) Collections.rotate(order, 1);
             if (draws.nextInt(5) == 0) owner = owner.stream().map(_ -> number(step, draws.nextInt(GROUPS + 1))).toList();
+            // No group has joined or left, and yet the shards may be divided unevenly.
+            if (!order.isEmpty() && uneven.nextInt(6) == 0) owner = owner.stream().map(_ -> uneven.pick(order)).toList();
             var question = new Question(owner, Collections.unmodifiableSet(new LinkedHashSet<>(order)));
             questions.add(question);
             owner = right(question);

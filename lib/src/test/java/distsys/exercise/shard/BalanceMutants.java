@@ -213,4 +213,13 @@ final class BalanceMutants {
             return super.assign(owner, small);
         }
     }
+
+    @Mutant(value = "changes nothing if no group has joined or left", fails = "even", hints = {
+            "Count the shards of each group in your result. Which group has most, and which has fewest?",
+            "The groups may be unbalanced even if none has joined or left. Compare their numbers of shards in every call."})
+    static final class SameGroups extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            return new TreeSet<>(owner).equals(groups) ? owner : super.assign(owner, groups);
+        }
+    }
 }
