@@ -133,7 +133,7 @@ comparison("Questions to the database: the paper's peak, our second of changes")
 //
 // `MyCache` serves many servers. `get`, `put` and `delete` are called for each message that arrives:
 //
-// - `get(from, key)`: answer with `Hit(key, value)`, `Miss(key, token)` or `Wait(key)`, always exactly one of the three. Only one server at a time has the lease of a key, and others wait only while that lease is out. If its holder asks again, it may wait, too, or get its token again. A lease expires after `LEASE`, because its holder may have crashed; `now()` gives the time.
+// - `get(from, key)`: answer with `Hit(key, value)`, `Miss(key, token)` or `Wait(key)`, always exactly one of the three. Only one server at a time has the lease of a key, and others wait only while that lease is out. If its holder asks again, it may wait, too, or get its token again, which may renew the lease. A lease expires after `LEASE`, because its holder may have crashed; `now()` gives the time.
 // - `put(key, value, token)`: a server has fetched the value. Accept it if its token is that of a lease that is still valid. Refuse it if the key has been deleted since that token was given.
 // - `delete(key)`: the value has changed. From now on no server may get an older one from you.
 //
