@@ -131,9 +131,9 @@ reveal(question, "as often: in " + naive + " and " + remembering + " of 200 runs
 // | clients say | they are answered |
 // |---|---|
 // | `ClientRequest(number, call)`, where the call is `Put(key, value)`, `Append(key, text)` or `Get(key)` | `ClientReply(number, answer)`, where the answer is `Done()`, or `Value(value)` for a `Get`; the value is `""` if the key has none |
-// | | or, immediately, `NotLeader(number)`: this server is not the leader, and has done nothing |
+// | | or `NotLeader(number)`, and then they ask another server. A server that is not the leader says so immediately |
 //
-// Each client numbers its requests 1, 2, 3, … and sends the next one only after it has received the reply to the last. But messages may arrive late, and twice.
+// Each client numbers its requests 1, 2, 3, … and sends the next one only after it has received the reply to the last. But messages may arrive late, and twice. In the checks, `members()` lists only the servers, so keep a client's `NodeId` as you receive it.
 //
 // **Before you write:** what would you say?
 //

@@ -55,6 +55,7 @@ public final class KvSnapshotsExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "The store provides a snapshot", mutant = "HasNone"),
             @Rule(value = "The store keeps one reply per client", mutant = "KeepsAllAnswers"),
+            @Rule(value = "Reads do not make the snapshot grow either", mutant = "KeepsAllReads"),
             @Rule(value = "The snapshot holds the state, not the commands", mutant = "KeepsAllCommands")})
     @DisplayName("The disk does not fill up as the number of requests grows")
     void small(Trials<Node<?>> trials) {
@@ -62,7 +63,7 @@ public final class KvSnapshotsExercise implements Exercise {
             Serving run = Snapshots.endless(trial);
             List<Event> sizes = run.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> Snapshots.onDisk(e) >= 0).toList();
             if (sizes.isEmpty()) {
-                throw broken("There is no snapshot.", "Four clients kept sending puts, but snapshot() was never called or returned null.")
+                throw broken("There is no snapshot.", "Four clients kept sending requests, but snapshot() was never called or returned null.")
                         .in(run.trace());
             }
             // Entries after a snapshot are on the disk, too, and how many there are is chance: the doubt goes to the learner.
@@ -72,7 +73,8 @@ public final class KvSnapshotsExercise implements Exercise {
             int size = Snapshots.onDisk(last);
             if (size <= first + MORE) return;
             throw broken("The disk fills up.", "After the first two snapshots, a disk held at most " + first + " characters. Four clients "
-                    + "went on putting short values to the same four keys, and now " + last.node() + " has " + size + ".")
+                    + "went on writing and reading short values of the same four keys, and now " + last.node() + " has "
+                    + size + ".")
                     .expected("at most " + (first + MORE), size).upTo(run.trace(), last);
         });
     }

@@ -1,6 +1,7 @@
 package distsys.exercise.kv;
 
 import distsys.algo.replica.Calls.Append;
+import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Replica;
@@ -73,8 +74,8 @@ final class Snapshots {
     }
 
     /**
-     * Customers put short texts, again and again, so that the store never has more than a few. The first and the last requests come one
-     * at a time: then hardly anything but the snapshot is on a disk.
+     * Customers put, append and read in turn, so that the store never has more than a few short texts. The first and the last requests
+     * come one at a time: then hardly anything but the snapshot is on a disk.
      */
     static Serving endless(Trial<Node<?>> trial) {
         return trial.once("endless", () -> {
@@ -84,7 +85,13 @@ final class Snapshots {
             for (int i = 0; i < VERY_MANY; i++) {
                 int customer = i % Serving.CUSTOMERS;
                 at = at.plusMillis(i < SINGLY || i >= VERY_MANY - SINGLY ? 50 : 7);
-                errands.get(customer).add(new Errand(at, new Put(Serving.key(customer), "v" + i % 10)));
+                String key = Serving.key(customer), text = "v" + i % 10;
+                Call what = switch (i / Serving.CUSTOMERS % 3) {
+                    case 0 -> new Put(key, text);
+                    case 1 -> new Append(key, text);
+                    default -> new Get(key);
+                };
+                errands.get(customer).add(new Errand(at, what));
             }
             return new Serving(trial, trial.size(), trial.settings(), errands);
         });

@@ -240,4 +240,19 @@ final class KvOnceMutants {
             return what instanceof Get(String key) ? new Value(data.get(key)) : super.carryOut(what);
         }
     }
+
+    @Mutant(value = "does not propose again what another leader has overwritten", fails = "answered", hints = {
+            WAITS,
+            "A request that a server has seen may never have been committed. Propose it again; applied(…) skips a second copy."})
+    static class TrustsItsLog extends TrustsItsProposal {
+        @Override void want(Wanted wanted) {
+            // This entry commits the old one along with it, unless that was overwritten.
+            if (isNew(wanted) && propose("do I lead?") == 0) send(wanted.client(), new NotLeader(wanted.number()));
+            else super.want(wanted);
+        }
+
+        @Override void answer(Wanted asked, Wanted done) {
+            reply(done);
+        }
+    }
 }

@@ -145,4 +145,15 @@ final class KvSnapshotsMutants {
             data.replaceAll((_, value) -> value.split(",", -1)[0]);
         }
     }
+
+    @Mutant(value = "keeps the reply to every Get", fails = "small", hints = {
+            GROWS,
+            "A client has one open request at a time, so its last reply is enough, for a Get too.",
+            OWN_RAFT})
+    static class KeepsAllReads extends KeepsAllAnswers {
+        @Override protected void applied(int index, Object command) {
+            super.applied(index, command);
+            answers.removeIf(one -> one.answer() instanceof Done);
+        }
+    }
 }
