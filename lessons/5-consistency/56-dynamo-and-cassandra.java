@@ -227,7 +227,7 @@ comparison("Reads that saw 1, 2, 3 and 4 versions")
 // | method | is called when |
 // |---|---|
 // | `write(value, seen)` | a customer writes through this server; `seen` is what that customer had seen |
-// | `merge(theirs)` | another server sends all the versions that it has. They may be old news |
+// | `merge(theirs)` | another server sends all the versions that it has, in any order. They may be old news |
 // | `versions()` | a client reads, or this server informs another one |
 //
 // | there is | meaning |

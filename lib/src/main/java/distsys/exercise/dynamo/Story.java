@@ -111,7 +111,9 @@ final class Story {
             tell("n" + to + " hears from n" + what.from() + " of " + how + names(latest(what.writes())));
         }
         known.get(to).or(what.writes());
-        copies.get(to).merge(what.versions().stream().map(Story::travelled).toList());
+        List<Version> theirs = what.versions().stream().map(Story::travelled).toList();
+        // A server may list its versions in any order.
+        copies.get(to).merge(news.size() % 2 == 0 ? theirs.reversed() : theirs);
         compare(to);
     }
 

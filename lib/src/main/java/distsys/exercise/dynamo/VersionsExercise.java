@@ -62,6 +62,7 @@ public final class VersionsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "What another server sends is added to what is here", mutant = "TakesTheirs"),
             @Rule(value = "A version that was replaced elsewhere goes here, too", mutant = "KeepsOwn"),
+            @Rule(value = "Another server may send its versions in any order", mutant = "SkipsEarlier"),
             @Rule(value = "A version keeps everything that its writer had seen", mutant = "ShortClocks")})
     @DisplayName("Servers that hear from each other keep what no other version has replaced")
     void meet(Trials<Versions> trials) {

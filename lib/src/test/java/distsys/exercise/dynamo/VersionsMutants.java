@@ -218,4 +218,15 @@ final class VersionsMutants {
             super.merge(theirs);
         }
     }
+
+    @Mutant(value = "takes a version for old news if it has a later one of the same server", fails = "meet", hints = {
+            "A version is missing. Had the writer of any other version seen it?",
+            "Versions arrive in any order, and a later write of a server need not replace an earlier one. Only seen() says what it does."})
+    static final class SkipsEarlier extends Base {
+        SkipsEarlier(String server) { super(server); }
+
+        @Override public void merge(List<Version> theirs) {
+            for (Version v : theirs) if (!has(Seen.of(versions), v)) super.merge(List.of(v));
+        }
+    }
 }
