@@ -138,6 +138,7 @@ public final class CommitWaitExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "A commit wait ends when the timestamp is over", mutant = "WaitsTwice"),
+            @Rule(value = "A participant releases its locks as soon as the coordinator has replied", mutant = "ParticipantWaits"),
             @Rule(value = "A read does not wait for a transaction that can only get a later timestamp", mutant = "BlocksReads"),
             @Rule(value = "A promise is as late as it can be", mutant = "WeakPromise")})
     @DisplayName("No client waits longer than necessary")
@@ -154,16 +155,29 @@ public final class CommitWaitExercise implements Exercise {
                 late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered");
             }
             for (Report report : market.reports) {
-                if (report.at() == null) continue;
+                if (report.at() == null) {
+                    unlocked(market, report);
+                    continue;
+                }
                 long from = Math.max(report.asked().time(), 1_000 * report.at() + market.apart.toNanos());
                 for (Sale sale : market.sales.values()) {
-                    Event released = sale.released.get(report.group());
-                    if (released == null || released.seq() > report.answered().seq()) continue;
-                    if (sale.least(report.group()) <= report.at()) from = Math.max(from, released.time());
+                    Event decided = sale.told.getOrDefault(report.group(), sale.released.get(report.group()));
+                    if (decided == null || decided.seq() > report.answered().seq()) continue;
+                    if (sale.least(report.group()) <= report.at()) from = Math.max(from, decided.time());
                 }
                 late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered");
             }
         });
+    }
+
+    /** A read of the newest state waits for locks, and a participant needs none once the coordinator has replied. */
+    private static void unlocked(Market market, Report report) {
+        for (Sale sale : market.sales.values()) {
+            Event told = sale.told.get(report.group()), released = sale.released.get(report.group());
+            if (told == null || released == null || released.seq() > report.answered().seq()) continue;
+            late(market, released, Math.max(told.time(), report.asked().time()), "While a client waited to read the newest state, "
+                    + released.node() + " held the locks of " + sale.name + ". It released them");
+        }
     }
 
     private static void late(Market market, Event answer, long from, String what) {

@@ -63,6 +63,8 @@ final class Market {
         Event ready;
         /** By group: when it became visible there, when its participants were asked, and what they promised. */
         final Map<Integer, Event> released = new TreeMap<>(), asks = new TreeMap<>();
+        /** By participant: when the coordinator's reply arrived there. */
+        final Map<Integer, Event> told = new TreeMap<>();
         final Map<Integer, Long> least = new TreeMap<>();
 
         Sale(String name, List<Integer> groups, Event asked) {
@@ -219,6 +221,7 @@ final class Market {
         switch (message.type()) {
             case "Commit" -> sale.ready = e;
             case "Prepare" -> sale.asks.put(e.to().index(), e);
+            case "Committed" -> sale.told.put(e.to().index(), e);
             case "Prepared" -> {
                 sale.ready = e;
                 sale.least.put(e.from().index(), message.number("stamp"));

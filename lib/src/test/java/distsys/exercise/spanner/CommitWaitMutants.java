@@ -256,4 +256,23 @@ final class CommitWaitMutants {
             return earliest() > at && coming.values().stream().allMatch(least -> least >= at);
         }
     }
+
+    @Mutant(value = "repeats the commit wait as a participant", fails = "quickly", hints = {
+            "What was your leader still waiting for at the earlier of the two times?",
+            "When committed(…) is called, the coordinator has already waited until the timestamp was over. Release at once."})
+    static final class ParticipantWaits extends Base {
+        private final TreeMap<String, Long> told = new TreeMap<>();
+
+        @Override protected void committed(String transaction, long stamp) {
+            told.put(transaction, stamp);
+            lookAgain(stamp - earliest());
+        }
+
+        @Override protected void look() {
+            for (String transaction : List.copyOf(told.keySet())) {
+                if (isOver(told.get(transaction))) super.committed(transaction, told.remove(transaction));
+            }
+            super.look();
+        }
+    }
 }
