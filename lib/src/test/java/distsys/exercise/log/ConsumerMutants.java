@@ -211,7 +211,7 @@ final class ConsumerMutants {
     }
 
     @Mutant(value = "releases a partition, and commits after that", fails = "commitsAll", hints = {
-            "The partition was released, and then there was a commit. Where did the next owner begin?",
+            "What had the consumer committed when it released the partition? Where does the next owner begin?",
             "Commit first, and release after that."})
     static final class ReleasesFirst extends Base {
         @Override protected void done(int partition, Entry message, int left) {
