@@ -517,9 +517,9 @@ behindBy
 // | no envelope at all; a request without `msg_id` | nothing |
 // | the store's `cas_ok`, or its error | to the client: `cas_ok`, or an error with the store's code |
 // | `late(msgId)` | to the client: an error with a code that is true. The codes 0 and 13 say "it may or may not have happened", 11, 12, 20 and 22 "it definitely did not" |
-// | any other response: one that does not come from the store, or a late or duplicate one for which no client waits any more | nothing |
+// | any other response, such as a late or duplicate one from the store, for which no client waits any more | nothing |
 //
-// Every line that you return is a message from `me`, so do not return notes to yourself; you can print those to `System.err`. A line with `in_reply_to` is a response, even if it has a `msg_id` of its own.
+// Every line that you return is a message from `me`, so do not return notes to yourself; you can print those to `System.err`. A line with `in_reply_to` is a response, even if it has a `msg_id` of its own. Only the store ever responds to a request that you sent to the store.
 //
 // `Envelope.read(line)` gives `src()`, `dest()`, `body()`, `type()` (empty if there is none), `msgId()` and `inReplyTo()` (null if there is none); it is null if the line is no envelope. You have five gaps to fill.
 
@@ -545,7 +545,7 @@ class MySpeaker implements Speaker {
         // Which of init, echo, cas, answered and error is to be called with it, if any?
         // BEGIN SOLUTION
         if (e == null) return List.of();
-        if (e.inReplyTo() != null) return e.src().equals("lin-kv") ? answered(e) : List.of();
+        if (e.inReplyTo() != null) return answered(e);
         if (e.msgId() == null) return List.of();
         return switch (e.type()) {
             case "init" -> init(e);

@@ -142,14 +142,8 @@ final class Dialogue {
         told(turn, request);
     }
 
-    /**
-     * A response to nothing that the node has asked its sender. Only in_reply_to shows that it is one: neither its sender nor its type
-     * does. A client's may carry the number of a request that the store has yet to answer.
-     */
+    /** A response to nothing that the node has asked. Only in_reply_to shows that it is one: neither its sender nor its type does. */
     private String strangeAnswer(String client, long number) {
-        if (!open.isEmpty() && kinds.chance(0.7)) {
-            return Envelope.line(client, me.name(), "type", "cas_ok", "in_reply_to", kinds.pick(List.copyOf(open.keySet())));
-        }
         long unasked = 1_000_000 + number;
         return kinds.chance(0.5) ? fromStore("type", "cas_ok", "in_reply_to", unasked) : Envelope.line(client, me.name(), "type",
                 kinds.pick(List.of("echo_ok", "init_ok", "cas_ok")), "in_reply_to", unasked, "msg_id", number);

@@ -42,10 +42,6 @@ final class ProtocolMutants {
             return List.of();
         }
 
-        List<String> notFromTheStore(Envelope e) {
-            return List.of();
-        }
-
         List<String> unknown(Envelope e) {
             return error(e, e.type().isEmpty() ? 12 : 10);
         }
@@ -53,7 +49,7 @@ final class ProtocolMutants {
         @Override public List<String> hear(String line) {
             Envelope e = Envelope.read(line);
             if (e == null) return noMessage(line);
-            if (e.inReplyTo() != null) return e.src().equals("lin-kv") ? answered(e) : notFromTheStore(e);
+            if (e.inReplyTo() != null) return answered(e);
             if (e.msgId() == null) return unasked(e);
             return switch (e.type()) {
                 case "init" -> init(e);
@@ -431,17 +427,8 @@ final class ProtocolMutants {
             "Look at the keys in the line that your node received. How does your node tell a response from a request?",
             "Whatever has an in_reply_to is a response, whatever its sender and its type. A response is never answered."})
     static final class OnlyTheStoreResponds extends Base {
-        @Override List<String> notFromTheStore(Envelope e) {
-            return e.msgId() == null ? List.of() : unknown(e);
-        }
-    }
-
-    @Mutant(value = "takes a response from any sender for the store's", fails = "answeredOnce", hints = {
-            "Who sent the response that your node received? To whom had your node sent the request with that number?",
-            "Pass a response to answered(e) only if e.src() is lin-kv; ignore all others."})
-    static final class BelievesAnySender extends Base {
-        @Override List<String> notFromTheStore(Envelope e) {
-            return answered(e);
+        @Override List<String> answered(Envelope e) {
+            return e.src().equals("lin-kv") || e.msgId() == null ? super.answered(e) : unknown(e);
         }
     }
 
