@@ -1,8 +1,11 @@
 package distsys.exercise.replica;
 
+import distsys.algo.replica.Replica.Noted;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
+import distsys.trace.Event;
+import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.List;
 
@@ -159,9 +162,18 @@ final class Crashes {
         int leader = play.leader();
         if (leader < 0) return play.seen();
         List<Integer> others = play.others(leader);
+        Duration asked = play.now();
         if (!Logs.note(play.cut(others.getFirst()), leader)) return play.seen();
+        // If it syncs just after it has answered the client, it crashes in between: its own copy may not have been on disk until then.
+        Seen run = play.seen();
+        run.syncs(leader, asked).stream().filter(sync -> run.effectsBefore(sync).stream().anyMatch(Crashes::acknowledges)).findFirst()
+                .ifPresent(sync -> play.crashInsteadOf(sync).pass(25));
         Logs.note(play, play.heal().cut(others.getLast()).reboot(leader).leader());
         return play.pass(60).seen();
+    }
+
+    private static boolean acknowledges(Event e) {
+        return e.kind() == Kind.SEND && e.message().type().equals(Noted.class.getSimpleName());
     }
 
     /** Crashes, cuts and notes at random moments. */

@@ -49,6 +49,7 @@ public final class PersistenceExercise implements Exercise {
             @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "ConfirmsBatchesFirst"),
             @Rule(value = "A term that a server learns from a leader survives a crash, too", mutant = "SavesTermsWithVotes"),
             @Rule(value = "A leader saves its own entries", mutant = "SavesOnlyAsFollower"),
+            @Rule(value = "It does so before it commits them", mutant = "CommitsFirst"),
             @Rule(value = "An entry that replaces another one is saved, too", mutant = "SavesWhenLengthChanges"),
             @Rule(value = "Deleted entries stay deleted", mutant = "NeverDeletes"),
             @Rule(value = "An entry on disk need not be committed", mutant = "CommitsWhatItReads")})

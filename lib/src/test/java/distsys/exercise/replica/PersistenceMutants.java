@@ -242,4 +242,18 @@ final class PersistenceMutants {
             save();
         }
     }
+
+    @Mutant(value = "as the leader, saves its own entries only after it has committed them", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
+    static class CommitsFirst extends LogMutants.Whole {
+        @Override void save() {
+            if (role != Role.LEADER || votedFor == null) super.save();
+        }
+
+        @Override void advance() {
+            int before = commitIndex;
+            super.advance();
+            if (commitIndex > before) super.save();
+        }
+    }
 }
