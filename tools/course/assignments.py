@@ -2,8 +2,8 @@
 
 A cell that is `grade("15-lock", QueueLock.class)` makes a graded part of the nearest cell above that holds a reference solution of that
 class. A prose cell tagged `written:15-reading` makes a written one: its fold is the reference answer, each point of the numbered list in
-the fold is worth a point. What stands between the heading above and the part goes along, and so does the lesson's set-up cell. Where the
-lesson asks about the learner's own run, so does the assignment.
+the fold is worth a point. What stands between the heading above and the part goes along, and so does the lesson's set-up cell; for a later
+part of a lab, so do the texts of the parts up to it. Where the lesson asks about the learner's own run, so does the assignment.
 """
 
 import re
@@ -36,6 +36,7 @@ CONFIGURATION = ROOT / "nbgrader_config.py"
 HOW = """---
 Put your code in the place of the line that throws, and run the cells from the top. The check below the class reports and costs nothing; run it
 as often as you like. The last cell is the one that counts. Keep the name of the class and do not copy or split its cell."""
+LATER = "Extend your class above. The runs that this text refers to are in the lesson."
 RELEASE = """import sys
 from nbgrader.apps import NbGraderAPI
 from traitlets.config import PyFileConfigLoader
@@ -85,7 +86,8 @@ def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
                 raise Failure(f"{where}: no cell above holds a {BEGIN} of class {name}.")
             if identity not in worth:
                 raise Failure(f"{where}: the library has no exercise {identity}; it has {', '.join(worth)}.")
-            parts = coded(identity, name, setup, section(cells, at), cells[at], own_run(identity, cells[index + 1:]), worth[identity])
+            parts = coded(identity, name, setup, section(cells, at), cells[at], later_parts(cells[at + 1:index + 1], name),
+                          own_run(identity, cells[index + 1:]), worth[identity])
         elif written:
             identity = written
             if not FOLD.search(cell.source):
@@ -118,7 +120,13 @@ def section(cells: list[NotebookNode], end: int) -> list[NotebookNode]:
     raise Failure("an exercise needs a heading above it")
 
 
-def coded(identity: str, name: str, setup: NotebookNode | None, before: list[NotebookNode], answer: NotebookNode,
+def later_parts(cells: list[NotebookNode], name: str) -> list[str]:
+    """A lab checks one class several times. Of the cells below the class, the prose that leads up to each check but the first."""
+    checks = [i for i, cell in enumerate(cells) if (graded := GRADED.fullmatch(cell.source.strip())) and graded[2] == name]
+    return ["## " + "\n\n".join(cell.source for cell in section(cells, check) if cell.cell_type == "markdown") for check in checks[1:]]
+
+
+def coded(identity: str, name: str, setup: NotebookNode | None, before: list[NotebookNode], answer: NotebookNode, later: list[str],
           own: list[NotebookNode], worth: int) -> Iterator[NotebookNode]:
     yield made(identity, "task", before[0].cell_type, before[0].source + ("\n\n" + HOW if before[1:] == [] else ""))
     if setup is not None:
@@ -127,6 +135,8 @@ def coded(identity: str, name: str, setup: NotebookNode | None, before: list[Not
         last = number == len(before) - 1 and cell.cell_type == "markdown"
         yield made(identity, f"part-{number}", cell.cell_type, cell.source + ("\n\n" + HOW if last else ""))
     yield made(identity, "answer", "code", answer.source, solution=True, locked=False)
+    for number, text in enumerate(later, 1):
+        yield made(identity, f"later-{number}", "markdown", text + (f"\n\n{LATER}" if number == len(later) else ""))
     yield made(identity, "check", "code", f'grade("{identity}", {name}.class)')
     for number, cell in enumerate(own):
         yield made(identity, f"own-run-{number + 1}", cell.cell_type, cell.source, locked=False)
