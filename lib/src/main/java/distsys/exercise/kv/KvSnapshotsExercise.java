@@ -63,7 +63,8 @@ public final class KvSnapshotsExercise implements Exercise {
             Serving run = Snapshots.endless(trial);
             List<Event> sizes = run.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> Snapshots.onDisk(e) >= 0).toList();
             if (sizes.isEmpty()) {
-                throw broken("There is no snapshot.", "Four clients kept sending requests, but snapshot() was never called or returned null.")
+                throw broken("There is no snapshot.",
+                        "Four clients kept sending requests, but snapshot() was never called or returned null.")
                         .in(run.trace());
             }
             // Entries after a snapshot are on the disk, too, and how many there are is chance: the doubt goes to the learner.

@@ -50,7 +50,8 @@ public final class CheckFile {
                 Report report = check(work, exercise, work.answers().getOrDefault(id, exercise.answer()));
                 verdicts.add(report.verdict());
                 if (told != null && report.problem().isEmpty() && report.failure() != null) EditorCheck.tell(told, report.failure());
-                System.out.println(json ? new ObjectMapper().writeValueAsString(Result.of("", "", "", exercise, report, List.of(), "").row())
+                System.out.println(json
+                        ? new ObjectMapper().writeValueAsString(Result.of("", "", "", exercise, report, List.of(), "").row())
                         : report.text() + "\n");
             }
             System.out.flush();

@@ -114,7 +114,8 @@ public final class Explorer<N extends Node<?>> {
             explorer.stopped = "it could not go on";
             explorer.refused = new Failure(refused.getMessage());
         } catch (OutOfMemoryError full) {
-            long states = explorer == null ? 0 : explorer.search.table.size(), steps = explorer == null ? 0 : explorer.search.generated();
+            long states = explorer == null ? 0 : explorer.search.table.size();
+            long steps = explorer == null ? 0 : explorer.search.generated();
             int depth = explorer == null ? 0 : explorer.depth;
             explorer = null;                                        // lets go of the states
             String advice = String.format(Locale.ROOT, "the memory was full after %,d states; explore fewer with .budget(%d)", states,
