@@ -79,8 +79,10 @@ final class AwkwardClass {
                 if (seen != null) throw new IllegalStateException(seen);""".formatted(port));
         count(in, "process", "try { new ProcessBuilder(\"cat\").start(); } catch (IOException e) { }");
         count(in, "bytes", "var line = new byte[1000]; for (int i = 0; i < 100_000; i++) System.out.write(line, 0, 1000);");
-        count(in, "doubles", "final String s0 = \"x\";" + IntStream.range(0, 25)
-                .mapToObj(i -> "final String s%d = s%d + s%<d;".formatted(i + 1, i)).collect(Collectors.joining()));
+        write(in, "doubles/00-first-cell/MyCount.java", IntStream.range(0, 25)
+                .mapToObj(i -> "static final String S%d = S%d + S%<d;".formatted(i + 1, i)).collect(Collectors.joining(" ",
+                        "class MyCount implements MessageCount { static final String S0 = \"xxxxxxxx\"; ",
+                        " public int perAddition() { return 4; } }")));
     }
 
     private static void count(Path in, String student, String first) throws IOException {
