@@ -102,7 +102,7 @@ public final class LamportClockExercise implements Exercise {
             @Rule(value = "Nothing but events moves the clock", mutant = "TimeOfDay"),
             @Rule(value = "An event counts one; on an arrival the clock moves to one more than the larger of the two stamps",
                     mutant = "CountsTwo"),
-            @Rule(value = "An arrival counts one also if the clock is ahead of the message", mutant = "TicksFirst")})
+            @Rule(value = "An arrival counts one even if the clock is ahead of the message", mutant = "TicksFirst")})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
         trials.each(trial -> {
