@@ -15,6 +15,7 @@ from .copies import working_copy
 from .merge import Cell, digest, merge
 from .paths import DESK, NOTEBOOKS, ROOT
 from .say import counted
+from .splitting import split
 from .steps import write_atomically
 
 GIVEN = DESK / ".given"
@@ -80,8 +81,9 @@ def update(news: News) -> None:
     lessons = published()
     link_course()
     follow_names(lessons, news)
+    follow_splits(lessons, news)
     for place, file in lessons.items():
-        source = hashlib.sha256(file.read_bytes()).hexdigest()
+        source = source_of(file)
         copy, given = DESK / place, GIVEN / place
         base = read(given)
         if base and copy.exists() and base["metadata"].get("source") == source:
@@ -95,6 +97,10 @@ def update(news: News) -> None:
         elif not bring(copy, base, fresh, news):
             continue
         write(given, fresh | {"metadata": fresh["metadata"] | {"source": source}})
+
+
+def source_of(file: Path) -> str:
+    return hashlib.sha256(file.read_bytes()).hexdigest()
 
 
 def link_course() -> None:
@@ -114,15 +120,19 @@ def bring(copy: Path, base: Notebook | None, fresh: Notebook, news: News) -> boo
     merged = merge((base or fresh)["cells"], mine["cells"], fresh["cells"])
     result = mine | {"cells": merged.cells, "metadata": mine.get("metadata", {}) | fresh["metadata"], "nbformat": 4, "nbformat_minor": 5}
     if result != mine:
-        trusted = is_trusted(mine)
-        write(copy, result)
-        if trusted:
-            trust(result)
+        rewrite(copy, mine, result)
         news.updated += 1
     if merged.both:
         both = counted(merged.both, "cell")
         news.merged.append(f"{copy.stem}: {both} changed by you and by the course; both versions stand there, marked")
     return True
+
+
+def rewrite(copy: Path, before: Notebook, after: Notebook) -> None:
+    trusted = is_trusted(before)
+    write(copy, after)
+    if trusted:
+        trust(after)
 
 
 def is_trusted(notebook: Notebook) -> bool:
@@ -163,9 +173,35 @@ def follow_names(lessons: dict[Path, Path], news: News) -> None:
         (GIVEN / old).unlink()
 
 
-def cells_of(file: Path) -> set[str]:
+def follow_splits(lessons: dict[Path, Path], news: News) -> None:
+    """When part of a lesson becomes a lesson of its own, the learner's work in that part goes along."""
+    new = {place: file for place, file in lessons.items() if not (GIVEN / place).exists() and not (DESK / place).exists()}
+    for old, file in lessons.items() if new else ():
+        base = read(GIVEN / old)
+        if not base or base["metadata"].get("source") == source_of(file):
+            continue
+        for place in list(new):
+            mine = read(DESK / old)
+            if not mine or same_work(mine["cells"], base["cells"]):
+                break
+            parts = split(base["cells"], mine["cells"], handed_out(file), handed_out(new[place]))
+            if not parts.going or same_work(parts.going, parts.base):
+                continue
+            # In this order, an interruption leaves the work in both copies rather than in neither.
+            write(GIVEN / place, base | {"cells": parts.base})
+            write(DESK / place, mine | {"cells": parts.going})
+            rewrite(DESK / old, mine, mine | {"cells": parts.staying})
+            news.merged.append(f"{place.stem} was split off from {old.stem}; your work in that part has moved with it")
+            del new[place]
+
+
+def handed_out(file: Path) -> list[Cell]:
     notebook = read(file)
-    return {digest(cell) for cell in working_copy(notebook, TOP)["cells"]} if notebook else set()
+    return working_copy(notebook, TOP)["cells"] if notebook else []
+
+
+def cells_of(file: Path) -> set[str]:
+    return {digest(cell) for cell in handed_out(file)}
 
 
 def move(old: Path, new: Path) -> None:

@@ -45,6 +45,13 @@ def key(cell: Cell) -> tuple[str, str]:
     return cell["cell_type"], "\n".join(line.rstrip() for line in text(cell).strip().splitlines())
 
 
+def identity(cell: Cell) -> tuple[str, str]:
+    """Its key; but the cells for written answers all say the same at first, so each is known by its question."""
+    tags = cell.get("metadata", {}).get("tags")
+    answer = next((tag for tag in tags if str(tag).startswith("answer:")), None) if isinstance(tags, list) else None
+    return (answer, answer) if answer else key(cell)
+
+
 def digest(cell: Cell) -> str:
     return hashlib.sha256("\n".join(key(cell)).encode()).hexdigest()[:16]
 
@@ -66,7 +73,7 @@ def origins(base: Sequence[Cell], mine: Sequence[Cell]) -> dict[int, int]:
 
 def aligned(old: Sequence[Cell], new: Sequence[Cell]) -> dict[int, int]:
     """For each cell of the old version which one of the new it is, if it is still there: unchanged, reworded or moved."""
-    before, after = [key(cell) for cell in old], [key(cell) for cell in new]
+    before, after = [identity(cell) for cell in old], [identity(cell) for cell in new]
     pairs: dict[int, int] = {}
     for what, a, b, c, d in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
         if what == "equal":
@@ -170,11 +177,11 @@ def with_ids(placed: list[Placed], theirs: Sequence[Cell]) -> list[Cell]:
     for entry in placed:
         own = str(entry.cell.get("id", "")) or "own"
         if entry.theirs is not None:
-            identity = theirs[entry.theirs]["id"]
+            name = theirs[entry.theirs]["id"]
         else:
-            identity, number = own, 1
-            while identity in taken:
-                identity, number = f"{own[:50]}-own-{number}", number + 1
-        taken.add(identity)
-        cells.append(entry.cell | {"id": identity})
+            name, number = own, 1
+            while name in taken:
+                name, number = f"{own[:50]}-own-{number}", number + 1
+        taken.add(name)
+        cells.append(entry.cell | {"id": name})
     return cells

@@ -138,6 +138,36 @@ class DeskTest(unittest.TestCase):
         self.assertIn("class MyClock { int tick() { return 1; } }", self.sources("1-the-problem/16-time.ipynb"))
         self.assertFalse(self.desk.exists())
 
+    def test_work_in_a_part_that_is_split_off_goes_along(self) -> None:
+        second = [cell("markdown", "## 4 · Vectors"), cell("code", "var vector = new int[3];"), cell("code", "merge(vector, other)"),
+                  cell("markdown", "Compare.\n\n<details><summary>Ours</summary>\n\n1. They differ.\n</details>", tags=["written:15-compare"])]
+        self.publish([*LESSON[:6], *second, LESSON[6]])
+        self.update()
+        notebook = json.loads(self.desk.read_text(encoding="utf-8"))
+        for one in notebook["cells"]:
+            tags = one["metadata"].get("tags", [""])
+            one["source"] = f"my {tags[0]}" if tags[0].startswith("answer:") else one["source"].replace("int[3]", "int[5]")
+        at = next(i for i, one in enumerate(notebook["cells"]) if "int[5]" in one["source"])
+        notebook["cells"].insert(at + 1, cell("code", "vector.length") | {"id": "8a3f"})
+        self.desk.write_text(json.dumps(notebook), encoding="utf-8")
+        other = "1-the-problem/15b-vectors.ipynb"
+        self.publish(LESSON)
+        self.publish([cell("markdown", "# 15b · Vectors"), cell("markdown", "## 1 · Vectors"), *second[1:]], other)
+
+        self.assertIn("15b-vectors was split off from 15-clocks", self.update())
+        self.assertEqual(self.sources(other)[:-1], ["# 15b · Vectors", "## 1 · Vectors", "var vector = new int[5];", "vector.length",
+                                                    "merge(vector, other)", "Compare.", "my answer:15-compare"])
+        self.assertEqual(self.sources()[-4:-1], ["class MyClock { int tick() { throw null; } }", "Summarize.", "my answer:15-reading"])
+        self.assertEqual(self.update().strip(), "")
+
+    def test_a_new_lesson_takes_nothing_from_the_others(self) -> None:
+        self.update()
+        self.work(self.desk, "throw null", "return 1")
+        self.publish([*LESSON, cell("markdown", "More.")])
+        self.publish(LESSON, "1-the-problem/16-alike.ipynb")
+        self.assertNotIn("split", self.update())
+        self.assertIn("class MyClock { int tick() { return 1; } }", self.sources())
+
     def test_work_done_in_notebooks_moves_to_the_desk(self) -> None:
         self.work(self.root / "notebooks" / PLACE, "throw null", "return 1")
         (self.root / "notebooks" / "1-the-problem" / "mine.ipynb").write_text(self.notebook(LESSON[:1]))
