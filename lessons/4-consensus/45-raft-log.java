@@ -3,17 +3,14 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 105 min: sections 1 to 6 and the exercise · further 35 min: sections 7 to 11 · the paper 90 min |
+// | **Time** | core 105 min, with the exercise · the paper 60 min |
 // | **Needs** | [lesson 44](44-raft-election.ipynb): terms, votes, leaders |
-// | **You can then** | tell which entries of a log may vanish and which never do; explain why *stored on a majority* is not *committed*; choose among three ways to read; compare Raft with Paxos and two-phase commit |
+// | **You can then** | tell which entries of a log may vanish and which never do; explain why *stored on a majority* is not *committed*; choose among three ways to read |
 // | **Its model** | network: loses, delays and reorders messages, and can be partitioned · processes: crash and come back with their disks · timing: none for safety, except in section 6, where a clock is trusted |
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
-import distsys.algo.commit.*;
-import distsys.algo.paxos.Paxos;
 import distsys.algo.raft.*;
-import distsys.algo.register.Register;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 
@@ -387,186 +384,18 @@ check(cutOff(Options.Reads.LEASE, -0.7, 1).history(Raft.NotLeader.class), linear
 // %% [markdown]
 // The writer has been told that x is 2, but the reader still gets 1: this is a **stale read**. A stale read occurs with all ten seeds that
 // we tried. It occurs with none of them if the clock is accurate, or if we use ReadIndex, which does not rely on clocks.
-//
-// ## 7 · Applying each request only once (further)
-//
-// A client appends "a", and the response is lost. What can the client do but try again? We take a run without faults and repeat it with just that one message lost:
-
-// %%
-Run<Node<?>> appending(boolean session) {
-    return cluster(3, Raft::new).seed(1).client("client", c -> {
-        c.pause(ms(400));
-        var store = session ? new RaftClient(c, 3) : new RaftClient(c, 3).withoutSession();
-        store.append("x", "a");
-        store.get("x");
-    }).run(seconds(1));
-}
-String unanswered(boolean session) {
-    var calm = appending(session);
-    Event answer = calm.trace().ofKind(Kind.SEND).stream().filter(e -> e.to().name().equals("client") && e.payload().contains("Ok")).findFirst().get();
-    return (String) calm.losing(answer.seq()).history(Raft.NotLeader.class).operations().getLast().output();
-}
-assert unanswered(false).equals("aa") && unanswered(true).equals("a");
-"plain requests:    x = " + unanswered(false) + "\nnumbered requests: x = " + unanswered(true)
 
 // %% [markdown]
-// The log is consistent, but it holds the request twice. Consensus makes servers agree on what was requested; only the client can tell them
-// that two requests are *the same one*. So the client numbers its requests, and the servers drop duplicates (*deduplication*): each request
-// takes effect *exactly once*. The number of each client's latest request is part of the replicated state (§8), so it must be in the
-// snapshots, too.
-//
-// ## 8 · Snapshots keep the log short (further)
-//
-// Logs cannot grow forever. A server saves its state and discards the entries that led to it (§7). If a follower needs entries that the
-// leader has discarded, the leader sends its snapshot instead. Here each server takes a snapshot every 10 entries, and one server is down
-// while a client writes 25 entries.
-
-// %%
-var lagging = cluster(3, () -> new Raft(Options.PAPER.withSnapshotEvery(10))).seed(1)
-        .client("client", c -> { c.pause(ms(400)); var store = new RaftClient(c, 3); for (int i = 1; i <= 25; i++) store.put("x", i); })
-        .crash(s -> s instanceof Raft r && r.role() != Role.LEADER, ms(390), ms(1000)).run(ms(1100));
-
-assert servers(lagging).stream().allMatch(s -> s.log().snapshotIndex() == 20 && s.stateMachine().get("x").equals(25));
-lagging.logs("log").between(ms(980), ms(1100)).title("n0 catches up: a snapshot replaces the first twenty entries, and five more follow")
-
-// %% [markdown]
-// ## 9 · Changing membership one server at a time (further)
-//
-// The list of servers is itself stored as a log entry, and each server uses the latest list it has. While some servers still use the old
-// list and others use the new one, two majorities may have no server in common. The paper's solution is *joint consensus*: during a change,
-// the servers use a joint configuration, in which every decision needs a majority of both the old list and the new one (§6). Ongaro's
-// thesis offers a simpler method: change *one* server at a time,
-// because then any two majorities overlap. This method was published and built into products. Then, in 2015, Ongaro announced on the Raft
-// mailing list that the method was not safe.
-//
-// We start with four servers and request two changes, each of which removes one server. The explorer finds a violation in five steps; the
-// picture shows only the decisive events of the last three.
-
-// %%
-class AsPublished extends Raft {
-    AsPublished() { super(Options.PAPER.withSingleServerChanges(true)); }
-    @Override protected boolean mayChangeServers(int configurationIndex, int commitIndex, int committedTerm, int currentTerm) { return configurationIndex <= commitIndex; }
-}
-Raft.ChangeServers only(int... left) { return new Raft.ChangeServers(Arrays.stream(left).mapToObj(NodeId::of).toList()); }
-
-var published = explore(4, AsPublished::new).settling().cuts(2).timeouts(3).commands(2, only(0, 1, 2), only(0, 1, 3))
-        .always("safe", s -> Safety.violation(s.nodes()).isEmpty());
-
-assert published.finding("safe").steps() == 5;
-// The numbers of the events to draw: the two changes, the partition, and one round trip for each majority.
-var decisive = Set.of(99, 116, 127, 130, 133, 136, 137, 140, 145, 152, 156, 158);
-SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contains((int) e.seq())).withoutFields().rows("n0", "n1", "n2", "n3")
-        .between(ms(3), ms(6)).saying(text -> text.contains("Reply") ? "Yes" : text.replaceAll("\\(.*", ""))
-        .mark(99, "removes n3 from its list").mark(127, "removes n2 from its list")
-        .mark(137, "majority n1 + n3: change committed").violation(158, "majority n0 + n2: n0 elected")
-        .title("Two majorities share no server: n1 + n3 commit a change that n0 + n2 never see")
-        .subtitle("n0 and n1 each list only 3 of the 4 servers, so 2 servers are a majority")
-
-// %% [markdown]
-// In the first two steps, n0 was elected and then isolated, and the others elected n1. In step 3, n0 still believes that it is the leader
-// and removes n3 from its list; no other server accepts this change. In step 4, n1 removes n2. Its list is now n0, n1 and n3, so n1 and n3
-// are a majority, and the change is committed. In step 5, n0 stands for election. *Its* list is n0, n1 and n2, so its own vote and n2's are
-// enough, although it lacks the committed change.
-//
-// Each change removed only one server. But both started from the same list of four, so the two resulting lists differ by two servers.
-//
-// The fix is that a leader must not change the list until it has committed an entry from its own term. Then a majority of the original four
-// servers has an entry that n0 lacks, and n0 can no longer be elected. This is the same idea as in section 4: *first commit an entry from
-// your own term*.
-//
-// ## 10 · Raft, Paxos and two-phase commit (further)
-//
-// All three protocols make several servers agree. In Paxos (lesson 42) a majority chooses one value. In two-phase commit (lesson 41) each
-// participant holds different data, and either all of them apply their changes or none does: a coordinator asks, every participant votes,
-// and the coordinator decides. We run three servers of each kind (for two-phase commit: three resource managers and their coordinator),
-// each 10 ms from every other. We try three cases: nothing fails; one server is down; and the server in charge crashes halfway through.
-
-// %%
-<N extends Node<?>> Cluster<N> even(Cluster<N> cluster) { return cluster.latency(constant(ms(10))).seed(1).until(seconds(20)); }
-
-/** One value for one place of a log. The client proposes it to one server after another until one answers, {@code tries} at most. */
-Cluster<Node<?>> paxos(int tries) {
-    return even(cluster(3, () -> new Paxos(3)).client("client", c -> {
-        for (int i = 0; i < tries; i++) {
-            try {
-                c.call(c.node(i), new Register.Put(1, 'A'), ms(300));
-                return;
-            } catch (Client.TimedOut silence) { }
-        }
-    }));
-}
-/** Two writes; the first one finds the leader. Heartbeats are rare, so that they do not get counted. */
-var calmRaft = Options.PAPER.withElectionTimeout(ms(300), ms(600)).withHeartbeat(ms(150));
-var raftServers = even(cluster(3, () -> new Raft(calmRaft)).client("client", c -> {
-    c.pause(ms(1_000));
-    var store = new RaftClient(c, 3);
-    store.put("x", 1);
-    c.pause(ms(50));
-    store.put("x", 2);
-}));
-/** The coordinator is node 0. */
-var transaction = even(cluster(1, Coordinator::new).with(3, ResourceManager::new));
-
-// %%
-/** The messages sent between the client's last request and its response, and the time that this took, in message delays. */
-String cost(Run<?> run) {
-    Operation last = run.history(Raft.NotLeader.class).operations().getLast();
-    long sent = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.time() >= last.calledAt() && e.time() <= last.returnedAt()).count();
-    return "%d / %d".formatted(sent, (last.returnedAt() - last.calledAt()) / 10_000_000);
-}
-String end(Run<?> run) { return run.history(Raft.NotLeader.class).operations().getLast().outcome() == Operation.Outcome.OK ? "goes on" : "blocks"; }
-boolean decided(Run<?> run) { return run.nodes().stream().anyMatch(s -> s instanceof Paxos p && p.decided() != null); }
-String phase(Run<Node<?>> run) { return ((ResourceManager) run.node(1)).phase().name().toLowerCase(); }
-
-var calm = transaction.run();
-long crossings = calm.trace().ofKind(Kind.DELIVER).getLast().time() / 10_000_000 - 1;           // the managers prepare for 10 ms first
-// Two places of one log: each is a run of its own, and the second does not wait for the first.
-boolean first = decided(paxos(1).crash(0, ms(25)).run()), second = decided(paxos(1).run());
-String[][] rows = {
-        {"", "messages / delays", "one is down", "the one in charge crashes", "gaps in the log"},
-        {"Paxos, one value", cost(paxos(3).run()), end(paxos(3).crash(2, ms(0)).run()), end(paxos(3).crash(0, ms(25)).run()), !first && second ? "allowed" : "none"},
-        {"Raft, one entry", cost(raftServers.run()), end(raftServers.crash(2, ms(0)).run()), end(raftServers.crash(s -> s instanceof Raft r && r.role() == Role.LEADER, ms(1_125)).run()), "refused"},
-        {"two-phase commit", calm.sent() + " / " + crossings, phase(transaction.crash(3, ms(5)).run()), phase(transaction.crash(0, ms(15)).run()) + ", forever", "no log"}};
-assert Arrays.deepToString(rows).endsWith("""
-        [Paxos, one value, 12 / 6, goes on, goes on, allowed], \
-        [Raft, one entry, 6 / 4, goes on, goes on, refused], \
-        [two-phase commit, 6 / 2, aborted, prepared, forever, no log]]""");
-for (String[] row : rows) System.out.printf("%-18s %-22s %-13s %-26s %s%n", (Object[]) row);
-
-// %% [markdown]
-// **Messages.** The second number counts *message delays*: the length of the longest chain of messages in which each has to wait for the
-// one before. Each delay takes 10 ms. For Paxos and Raft, two of the messages and delays are the client's request and the response;
-// two-phase commit has no client here. Paxos uses another two of its messages to tell the other servers what was decided; a Raft leader
-// includes this news in its next message.
-//
-// A Paxos proposer asks two questions for each value: *may I propose?* and then *will you accept this value?* Raft asks the first one only
-// once per term, in the election. Paxos
-// with a stable leader (multi-Paxos) does the same, and then needs as few messages as Raft. Two-phase commit needs only six messages here,
-// because every participant prepares without being asked. A coordinator that asked them to prepare would send three more.
-//
-// **Failures.** Paxos and Raft need a majority of the servers, and any majority will do. Two-phase commit needs *every* participant,
-// because each holds different data: if one is down before it has voted, no other can take its place, so the transaction is aborted. If the
-// coordinator falls silent, the participants that have prepared must wait, because they have promised to follow its decision. The protocols
-// solve different problems; systems such as Spanner make each participant of a two-phase commit a group of Paxos servers, so that a single
-// crash cannot make a participant unavailable for long.
-//
-// **Gaps.** Paxos decides each place of a log separately: here the proposer for one place crashed, but the next place was still filled. A
-// Raft follower refuses an entry if it lacks the one before it, as we saw in section 2. So Raft's logs have no gaps for a new leader to
-// fill, and a single number says how much of the leader's log a server has.
-
-// %% [markdown]
-// ## 11 · Measured against the paper
+// ## 7 · Measured against the paper
 
 // %%
 long slow = plain.values().stream().mapToLong(Long::longValue).sum(), quick = hinted.values().stream().mapToLong(Long::longValue).sum();
 
-var table = comparison("Ongaro and Ousterhout 2014, from §5.3 onwards")
+var table = comparison("Ongaro and Ousterhout 2014, §5.3 and §5.4")
         .check(gone == 13, "a new leader brings all logs into line with its own", "figure 7, six logs", "13 entries deleted, 7 equal logs", "c and d only once there is a new entry")
         .check(quick < slow, "a hint saves messages", "probably unnecessary", slow + " refusals, " + quick + " with hints", "logs rarely differ this much")
         .check(!counting.holds("safe"), "counting old entries loses committed ones", "figure 8 (a)–(d), 5 servers", "3 servers, 6 steps", "the shortest run, found from empty logs")
-        .check(raft.holds("safe"), "the rule prevents it", "proof, §5.4.3", "no loss in %,d states".formatted(raft.states()), "3 servers, 3 writes, 2 partitions, 4 timers")
-        .check(unanswered(false).equals("aa"), "a retried command may be executed twice", "§8", "x = aa; numbered, x = a", "one lost response")
-        .check(!published.holds("safe"), "single-server changes, as first published, are unsafe", "Ongaro, 2015", "unsafe after 5 steps", "4 servers, 2 changes");
+        .check(raft.holds("safe"), "the rule prevents it", "proof, §5.4.3", "no loss in %,d states".formatted(raft.states()), "3 servers, 3 writes, 2 partitions, 4 timers");
 
 assert table.agrees() && slow == 19 && quick == 6;
 table
@@ -581,7 +410,8 @@ table
 //
 // D. Ongaro, J. Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014, 18 pages:
 // [author's copy](https://raft.github.io/raft.pdf), [USENIX](https://www.usenix.org/node/184041). Sections 1 to 4 of this lesson are based
-// on §5.3 and §5.4 of the paper, and sections 6 to 9 on §6 to §8.
+// on §5.3 and §5.4 of the paper, and section 6 on §8. [Lesson 45b](45b-raft-as-a-service.ipynb) covers the rest: retried requests,
+// snapshots and changes of membership. It also compares Raft with Paxos and two-phase commit.
 
 // %% [markdown] tags=["written:45-reading"]
 // **Read and summarize this paper.** One to three sentences per box, in your own words.
@@ -613,30 +443,8 @@ table
 //    understandable.
 // </details>
 
-// %% [markdown] tags=["written:45-compare"]
-// **Compare and contrast Raft and Paxos, as well as two-phase commit.** Six to ten sentences. Use the table in section 10.
-//
-// <details><summary>Our answer, and five points yours should cover. Write yours first.</summary>
-//
-// Raft and Paxos solve the same problem; two-phase commit solves a different one. Raft and Paxos let several servers agree as long as any
-// majority is up, and the servers never disagree. Paxos decides one value; a log takes many runs of Paxos, which may finish in any order,
-// so the log may have gaps. Raft is designed around a log from the start: entries come from one leader and in order, and only a server with
-// every committed entry can lead. With a stable leader both need one round trip among the servers per command. Two-phase commit makes
-// *different* participants do all or nothing. It needs a yes from each of them, so the transaction aborts if one of them cannot vote. If
-// the coordinator falls silent after the votes, the participants are stuck. Two-phase commit can run on top of Raft or Paxos, so that no
-// participant is a single machine.
-//
-// **Score yourself**, one point for each of these:
-//
-// 1. Raft and Paxos replicate the same data on every server; two-phase commit makes different participants agree to do all or nothing.
-// 2. A majority is enough for Raft and Paxos; two-phase commit needs every participant.
-// 3. Two-phase commit blocks if the coordinator fails at the wrong moment; the others replace a leader that fails.
-// 4. Paxos may fill places of a log in any order; Raft's logs have no gaps, and its leader must have every committed entry.
-// 5. With a stable leader Raft and Paxos cost about the same: one round trip among the servers.
-// </details>
-
 // %% [markdown]
-// ## Eight questions
+// ## Seven questions
 //
 // 1. In section 1, why could none of f's eight lost entries have been committed?
 // 2. Server a wins the election of section 2. What happens to entry 10 on the other servers?
@@ -645,8 +453,7 @@ table
 //    wrong?
 // 5. A new leader has received no client request yet. What does it not know, and what kind of entry lets it find out?
 // 6. With four servers, how many must store an entry? And with five? What is the fourth server good for?
-// 7. Why must a snapshot hold the clients' latest request numbers?
-// 8. "We use leases, and our clocks are synchronized." Which property of the clocks does the lease need?
+// 7. "We use leases, and our clocks are synchronized." Which property of the clocks does the lease need?
 //
 // <details><summary>Short answers</summary>
 //
@@ -657,8 +464,7 @@ table
 //    entries beyond the confirmed part may come from a different leader. · 5. It does not know which of its entries are committed. It finds
 //    out by
 //    committing a no-op in its own term. · 6. Three in both cases. Four servers tolerate only one failure, just as three do, so the fourth
-//    adds nothing but another copy. · 7. Otherwise a server that starts from the snapshot would apply a repeated request again, while the
-//    other servers would not. · 8. They must run at nearly the same speed; what time they show does not matter.
+//    adds nothing but another copy. · 7. They must run at nearly the same speed; what time they show does not matter.
 // </details>
 //
 // ## Words
@@ -673,14 +479,10 @@ table
 // | up to date | of two logs, the one whose last entry has the later term is more up to date; if the terms are equal, the longer one is |
 // | ReadIndex | a read from a leader's memory after a majority has confirmed that it still leads |
 // | leader lease | a period in which no other server can be elected, provided that clocks run at nearly the same speed |
-// | joint configuration | two lists of servers that apply at the same time: every decision needs a majority of each; changing servers this way is called *joint consensus* |
 //
 // ## Further
 //
 // - D. Ongaro, [*Consensus: Bridging Theory and Practice*](https://github.com/ongardie/dissertation), PhD thesis, Stanford 2014:
-//   single-server membership changes (chapter 4), clients and reads (chapter 6). See also his correction to the membership changes, posted
-//   [in 2015](https://groups.google.com/d/msg/raft-dev/t4xj6dJTP6E/d2D9LrWRza8J).
-// - Open-ended exercise: Ongaro's correction describes two more cases, one in which two servers are added and one in which a server is
-//   added and another removed. Let the explorer find them. How many servers and steps does each need?
+//   clients and reads (chapter 6).
 // - Open-ended exercise: `Rules` has a method for each rule on which Raft's safety rests. Override one, and use `everything(…)` to find out what the
 //   rule is for. Which rules can you break without causing a violation within these bounds?

@@ -11,9 +11,9 @@ from .cli_parser import Parser
 from .contents import GRADED
 from .failure import WRONG_USE, YES, Failure
 from .java_text import declarations
-from .lessons import STUB
+from .lessons import STUB, number_of
 from .merge import Cell, is_untouched_offer, text
-from .paths import COMMAND, DESK, EXERCISES, LIBRARY, ROOT, STATE, TOOLS, shown
+from .paths import COMMAND, DESK, EXERCISES, LIBRARY, NOTEBOOKS, ROOT, STATE, TOOLS, shown
 from .say import progress, result
 from .steps import ensure, write_atomically
 
@@ -52,7 +52,8 @@ def find(name: str) -> tuple[str, list[Cell]]:
     if name in known:
         return name, known[name]
     if (EXERCISES / name).is_dir():
-        raise Failure(f"{name} is answered in words, in its lesson; {COMMAND} lab {name[:2]} opens it.", WRONG_USE)
+        asking = (file.stem for file in sorted(NOTEBOOKS.glob("*/*.ipynb")) if f'"written:{name}"' in file.read_text(encoding="utf-8"))
+        raise Failure(f"{name} is answered in words, in its lesson; {COMMAND} lab {number_of(next(asking, name))} opens it.", WRONG_USE)
     near = difflib.get_close_matches(name, known, 1, 0.4) or [next((other for other in known if other[:2] == name[:2]), next(iter(known)))]
     raise Failure(f"there is no exercise {name}; did you mean {near[0]}? {COMMAND} answer lists all.", WRONG_USE)
 
@@ -120,7 +121,7 @@ def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
     said = "what you wrote there is as it was"
     if not any((folder / SOURCES).rglob("*.java")):
         stub = next(cell["source"] for cell in cells if cell["id"] == f"{name}-answer")
-        mine = own(answer, stub, name[:2])
+        mine = own(answer, stub, number_of(name))
         write_atomically(folder / SOURCES / f"{answer}.java", source(cells, mine or stub))
         said = f"{answer}.java holds " + ("your class from the notebook" if mine else "what is to be written")
     if not any((folder / TESTS).rglob("*.java")):

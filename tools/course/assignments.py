@@ -21,7 +21,7 @@ from nbformat import NotebookNode
 from . import jdk, kernel, nbgrader
 from .contents import GRADED
 from .failure import Failure
-from .lessons import BEGIN
+from .lessons import BEGIN, number_of
 from .normalise import normalise, text_of
 from .paths import EXERCISES, ROOT, SOLUTIONS, shown
 from .process import must, without_java_options
@@ -31,6 +31,7 @@ WRITTEN = re.compile(r"written:([\w-]+)")
 HEADING = re.compile(r"^#{2,4} +(.*)$", re.M)
 NUMBERS = re.compile(r"^(\d+ · )?(Exercise \d+ *[·:] *)?")
 FOLD = re.compile(r"<details><summary>.*?</summary>\n+(.*?)\n*</details>", re.S)
+LESSON_LINK = re.compile(r"\]\((?:\.\./([\w-]+)/)?([\w-]+\.ipynb)")
 CONFIGURATION = ROOT / "nbgrader_config.py"
 
 HOW = """---
@@ -74,6 +75,9 @@ def points() -> dict[str, int]:
 
 def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
     cells = jupytext.reads(lesson.read_text(encoding="utf-8"), fmt="java:percent").cells
+    for cell in cells:
+        if cell.cell_type == "markdown":  # an assignment lies in another folder than its lesson
+            cell.source = LESSON_LINK.sub(lambda link: f"](../../notebooks/{link[1] or lesson.parent.name}/{link[2]}", cell.source)
     setup = next((cell for cell in cells if "setup" in tags(cell)), None)
     for index, cell in enumerate(cells):
         graded = GRADED.fullmatch(cell.source.strip()) if cell.cell_type == "code" else None
@@ -95,7 +99,7 @@ def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
             parts = answered(identity, section(cells, index), cell)
         else:
             continue
-        number = lesson.stem[:2]
+        number = number_of(lesson.stem)
         first = next(parts)
         first.source = f"# Lesson {number} · " + first.source
         yield Assignment(identity, lesson.stem, text_of(notebook([first, *parts])))

@@ -36,7 +36,7 @@ class Entry:
     lessons: list[Path] = field(default_factory=list)
 
     def line(self) -> str:
-        links = ", ".join(f"[{lesson.stem[:2]}](../notebooks/{lesson.parent.name}/{lesson.stem}.ipynb)" for lesson in self.lessons)
+        links = ", ".join(f"[{lessons.number_of(one.stem)}](../notebooks/{one.parent.name}/{one.stem}.ipynb)" for one in self.lessons)
         return f"| {self.word} | {self.meaning} | {links} |\n"
 
 

@@ -7,10 +7,15 @@ from .failure import Failure, WRONG_USE
 from .paths import LESSONS, NOTEBOOKS, shown
 
 PARTS = ("0-start-here", "1-the-problem", "2-filesystems", "3-gossip", "4-consensus", "5-consistency", "6-capstone")
-NAME = re.compile(r"(\d\d)-[a-z0-9]+(-[a-z0-9]+)*")
+NAME = re.compile(r"(\d\d[a-z]?)-[a-z0-9]+(-[a-z0-9]+)*")  # a letter puts a lesson between two numbers: 45b
 
 BEGIN, END = "// BEGIN SOLUTION", "// END SOLUTION"
 STUB = ("// YOUR CODE HERE", 'throw new UnsupportedOperationException("not written yet");')
+
+
+def number_of(name: str) -> str:
+    """What the name of a lesson or an exercise begins with: 15, 45b."""
+    return name.partition("-")[0]
 
 
 def part_of(name: str) -> str:
@@ -25,7 +30,7 @@ def all_lessons() -> list[Path]:
 def find(name: str) -> Path:
     stem = Path(name).stem
     for lesson in all_lessons():
-        if lesson.stem == stem or lesson.stem[:2] == stem:  # 15 will do
+        if lesson.stem == stem or number_of(lesson.stem) == stem:  # 15 will do
             return lesson
     raise Failure(f"there is no lesson {name} in {shown(LESSONS)}/; ./course new-lesson {stem} starts one.", WRONG_USE)
 

@@ -39,12 +39,12 @@ def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     if not lessons.NAME.fullmatch(options.name):
         raise Failure(f"{options.name!r} is no exercise's name; two digits and words in small letters, like 16-snapshot.", WRONG_USE)
-    lesson = lessons.find(options.name[:2])
+    number, _, name = options.name.partition("-")
+    lesson = lessons.find(number)
     topic = options.topic or topic_of(lesson)
     if not re.fullmatch(r"[a-z][a-z0-9]*", topic):
         raise Failure(f"{topic!r} is no topic; a word in small letters, like clock.", WRONG_USE)
-    name = options.name[3:]
-    marks = {"@ID@": options.name, "@NUMBER@": options.name[:2], "@TITLE@": name.replace("-", " "), "@CLASS@": camel(name),
+    marks = {"@ID@": options.name, "@NUMBER@": number, "@TITLE@": name.replace("-", " "), "@CLASS@": camel(name),
              "@TOPIC@": topic, "@TOPICCLASS@": camel(topic)}
     files = {CHECKS / topic / f"{camel(name)}Exercise.java": "exercise.java", TESTS / topic / f"{camel(name)}Mutants.java": "mutants.java",
              TESTS / topic / f"{camel(topic)}GradersTest.java": "graders.java", CHECKS / topic / "package-info.java": "package-info.java"}
@@ -58,7 +58,7 @@ def main(arguments: list[str]) -> int:
     cells = filled("cells.java", marks)
     write_atomically(lesson, text[:at] + cells + text[at:] if at >= 0 else text.rstrip("\n") + "\n\n" + cells)
     result(f"{shown(lesson)} has its cells; {', '.join(map(shown, files))} judge and prove it. "
-           f"Now ./course build {lesson.stem[:2]}, and ./course test {topic}")
+           f"Now ./course build {number}, and ./course test {topic}")
     return YES
 
 

@@ -14,7 +14,7 @@ TEMPLATE = TOOLS / "templates" / "lesson.java"
 
 def parser() -> Parser:
     parser = Parser("new-lesson", "start a lesson from the skeleton")
-    parser.add_argument("name", help="two digits and a topic: 16-snapshots")
+    parser.add_argument("name", help="two digits and a topic: 16-snapshots; 16b-… comes between 16 and 17")
     return parser
 
 
@@ -31,9 +31,9 @@ def main(arguments: list[str]) -> int:
     lesson = LESSONS / lessons.part_of(name) / f"{name}.java"
     if lesson.exists():
         raise Failure(f"{shown(lesson)} exists already; choose another name.")
-    title = name[3:].replace("-", " ").capitalize()
+    title = name.partition("-")[2].replace("-", " ").capitalize()
     text = TEMPLATE.read_text(encoding="utf-8")
-    for mark, value in {"@NAME@": name, "@NUMBER@": name[:2], "@TITLE@": title, "@VERSION@": version()}.items():
+    for mark, value in {"@NAME@": name, "@NUMBER@": lessons.number_of(name), "@TITLE@": title, "@VERSION@": version()}.items():
         text = text.replace(mark, value)
     write_atomically(lesson, text)
     result(f"{shown(lesson)}: edit it, then ./course build {name}")

@@ -14,6 +14,7 @@ from . import contents
 from .cli_parser import Parser
 from .contents import Lesson
 from .failure import WRONG_USE, YES, Failure
+from .lessons import number_of
 from .paths import COMMAND, DESK, UPDATE, shown
 from .say import counted, result
 from .steps import write_atomically
@@ -161,7 +162,7 @@ def changing(desk: Path) -> Iterator[Part]:
 def forget(name: str, lessons: list[Lesson], desk: Path) -> Part:
     """Takes a lesson with its exercises, or one exercise, out of the file; returns what was taken out, in the file's own form."""
     stem = Path(name).stem
-    lesson = next((each for each in lessons if stem in (each.name, each.name[:2])), None)
+    lesson = next((each for each in lessons if stem in (each.name, number_of(each.name))), None)
     exercises = lesson.exercises if lesson else tuple(each for one in lessons for each in one.exercises if each == stem)
     if not lesson and not exercises:
         raise Failure(f"there is no lesson or exercise {name}; {COMMAND} progress --json lists all.", WRONG_USE)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
+from .lessons import number_of
 from .paths import COMMAND, NOTEBOOKS, shown
 from .say import clear, progress, result, transient
 
@@ -42,7 +43,7 @@ def find(name: str) -> Path:
     given = Path(name)
     if given.is_file() and given.suffix == ".ipynb":
         return given.resolve()
-    matches = [file for file in all_notebooks() if file.stem == given.stem or file.stem[:2] == given.stem]
+    matches = [file for file in all_notebooks() if given.stem in (file.stem, number_of(file.stem))]
     if not matches:
         raise Failure(f"there is no notebook {name}; {COMMAND} run without a name runs all of {shown(NOTEBOOKS)}/.", WRONG_USE)
     return matches[0]

@@ -3,10 +3,11 @@
 import re
 import unittest
 
+from course.lessons import number_of
 from course.paths import ROOT
 
 ROOM = ROOT / "lib/src/main/resources/distsys/room"
-LESSONS = {file.stem[:2]: file.read_text(encoding="utf-8") for file in sorted((ROOT / "lessons").glob("*/*.java"))}
+LESSONS = {number_of(file.stem): file.read_text(encoding="utf-8") for file in sorted((ROOT / "lessons").glob("*/*.java"))}
 # Labs are about building, the room itself about everything; these begin the course.
 WITHOUT_TEXTS = {"00", "02", "03", "04", "05", "06", "07", "22", "33", "34", "46", "60", "70"}
 
@@ -20,8 +21,8 @@ def expected() -> list[str]:
     """What lessons.txt has to say: number, title, and the lessons that the head table says are needed."""
     lines = []
     for number, text in LESSONS.items():
-        title = re.search(r"^// # (?:\d\d · )?(.+)$", text, re.M)
-        needs = sorted({each for each in re.findall(r"(?<!\d)(\d\d)(?!\d| min)", head(number, "Needs")) if each < number})
+        title = re.search(r"^// # (?:\d\d[a-z]? · )?(.+)$", text, re.M)
+        needs = sorted({each for each in re.findall(r"(?<!\d)(\d\d[a-z]?)(?!\d| min)", head(number, "Needs")) if each < number})
         lines.append("\t".join([number, title[1] if title else "", " ".join(needs)]))
     return lines
 

@@ -23,12 +23,12 @@ record LessonOutput(String name, String text, String html) {
     static List<LessonOutput> containing(String part) throws IOException {
         var found = new ArrayList<LessonOutput>();
         try (Stream<Path> files = Files.walk(Path.of("../notebooks"))) {
-            for (Path file : files.filter(f -> f.toString().matches(".*[/\\\\]\\d\\d-[\\w-]+\\.ipynb")).sorted().toList()) {
+            for (Path file : files.filter(f -> f.toString().matches(".*[/\\\\]\\d\\d[a-z]?-[\\w-]+\\.ipynb")).sorted().toList()) {
                 JsonNode cells = JSON.readTree(file.toFile()).path("cells");
                 for (int i = 0; i < cells.size(); i++) {
                     for (JsonNode output : cells.get(i).path("outputs")) {
                         String html = joined(output.path("data").path("text/html"));
-                        String name = file.getFileName().toString().substring(0, 3) + i;
+                        String name = file.getFileName().toString().split("-")[0] + "-" + i;
                         if (html.contains(part)) found.add(new LessonOutput(name, joined(output.path("data").path("text/plain")), html));
                     }
                 }
