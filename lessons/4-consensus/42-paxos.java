@@ -131,7 +131,8 @@ SpaceTime excerpt(Exploration<Decree> search, Predicate<Event> extra) {
         .without(e -> e.isMessage() && e.from().equals(e.to()))
         .without(e -> !(e.kind() == Kind.LOG || e.isMessage() && e.type().startsWith("Accept") || extra.test(e)));
     return part.between(ms(4), ms(20)).arriving().saying(text -> withoutBallots(text))
-        .subtitle("n0 and n1 are a majority of the 3 servers").violation(part.trace().events().getLast().seq(), "a second value");
+        .subtitle("n0 and n1 are a majority of the 3 servers")
+        .mark(e -> e.kind() == Kind.LOG, "first decision").violation(part.trace().events().getLast().seq(), "second decision");
 }
 var own = broken(OwnWish::new);
 
@@ -154,9 +155,9 @@ var heedless = broken(Heedless::new);
 Predicate<Event> promise = e -> e.kind() == Kind.FIRE && e.node().index() == 1;       // n1 begins its own, higher ballot
 
 assert !heedless.holds("one value");
-excerpt(heedless, promise).mark(promise, "promises to ignore n0")
-    .violation(e -> e.kind() == Kind.DELIVER && e.payload().contains("tea"), "breaks its promise: accepts tea")
-    .title("n1 breaks its promise and accepts tea, so both tea and coffee are chosen")
+excerpt(heedless, promise).mark(promise, "promises to refuse n0’s ballot")
+    .violation(e -> e.kind() == Kind.DELIVER && e.payload().contains("tea"), "accepts it anyway")
+    .title("n1 breaks its promise, so two values are chosen: tea and coffee")
 
 // %% [markdown]
 // Third, a proposer considers its value chosen as soon as one acceptor has accepted it.

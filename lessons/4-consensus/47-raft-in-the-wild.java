@@ -77,12 +77,15 @@ List<Object> written = pair.history().operations().stream().filter(Operation::is
 List<Object> lost = written.stream().filter(file -> !((FileServer) pair.node(0)).files.contains(file)).toList();
 
 assert lost.equals(List.of("b4", "b5", "b6")) && ((FileServer) pair.node(1)).files.equals(((FileServer) pair.node(0)).files);
-long apart = pair.trace().events().stream().filter(e -> e.time() < ms(350).toNanos()).toList().getLast().seq();
-pair.story().select(apart).mark(e -> e.kind() == Kind.DELIVER && e.node().index() == 1 && e.time() > ms(350).toNanos(), "adopts n0’s files, loses Bob’s")
-        .title("Both servers are active, and Bob’s files b4, b5 and b6 are about to be lost")
+var picture = pair.spaceTime().rows("n0", "n1", "Bob").without(e -> e.isMessage() && e.type().equals("Alive") && e.time() < ms(355).toNanos())
+        .story().between(ms(140), ms(375)).fields();
+for (Object file : lost) picture = picture.mark(e -> e.kind() == Kind.DELIVER && e.payload().contains("" + file), "stores " + file);
+picture.violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Alive"), "loses b4, b5 and b6")
+        .subtitle("Ann and the heartbeats before 350 ms are not drawn")
+        .title("Both servers are active during the partition, and three of Bob’s files are lost afterwards")
 
 // %% [markdown]
-// **Move the slider to the end.** Bob was told that three files had been written, but they are on neither server.
+// Bob was told that three files had been written, but they are on neither server.
 //
 // Neither server did anything wrong. The standby cannot tell a dead partner from a broken cable, and either guess may be wrong. When
 // both servers are active, the pair is said to have a **split brain**. To prevent that, a server in such a pair often cuts its silent
@@ -473,7 +476,7 @@ table
 // [how Consul uses Raft](https://developer.hashicorp.com/consul/docs/architecture/consensus) and
 // [what etcd guarantees](https://etcd.io/docs/v3.5/learning/api_guarantees/).
 //
-// [Lesson 45](45-raft-log.ipynb), section 10, measures how Raft, Paxos and two-phase commit differ.
+// [Lesson 45b](45b-raft-as-a-service.ipynb), section 4, measures how Raft, Paxos and two-phase commit differ.
 
 // %% [markdown] tags=["written:47-use-cases"]
 // **Why do Consul's and etcd's use cases require distributed consensus?** Four to six sentences. Name one use case for each, and say what goes wrong if there are two answers.

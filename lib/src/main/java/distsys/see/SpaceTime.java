@@ -182,14 +182,14 @@ public final class SpaceTime implements Shown, Cloneable {
             boolean message = e.kind() == Kind.SEND || e.kind() == Kind.DELIVER || e.kind() == Kind.DROP;
             events.add(message ? new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(), words.apply(e.payload())) : e);
         }
-        return of(events);
+        return showing(new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), trace.total()));
     }
 
     /** Leaves out messages that do not arrive in the part that is shown, where they are beside the point; the subtitle counts what is shown. */
     public SpaceTime arriving() {
         var arrived = new HashSet<Long>();
         for (Event e : trace.events()) if ((e.kind() == Kind.DELIVER || e.kind() == Kind.DROP) && e.time() <= window.to()) arrived.add(e.cause());
-        return of(trace.events().stream().filter(e -> e.kind() != Kind.SEND || arrived.contains(e.seq())).toList());
+        return showing(Abridged.toEvents(trace, e -> e.kind() != Kind.SEND || arrived.contains(e.seq())));
     }
 
     /**
@@ -221,10 +221,6 @@ public final class SpaceTime implements Shown, Cloneable {
     /** Shows no states below the diagram. */
     public SpaceTime withoutFields() {
         return showing(Abridged.withoutFields(trace)).fields();
-    }
-
-    private SpaceTime of(List<Event> events) {
-        return showing(new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), trace.total()));
     }
 
     /** With fewer events, more of a long run may fit into the picture. */

@@ -32,7 +32,7 @@ public final class StoreTable {
     /** The table of these stores; of all, if none is named. */
     public static Shown of(Store... stores) {
         Store[] wanted = stores.length == 0 ? Store.values() : stores;
-        var heads = new ArrayList<>(List.of("reads in a cut", "writes in a cut", "read (ms)", "write (ms)"));
+        var heads = new ArrayList<>(List.of("reads when partitioned", "writes when partitioned", "read (ms)", "write (ms)"));
         for (Model m : STEPS) heads.add(m.title().toLowerCase(Locale.ROOT));
         for (Model m : TRANSACTIONS) heads.add(m.title().toLowerCase(Locale.ROOT));
         Grid table = Grid.of(wanted.length + " stores, and what their clients saw", "three regions, 10 ms apart; " + SEEDS.size()

@@ -5,7 +5,8 @@ const CROWDED = 60, SPARSE = 24, MOST_DECISIVE = 12, LONG_NAME = 40, TERSE_NAME 
 /** Places the words of a scene, which Picture makes; if terse, long names go without their arguments. */
 function captions(story, scene, terse) {
   const {area, radius, marks, arrows, signs} = scene, labels = Labels(area), all = [], named = new Set();
-  const counts = {hidden: 0, missing: 0}, lacking = [], room = area[2] - area[0] - 12;
+  const lacking = new Set(), room = area[2] - area[0] - 12;
+  let hidden = 0;
   const add = (placed, arrow) => {
     if (placed) { all.push({...placed, arrow}); named.add(arrow); }
     return !!placed;
@@ -14,11 +15,10 @@ function captions(story, scene, terse) {
   function decisive(look, text, point, spots) {
     const texts = shapes(look, text, room);
     if (add(labels.place(look, texts, spots)) || add(labels.callout(look, texts, [point], radius + 2))) return;
-    counts.missing++;
-    counts.hidden++;
-    lacking.push(whose(point) + text);
+    hidden++;
+    lacking.add(whose(point) + text);
   }
-  const ordinary = (look, text, spots) => { if (!add(labels.place(look, [text], spots))) counts.hidden++; };
+  const ordinary = (look, text, spots) => { if (!add(labels.place(look, [text], spots))) hidden++; };
   const lookOf = a => a.lost ? "lostname" : "lb";
   function names(a) {
     const after = a.lost ? " lost" : "", type = wrap("lb", a.type, Math.min(220, room), 1) + after;
@@ -34,8 +34,7 @@ function captions(story, scene, terse) {
     const visible = alike.filter(a => targets(a).length).slice(0, 4);
     if (!visible.length || visible.some(a => add(labels.callout(lookOf(a), names(a), targets(a), 0), a))) return;
     const [a] = visible, i = a.s >= 0 ? a.s : a.d;
-    counts.missing++;
-    lacking.push(`${story.names[story.from[i]]} → ${story.names[story.to[i]]}: ${names(a)[0]}`);
+    lacking.add(`${story.names[story.from[i]]} → ${story.names[story.to[i]]}: ${names(a)[0]}`);
   }
   function groups(some, key) {
     const by = new Map();
@@ -97,7 +96,7 @@ function captions(story, scene, terse) {
     }
   }
   for (const [a] of broadcasts(plain).filter(broadcast => !besideOne(broadcast))) {
-    if (plain.length > SPARSE || !add(labels.callout(lookOf(a), names(a).slice(-1), targets(a), 0, OVER_ARROW + 10), a)) counts.hidden++;
+    if (plain.length > SPARSE || !add(labels.callout(lookOf(a), names(a).slice(-1), targets(a), 0, OVER_ARROW + 10), a)) hidden++;
   }
   plain.filter(a => !a.lost).forEach(beside);
 
@@ -107,5 +106,5 @@ function captions(story, scene, terse) {
     const each = first === last ? one : last === first + m.events.length - 1 ? one + "–" + last : one + " …";
     add(labels.place("num", [each, one], [[m.x, m.y + radius + 7, 0.5, 0], [m.x, m.y - radius - 6, 0.5, 1], ...besideMark([m.x, m.y], radius)]));
   }
-  return {all, lacking, ...counts};
+  return {all, hidden, lacking: [...lacking], missing: lacking.size};
 }
