@@ -111,7 +111,8 @@ def mypy(root: Path, files: list[str]) -> Iterator[Finding]:
 def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     """The lints of the build, which only warns, for it compiles old files too. Nothing is written; old classes come from the library."""
     lints = re.findall(r"-Xlint:[^<]+", (LIBRARY / "pom.xml").read_text(encoding="utf-8"))
-    words = said(root, jdk.find().home / "bin" / "javac", "--release", str(jdk.NEEDED), *lints, "-Xmaxwarns", "1000", "-proc:none",
+    words = said(root, jdk.find().home / "bin" / "javac", "-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1",  # half the time, on two cores
+                 "--release", str(jdk.NEEDED), *lints, "-Xmaxwarns", "1000", "-proc:none",
                  "-implicit:none", "--should-stop=ifNoError=FLOW", "-sourcepath", LIBRARY / "src/test/java",
                  "-classpath", f"{library.JAR}{os.pathsep}{LIBRARIES.read_text()}", *files, on_stderr=True)
     for file, line, rule, sentence in re.findall(r"^(\S.*\.java):(\d+): (?:error|warning): (?:\[([\w-]+)\] )?(.*)", words, re.M):
@@ -121,7 +122,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
 
 
 def checkstyle(root: Path, files: list[str]) -> Iterator[Finding]:
-    words = said(root, jdk.find().java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-classpath", CHECKSTYLE.read_text(),
+    words = said(root, jdk.find().java, "-XX:+UseSerialGC", "-Xms500m", "-Xmn400m", "-classpath", CHECKSTYLE.read_text(),
                  "com.puppycrawl.tools.checkstyle.Main", "-c", SETTINGS / "checkstyle.xml", "-f", "xml", *files)
     for file in ElementTree.fromstring(words).iter("file"):
         for found in file.iter("error"):

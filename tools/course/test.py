@@ -5,17 +5,21 @@ import re
 import shutil
 import subprocess
 import tempfile
+from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 from . import browser, environment, fingerprints, jdk, lessons, library, library_tests, lint, nbgrader, reach
 from .build import build_all, report_parts
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
-from .paths import LOGS, SOLUTIONS, TOOLS, WILD, shown
-from .process import without_java_options
+from .paths import SOLUTIONS, TOOLS, WILD, shown
+from .process import logged, without_java_options
 from .say import fault, progress, result, wrong
 from .steps import digest, ensure, stamp, stamped
+from .together import side_by_side
 
 GENERATED = {"node_modules", "__pycache__", "target"}
 
@@ -32,6 +36,14 @@ class Tally:
     def add(self, what: str, passed: int, failed: int, skipped: int = 0, note: str = "") -> None:
         self.passed, self.failed, self.skipped = self.passed + passed, self.failed + failed, self.skipped + skipped
         self.lines.append(f"{what + ':':<13} {counts(passed, failed, skipped)}{note}")
+
+    def together(self, *parts: Callable[["Tally"], None]) -> None:
+        """Runs parts at the same time, because one alone would leave a core idle. Their lines are added in this order."""
+        tallies = [Tally() for _ in parts]
+        side_by_side(*map(partial, parts, tallies))
+        for one in tallies:
+            self.passed, self.failed, self.skipped = self.passed + one.passed, self.failed + one.failed, self.skipped + one.skipped
+            self.lines += one.lines
 
 
 def counts(passed: int, failed: int, skipped: int) -> str:
@@ -58,11 +70,7 @@ def tool_tests(tally: Tally, everything: bool) -> None:
         tally.add("tools", 0, 0, 0, ", unchanged")
         return
     progress("tool tests …")
-    LOGS.mkdir(parents=True, exist_ok=True)
-    log = LOGS / "tool-tests.log"
-    with log.open("w") as output:
-        subprocess.run([environment.python(), "-m", "unittest", "discover", "-s", TOOLS / "tests", "-t", TOOLS, "-v"],
-                       stdout=output, stderr=subprocess.STDOUT, cwd=TOOLS)
+    _, log = logged([environment.python(), "-m", "unittest", "discover", "-s", TOOLS / "tests", "-t", TOOLS, "-v"], "tool-tests")
     text = log.read_text()
     ran = re.search(r"^Ran (\d+) tests?", text, re.M)
     bad = sum(int(number) for number in re.findall(r"(?:failures|errors|unexpected successes)=(\d+)", text))
@@ -220,8 +228,9 @@ def main(arguments: list[str]) -> int:
     if options.rewrite and not options.topics:
         raise Failure("test: --rewrite goes with a topic, such as raft.", WRONG_USE)
     tally = Tally()
-    lint_tests(tally)
-    library_tests.compile()
+    with suppress(Failure):  # lint reports it. Done first, so that two Mavens never download the same jar
+        ensure(lint.STEPS)
+    tally.together(lint_tests, lambda _: library_tests.compile())
     if options.topics:
         of_topics(tally, options.topics, options.rewrite)
     else:
@@ -242,17 +251,15 @@ def of_everything(tally: Tally, everything: bool, fresh: bool) -> None:
     plan = library_tests.plan_fresh() if fresh else library_tests.plan(everything)
     due = {lesson: False for lesson in lessons.all_lessons()} if fresh else due_lessons(everything)
     solved = [lesson for lesson in due if fresh or due[lesson] or not is_proven(lesson, own=True)]
-    run_library_tests(tally, plan)
     if everything:
         ensure([nbgrader.STEP])
-    tool_tests(tally, everything)
-    wild_tests(tally, everything)
+    tally.together(partial(run_library_tests, plan=plan), partial(tool_tests, everything=everything))
+    tally.together(partial(wild_tests, everything=everything), partial(assignment_tests, everything=everything))
     # Fingerprints tell what passed elsewhere. The first lesson shows that kernel, engines, pictures and grader work here, too.
     first = {} if stamped("tested") else {lessons.all_lessons()[0]: False}
     lesson_tests(tally, first | due)
     if not tally.failed:
         stamp("tested", "once")
-    assignment_tests(tally, everything)
     reference_tests(tally, plan.topics())
     if everything:
         solution_tests(tally, solved)

@@ -1,7 +1,7 @@
-"""Does independent chains of set-up steps at the same time, and shows what is being done and how long it will still take."""
+"""Does independent work at the same time. For chains of set-up steps, it shows what is being done and how long it will still take."""
 
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 
@@ -39,10 +39,17 @@ def status(chains: Iterable[Chain], now: float) -> str:
 def ensure_together(*chains: Sequence[Step]) -> None:
     """Like `ensure` for each chain. The first failure, or Ctrl-C, ends the commands of all of them."""
     running = [Chain(list(steps), time.monotonic()) for steps in chains if any(map(due, steps))]
-    if not running:
-        return
-    with ThreadPoolExecutor(len(running)) as pool:
-        futures = [pool.submit(chain.work) for chain in running]
+    if running:
+        side_by_side(*(chain.work for chain in running), told=lambda: status(running, time.monotonic()))
+
+
+def side_by_side(*works: Callable[[], None], told: Callable[[], str] = str) -> None:
+    """Runs each in a thread of its own. The first failure, or Ctrl-C, ends the logged commands of all of them.
+
+    :param told: the status line
+    """
+    with ThreadPoolExecutor(len(works)) as pool:
+        futures = [pool.submit(work) for work in works]
         try:
             while True:
                 done, pending = wait(futures, TICK, FIRST_EXCEPTION)
@@ -50,8 +57,8 @@ def ensure_together(*chains: Sequence[Step]) -> None:
                     future.result()
                 if not pending:
                     return
-                transient(status(running, time.monotonic()))
+                transient(told())
         finally:
             clear()
-            while wait(futures, 0.1).not_done:  # a chain may start its next command before it notices
+            while wait(futures, 0.1).not_done:  # a thread may start its next command before it notices
                 stop_all()

@@ -77,7 +77,7 @@ class LargeHistoriesTest {
      *
      * @param unknown per cent that time out
      */
-    private static History history(String data, int operations, int clients, int unknown) {
+    static History history(String data, int operations, int clients, int unknown) {
         boolean transactions = data.equals("list-append") || data.equals("rw-register");
         var store = new Store();
         var lines = new ArrayList<String>();
@@ -105,7 +105,7 @@ class LargeHistoriesTest {
         return "{:process " + process + ", :type :" + type + ", :f :" + f + ", :value " + value + "}\n";
     }
 
-    private static Judgement judged(String model, String data, History history) {
+    static Judgement judged(String model, String data, History history) {
         return Models.named(model, data, history).check(history);
     }
 

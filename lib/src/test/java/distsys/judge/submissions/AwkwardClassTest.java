@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import distsys.InRotation;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.AwkwardClass.Answer;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@InRotation
 @DisplayName("In a class with awkward submissions")
 class AwkwardClassTest {
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.InRotation;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@InRotation
 @DisplayName("The same class, as each platform hands it out")
 @Execution(ExecutionMode.SAME_THREAD)
 class ClassOfPlatformsTest {
@@ -115,7 +116,7 @@ class ClassOfPlatformsTest {
         return packed.toByteArray();
     }
 
-    private static String notebook(String answer) throws Exception {
+    static String notebook(String answer) throws Exception {
         return Submissions.notebook(List.of("import distsys.algo.counter.*;",
                 "class MyCount implements MessageCount { public int perAddition() { return " + answer + "; } }",
                 "grade(\"" + EXERCISE + "\", MyCount.class)"));
@@ -192,27 +193,5 @@ class ClassOfPlatformsTest {
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE, "--cohort", "other seeds"));
         assertEquals(before + "dan,1,not yet,\n", Files.readString(place.resolve("again-graded/gradebook.csv")));
         assertFalse(Files.exists(outdated));
-    }
-
-    @Test @DisplayName("leaves one result for a student's several files with the recipe for Gradescope, and says what to open")
-    void gradescope() throws Exception {
-        Path submission = Files.createDirectories(place.resolve("autograder/submission"));
-        Files.writeString(submission.resolve("first.ipynb"), notebook("5"));
-        Files.writeString(submission.resolve("second.ipynb"), notebook("4"));
-        Files.writeString(submission.resolve("third.ipynb"), "");
-        Path results = Files.createDirectories(place.resolve("autograder/results")).resolve("results.json");
-        Files.createDirectory(place.resolve("tmp"));
-        String row = Files.readAllLines(Path.of("../docs/instructors.md")).stream().filter(line -> line.startsWith("| **Gradescope**"))
-                .findFirst().orElseThrow();
-        String recipe = row.replaceFirst(".*`([^`]+)` \\|$", "$1").replace(" /", " ./")
-                .replace("./course grade", "\"$JAVA\" -XX:TieredStopAtLevel=1 " + GradeFolder.class.getName());
-        var shell = new ProcessBuilder("sh", "-c", recipe).directory(place.toFile()).redirectErrorStream(true);
-        shell.environment().put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        String said = new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(Files.exists(results), said);
-        assertEquals(1, new ObjectMapper().readTree(results.toFile()).path("score").asDouble());
-        assertEquals("grade: 1 file could not be graded; open ./tmp/out/class.html for the class, ./tmp/out/gradebook.csv for the marks",
-                said.lines().toList().getLast());
     }
 }

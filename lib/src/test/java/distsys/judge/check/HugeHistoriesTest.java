@@ -1,0 +1,37 @@
+package distsys.judge.check;
+
+import static distsys.judge.check.LargeHistoriesTest.history;
+import static distsys.judge.check.LargeHistoriesTest.judged;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import distsys.InRotation;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@InRotation
+@DisplayName("A history of hundreds of megabytes")
+class HugeHistoriesTest {
+
+    @BeforeAll static void room() {
+        assumeTrue(Runtime.getRuntime().maxMemory() > 4L << 30, "these tests need a heap of 4 GB");
+    }
+
+    @ParameterizedTest(name = "{0} {1}: {2} operations") @DisplayName("is judged:")
+    @CsvSource({"linearizable, kv, 1900000", "serializable, list-append, 660000"})
+    void passes(String model, String data, int operations) {
+        Judgement judgement = judged(model, data, history(data, operations, 5, 0));
+        assertEquals(Verdict.PASS, judgement.verdict(), judgement::why);
+    }
+
+    @Test @DisplayName("is refused past the limit, which the message names")
+    void refused() {
+        String why = assertThrows(IllegalArgumentException.class, () -> history("register", 2_000_001, 5, 0)).getMessage();
+        assertTrue(why.contains("more than 2,000,000 operations"), why);
+    }
+}
