@@ -1,4 +1,4 @@
-"""Drives JupyterLab, and pages that show a run, in Chromium: tools/browser/ holds the scripts."""
+"""Drives JupyterLab, the site, and pages that show a run, in Chromium: tools/browser/ holds the scripts."""
 
 import os
 import re
@@ -12,6 +12,7 @@ from .paths import LIBRARY, ROOT, STATE, TOOLS, shown
 from .process import logged, must
 from .say import fault, progress
 from .steps import Step, digest, ensure
+from .together import side_by_side
 
 FOLDER = TOOLS / "browser"
 LOCK = FOLDER / "package-lock.json"
@@ -76,11 +77,15 @@ def run() -> Outcome:
             return Outcome(0, 1, 0, f" ({missing} is missing)")
         return Outcome(0, 0, 1, f" ({missing} is not installed)")
     environment = surroundings()
-    passed = failed = 0
-    for script in ("trace.mjs", "protocols.mjs", "beliefs.mjs", "drive.mjs"):
-        good, bad = checks(node, script, environment)
-        passed, failed = passed + good, failed + bad
-    return Outcome(passed, failed, 0)
+    counts: list[tuple[int, int]] = []
+
+    def in_turn(*scripts: str) -> None:
+        for script in scripts:
+            counts.append(checks(node, script, environment))
+
+    # JupyterLab's checks mostly wait, for the kernel or the page.
+    side_by_side(lambda: in_turn("trace.mjs", "protocols.mjs", "beliefs.mjs", "site.mjs"), lambda: in_turn("drive.mjs"))
+    return Outcome(sum(good for good, _ in counts), sum(bad for _, bad in counts), 0)
 
 
 def checks(node: str, script: str, environment: dict[str, str]) -> tuple[int, int]:

@@ -24,6 +24,7 @@ VERBS = {
     "review": ("review", "ask some questions of lessons that you have read: docs/progress.md", False),
     "run": ("run", "execute notebooks without a browser and say what failed, where", True),
     "build": ("build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
+    "site": ("site", "write the lessons and the manual as a web site to read: docs/site.md", True),
     "test": ("test", "test what a change can reach (--all: what CI runs)", True),
     "lint": ("lint", "check new files for likely mistakes (a part of test): docs/checks.md", True),
     "check": ("check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),
@@ -42,7 +43,7 @@ VERBS = {
 }
 NOT_WRITABLE = (errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOSPC, errno.EDQUOT, errno.ENOTDIR, errno.EEXIST)
 # They change the course itself, or test it, and need what the installed package leaves out.
-AUTHORS = {"build", "test", "lint", "nbgrader", "bench", "new-lesson", "new-exercise"}
+AUTHORS = {"build", "site", "test", "lint", "nbgrader", "bench", "new-lesson", "new-exercise"}
 if INSTALLED:
     VERBS = {verb: known for verb, known in VERBS.items() if verb not in AUTHORS}
 NAME = COMMAND.removeprefix("./")  # how messages begin

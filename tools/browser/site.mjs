@@ -1,0 +1,109 @@
+// Reads the site that ./course site writes, served below a path as GitHub Pages serves it. Prints one line "ok NAME" or
+// "not ok NAME: why" a check. With COURSE_EVERY_LESSON=1, the checks of whole pages visit all lessons instead of a sample.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
+
+const served = join(process.env.COURSE_ROOT, 'target', 'browser-site');
+execFileSync(join(process.env.COURSE_ROOT, 'course'), ['site', join(served, 'copy')], { stdio: 'ignore' });
+const server = spawn(process.env.COURSE_PYTHON, ['-u', '-m', 'http.server', '0', '--bind', '127.0.0.1', '--directory', served],
+  { stdio: ['ignore', 'pipe', 'ignore'] });
+process.on('exit', () => server.kill());
+const site = `http://127.0.0.1:${/port (\d+)/.exec((await once(server.stdout, 'data'))[0])[1]}/copy/`;
+
+const FIRST = 'notebooks/0-start-here/00-start-here.html';
+const lessons = readdirSync(join(served, 'copy'), { recursive: true })
+  .filter((file) => (process.env.COURSE_EVERY_LESSON ? /^notebooks\/.+\/\d/ : /^notebooks\/.+\/(00|40|45b)-/).test(file)).sort();
+
+mkdirSync(screens, { recursive: true });
+const browser = await launch();
+const errors = [];
+
+async function open(place, options = {}) {
+  const page = await browser.newPage({ viewport: { width: 1360, height: 900 }, ...options });
+  page.on('pageerror', (error) => errors.push(`${place}: ${error}`));
+  page.on('request', (request) => {
+    if (!request.url().startsWith(site) && !/^(data|blob):/.test(request.url())) errors.push(`${place} asked for ${request.url()}`);
+  });
+  page.on('response', (response) => { if (response.status() >= 400) errors.push(`${place}: ${response.url()} is missing`); });
+  await page.goto(site + place);
+  return page;
+}
+
+async function violations(page) {
+  await page.evaluate(axe);
+  const found = await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }));
+  return found.violations.filter((one) => ['serious', 'critical'].includes(one.impact)).map((one) => `${one.id} (${one.nodes[0].html})`);
+}
+
+await check('the front page leads to the first lesson, and that to the second', async () => {
+  const page = await open('');
+  await page.screenshot({ path: join(screens, 'site-front.png') });
+  await page.click('article a:text("the first lesson")');
+  await page.waitForURL(site + FIRST);
+  await page.click('a[rel=next]');
+  await page.waitForURL(/\/01-/);
+  demand((await page.textContent('nav [aria-current]')).startsWith('01'), 'the list of lessons does not say where the reader is');
+  await page.close();
+});
+
+await check('a guess opens its result, and is still there after a reload', async () => {
+  const page = await open(FIRST);
+  const result = page.locator('.result').first();
+  demand(await result.getByText('The answer: 2.').isHidden(), 'the answer is shown before the guess');
+  await page.locator('.guess').first().getByLabel('11').check();
+  await page.screenshot({ path: join(screens, 'site-guess.png') });
+  await page.reload();
+  await result.getByText('Your guess: 11').waitFor();
+  demand(await result.getByText('The answer: 2.').isVisible(), 'the answer is not shown after the guess');
+  await page.close();
+});
+
+await check('search finds a term, and leads to the lesson that teaches it', async () => {
+  const page = await open(FIRST);
+  await page.click('pagefind-modal-trigger button');
+  await page.fill('pagefind-modal input', 'joint consensus');
+  const hit = page.locator('pagefind-modal a[href*="45b-"]').first();
+  await hit.waitFor();
+  await page.screenshot({ path: join(screens, 'site-search.png') });
+  await hit.click();
+  await page.waitForURL((address) => address.href.startsWith(`${site}notebooks/4-consensus/45b-`));
+  await page.close();
+});
+
+for (const lesson of lessons) {
+  await check(`${lesson}: on a phone, its diagrams go live and nothing is wider than the screen`, async () => {
+    const page = await open(lesson, { viewport: { width: 320, height: 700 } });
+    await page.$$eval('details.result', (all) => all.forEach((one) => { one.open = true; }));
+    await page.waitForFunction(() => !document.querySelector('.ds-trace:not(:has(input[type=range]))'));
+    const width = await page.evaluate(() => document.documentElement.scrollWidth);
+    if (lesson === FIRST) await page.screenshot({ path: join(screens, 'site-phone.png') });
+    await page.close();
+    demand(width <= 320, `the page is ${width} px wide`);
+  });
+}
+
+for (const colorScheme of ['light', 'dark']) {
+  await check(`axe finds nothing serious in the ${colorScheme} theme`, async () => {
+    const page = await open('notebooks/4-consensus/45b-raft-as-a-service.html', { colorScheme });
+    await page.locator('.guess input').first().check();
+    await page.locator('.result input[type=range]').waitFor();
+    await page.locator('.result .shown').scrollIntoViewIfNeeded();
+    await page.screenshot({ path: join(screens, `site-${colorScheme}.png`) });
+    const found = await violations(page);
+    await page.close();
+    demand(found.length === 0, found.join('; '));
+  });
+}
+
+await check('without scripts, a result can be opened and its picture is there', async () => {
+  const page = await open('notebooks/4-consensus/45b-raft-as-a-service.html', { javaScriptEnabled: false });
+  await page.click('.result > summary');
+  demand((await page.locator('.result img').boundingBox())?.width > 500, 'the picture is not drawn');
+});
+
+await check('no script fails, no file is missing, and no other host is asked', () => demand(errors.length === 0, errors.join('; ')));
+await browser.close();
+process.exit(exitCode());

@@ -1,0 +1,95 @@
+"""./course site: the lessons and the manual as static files that any web server can serve. docs/site.md describes them."""
+
+import shlex
+import shutil
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+from . import packages
+from .cli_parser import Parser
+from .failure import WRONG_USE, YES, Failure
+from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS
+from .process import must
+from .say import counted, progress, result
+from .steps import Step, digest, ensure
+
+HOME = STATE / "site"
+PYTHON = HOME / "bin" / "python"
+REQUIREMENTS = LOCKS / "site.txt"
+ASSETS = (*(TOOLS / "templates" / "site").glob("site.*"), *(LIBRARY / "src/main/resources/distsys/see/fonts").iterdir())
+WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
+
+STEP = Step("site", "installing Pagefind (once, for the site's search)", lambda: digest(str(ROOT), REQUIREMENTS), PYTHON.exists,
+            lambda: packages.install(HOME, REQUIREMENTS, "site", afresh=True))
+
+
+def parser() -> Parser:
+    parser = Parser("site", "write the lessons and the manual as a web site to read")
+    parser.add_argument("folder", metavar="FOLDER", help="a new or empty folder, or one that this command has written before")
+    return parser
+
+
+def needs_library(arguments: list[str]) -> bool:
+    """The pages are made from the committed notebooks."""
+    return False
+
+
+def written_before(folder: Path) -> list[Path]:
+    """The files of an earlier site in this folder. Refuses a folder that is in use for something else; hidden files such as .git are fine."""
+    if folder.exists() and not folder.is_dir():
+        raise Failure(f"site: {folder} is a file; name a new or empty folder.", WRONG_USE)
+    if (folder / WRITTEN).is_file():
+        files = (folder / name for name in (folder / WRITTEN).read_text(encoding="utf-8").splitlines())
+        return [file for file in files if file.resolve().is_relative_to(folder.resolve()) and file.is_file()]
+    if folder.exists() and any(not entry.name.startswith(".") for entry in folder.iterdir()):
+        raise Failure(f"site: {folder} contains other files, which could be overwritten; name a new or empty folder.", WRONG_USE)
+    return []
+
+
+def pages() -> Iterator[tuple[Path, bytes]]:
+    """The README and everything that can be reached from it or from a lesson, by their places in the site."""
+    from . import site_pages
+    site = site_pages.Site(ROOT)
+    todo = [Path("README.md"), *site.lessons]
+    seen = set(todo)
+    while todo:
+        page = site.page(todo.pop())
+        yield page.place, page.content
+        todo += sorted(page.links - seen)
+        seen |= page.links
+
+
+def write(folder: Path) -> int:
+    """Writes the site into an empty folder, and returns how many pages it has."""
+    assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
+    for place, content in [*pages(), *assets]:
+        (folder / place).parent.mkdir(parents=True, exist_ok=True)
+        (folder / place).write_bytes(content)
+    # https://pagefind.app/docs/installation/, "Running via Python"
+    must([PYTHON, "-m", "pagefind", "--site", folder], "site-search", "the site's search index could not be built", telling=("rror",))
+    return len(list(folder.rglob("*.html")))
+
+
+def replace(old: list[Path], draft: Path, folder: Path) -> None:
+    """Files that we did not write, such as a CNAME, stay."""
+    new = sorted(file.relative_to(draft) for file in draft.rglob("*") if file.is_file())
+    folder.mkdir(parents=True, exist_ok=True)
+    for file in old:
+        file.unlink()
+    (folder / WRITTEN).write_text("".join(f"{file.as_posix()}\n" for file in new), encoding="utf-8")
+    for file in new:
+        (folder / file).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(draft / file, folder / file)
+
+
+def main(arguments: list[str]) -> int:
+    folder = Path(parser().parse_args(arguments).folder)
+    old = written_before(folder)
+    ensure([STEP])
+    progress("writing the pages …")
+    with tempfile.TemporaryDirectory() as draft:
+        count = write(Path(draft))
+        replace(old, Path(draft), folder)
+    result(f"{counted(count, 'page')} in {folder}. To read them: python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(folder))}")
+    return YES

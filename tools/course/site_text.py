@@ -1,0 +1,70 @@
+"""Markdown and source code as HTML, for the site."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from html import escape
+
+from markdown_it import MarkdownIt
+from markdown_it.token import Token
+from pygments import highlight
+from pygments.formatters import HtmlFormatter
+from pygments.lexers import get_lexer_by_name
+from pygments.util import ClassNotFound
+
+EMPTY_HEAD = re.compile(r"<thead>\s*<tr>(\s*<th[^>]*></th>)+\s*</tr>\s*</thead>")
+
+
+def coloured(code: str, language: str) -> str:
+    """Escaped; plain if the language is not known."""
+    try:
+        return str(highlight(code, get_lexer_by_name(language), HtmlFormatter(nowrap=True)))
+    except ClassNotFound:
+        return escape(code)
+
+
+def listing(code: str, language: str) -> str:
+    return f'<pre class="code" tabindex="0"><code>{coloured(code, language).rstrip()}</code></pre>'
+
+
+MARKDOWN = MarkdownIt("commonmark", {"highlight": lambda code, language, _: coloured(code, language)}).enable("table")
+
+
+@dataclass(frozen=True)
+class Heading:
+    level: int
+    text: str
+    anchor: str
+
+
+@dataclass
+class Prose:
+    """Renders the Markdown of one page, piece by piece, and collects its headings."""
+
+    headings: list[Heading] = field(default_factory=list)
+    used: Counter[str] = field(default_factory=Counter)
+
+    def html(self, markdown: str) -> str:
+        tokens = MARKDOWN.parse(markdown)
+        self.headings += self.anchored(tokens)
+        html = EMPTY_HEAD.sub("", MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
+        # What scrolls sideways on a phone must be reachable by keyboard: WCAG 2.1.1.
+        return (html.replace("<table>", '<div class="table" tabindex="0"><table>').replace("</table>", "</table></div>")
+                .replace("<pre>", '<pre class="code" tabindex="0">'))
+
+    def anchored(self, tokens: list[Token]) -> Iterator[Heading]:
+        for opening, inline in zip(tokens, tokens[1:], strict=False):
+            if opening.type == "heading_open":
+                text = "".join(part.content for part in inline.children or [] if part.type in ("text", "code_inline"))
+                anchor = self.anchor(text)
+                opening.attrSet("id", anchor)
+                yield Heading(int(opening.tag[1]), text, anchor)
+
+    def anchor(self, text: str) -> str:
+        """The same as on GitHub, where the manual's links are written to work. See "Section links" in
+        https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax
+        """
+        name = re.sub(r"[^\w -]", "", text.strip().lower()).replace(" ", "-")
+        self.used[name] += 1
+        return name if self.used[name] == 1 else f"{name}-{self.used[name] - 1}"

@@ -1,0 +1,121 @@
+"""./course site: what is published, where its links lead, and what happens to the folder. tools/browser/site.mjs reads it in a browser."""
+
+import json
+import os
+import re
+import tempfile
+import unittest
+from html import unescape
+from pathlib import Path
+from urllib.parse import unquote
+
+from course import contents, site
+from course.failure import Failure
+from course.site_cells import cells
+from course.site_pages import Site
+from course.site_text import Prose
+
+
+class WholeSite(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.files = dict(site.pages())
+        cls.pages = {place: content.decode() for place, content in cls.files.items() if place.suffix == ".html"}
+
+    def test_every_link_leads_to_a_page_and_to_a_heading_that_exist(self):
+        anchors = {place: set(re.findall(r' id="([^"]+)"', html)) for place, html in self.pages.items()}
+        broken = set()
+        for place, html in self.pages.items():
+            for address in set(re.findall(r'<(?:a href|img src)="(?!\w+:)([^"]*)"', html)):
+                path, _, anchor = unquote(unescape(address)).partition("#")
+                target = Path(os.path.normpath(place.parent / path)) if path else place
+                if target not in self.files or anchor and anchor not in anchors[target]:
+                    broken.add(f"{place}: {address}")
+        self.assertEqual(broken, set())
+
+    def test_every_prediction_is_a_question_whose_result_is_folded(self):
+        for lesson in contents.lessons():
+            with self.subTest(lesson.name):
+                html = self.pages[Path("notebooks", lesson.notebook).with_suffix(".html")]
+                self.assertNotIn("Put your guess between the quotes and run this cell again", html)
+                self.assertGreaterEqual(html.count('class="guess"'), lesson.predictions)
+
+    def test_no_reference_answer_is_published(self):
+        self.assertEqual([place for place in self.files if place.parts[0] in ("solutions", "lessons")], [])
+        self.assertEqual([place for place, html in self.pages.items() if place.parts[0] != "docs" and "BEGIN SOLUTION" in html], [])
+
+
+class Pages(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def page(self, markdown, **others):
+        for name, text in {"docs/a.md": markdown, **others}.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / name).write_text(text, encoding="utf-8")
+        return Site(self.root).page(Path("docs/a.md"))
+
+    def test_a_link_to_what_is_private_becomes_words(self):
+        page = self.page("[ours](../solutions/x.ipynb), [mine](../desk/y.md), [public](b%20c.md#top)",
+                         **{"solutions/x.ipynb": "", "desk/y.md": "", "docs/b c.md": ""})
+        self.assertIn('ours, mine, <a href="b%20c.html#top">public</a>', page.content.decode())
+        self.assertEqual(page.links, {Path("docs/b c.md")})
+
+    def test_a_broken_link_is_named(self):
+        with self.assertRaisesRegex(Failure, r"docs/a.md has a link to gone.md, which does not exist"):
+            self.page("[it](gone.md)")
+
+    def test_equal_headings_get_anchors_of_their_own(self):
+        prose = Prose()
+        prose.html("## 1 · Why `run()`?\n## Words")
+        prose.html("## Words")
+        self.assertEqual([heading.anchor for heading in prose.headings], ["1--why-run", "words", "words-1"])
+
+    def test_what_a_cell_prints_stays_text(self):
+        outputs = [{"output_type": "stream", "text": ["<script>1</script>"]},
+                   {"output_type": "error", "traceback": ["\x1b[1;31m<b>failed"]},
+                   {"output_type": "execute_result", "data": {"text/plain": "List<Integer>"}}]
+        html, = cells([{"cell_type": "code", "metadata": {}, "source": "a < b", "outputs": outputs}], Prose())
+        for shown in ("&lt;script&gt;1", ">&lt;b&gt;failed", "List&lt;Integer&gt;"):
+            self.assertIn(shown, html)
+
+    def test_lessons_lead_to_each_other_in_order(self):
+        for name in ("45-log", "45b-service", "46-lab"):
+            file = self.root / "notebooks" / "4-consensus" / f"{name}.ipynb"
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(json.dumps({"cells": [{"cell_type": "markdown", "source": f"# {name}"}]}))
+        html = Site(self.root).page(Path("notebooks/4-consensus/45b-service.ipynb")).content.decode()
+        self.assertEqual(re.findall(r'rel="(prev|next)" href="([^"]+)"', html), [("prev", "45-log.html"), ("next", "46-lab.html")])
+        self.assertIn("./course lab 45b<", html)
+
+
+class Folder(unittest.TestCase):
+    def setUp(self):
+        self.top = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.folder = self.top / "site"
+
+    def publish(self, *names):
+        with tempfile.TemporaryDirectory() as draft:
+            for name in names:
+                Path(draft, name).write_text("page")
+            site.replace(site.written_before(self.folder), Path(draft), self.folder)
+
+    def test_a_second_run_removes_old_pages_and_keeps_the_owners_files(self):
+        self.publish("index.html", "old.html")
+        (self.folder / "CNAME").write_text("mine")
+        self.publish("index.html")
+        self.assertEqual(sorted(file.name for file in self.folder.iterdir()), [site.WRITTEN, "CNAME", "index.html"])
+
+    def test_a_folder_with_other_files_is_refused(self):
+        self.folder.mkdir()
+        (self.folder / "index.html").write_text("mine")
+        with self.assertRaisesRegex(Failure, "contains other files"):
+            self.publish("index.html")
+        self.assertEqual((self.folder / "index.html").read_text(), "mine")
+
+    def test_nothing_outside_the_folder_is_removed(self):
+        self.publish("index.html")
+        (self.top / "notes.txt").write_text("mine")
+        (self.folder / site.WRITTEN).write_text(f"../notes.txt\n{self.top / 'notes.txt'}\n")
+        self.publish("index.html")
+        self.assertTrue((self.top / "notes.txt").exists())
