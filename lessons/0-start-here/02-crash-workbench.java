@@ -181,8 +181,9 @@ var four = cluster(1, EchoServer::new).with(1, () -> new Asker(4, ms(30))).names
         .latency(constant(ms(10))).loss(0.2).seed(21).run();
 
 assert four.sent("Echo") == 6 && four.sent("EchoOk") == 5;
-four.spaceTime().title("Four calls take six requests, because one request and one response are lost")
-        .mark(e -> e.kind() == Kind.SEND && e.type().equals("EchoOk") && e.time() > ms(120).toNanos(), "answers call 4 again")
+four.spaceTime().title("One request and one response are lost, so the client has to retry twice")
+        .saying(text -> (text.startsWith("EchoOk") ? "ok " : "call ") + text.replaceAll("\\D", "")).withoutFields()
+        .mark(e -> e.kind() == Kind.FIRE, "retries call 2").mark(e -> e.kind() == Kind.FIRE && e.time() > ms(100).toNanos(), "retries call 4")
 
 // %% [markdown]
 // Repeating an echo does no harm: the request is *idempotent*. If the request said "pay" instead, the server would have to remember which

@@ -125,14 +125,15 @@ class OwnWish extends Drinks {
 /** Searches for the shortest run in which two values are chosen. */
 Exploration<Decree> broken(Supplier<Decree> member) { return explore(3, member).timeouts(2).always("one value", s -> isOne(s)); }
 
-/** Draws only the second phase between n0 and n1, what they announce, and the events that pass the test. */
+/** Draws only the second phase between n0 and n1, and the events that pass the test. */
 SpaceTime excerpt(Exploration<Decree> search, Predicate<Event> extra) {
-    var part = SpaceTime.of(search.spaceTime("one value").trace()).rows("n0", "n1").withoutFields()
+    Trace run = search.spaceTime("one value").trace();
+    long lastVote = run.ofKind(Kind.SYNC).getLast().seq();
+    return SpaceTime.of(run).rows("n0", "n1").withoutFields()
         .without(e -> e.isMessage() && e.from().equals(e.to()))
-        .without(e -> !(e.kind() == Kind.LOG || e.isMessage() && e.type().startsWith("Accept") || extra.test(e)));
-    return part.between(ms(4), ms(20)).arriving().saying(text -> withoutBallots(text))
-        .subtitle("n0 and n1 are a majority of the 3 servers")
-        .mark(e -> e.kind() == Kind.LOG, "first decision").violation(part.trace().events().getLast().seq(), "second decision");
+        .without(e -> !(e.seq() == lastVote || e.isMessage() && e.type().startsWith("Accept") || extra.test(e)))
+        .between(ms(4), ms(20)).arriving().saying(text -> withoutBallots(text)).subtitle("n0 and n1 are a majority of the 3 servers")
+        .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Accepted"), "tea is chosen").violation(lastVote, "coffee is chosen too");
 }
 var own = broken(OwnWish::new);
 
