@@ -124,7 +124,7 @@ def bring(copy: Path, base: Notebook | None, fresh: Notebook, news: News) -> boo
         news.updated += 1
     if merged.both:
         both = counted(merged.both, "cell")
-        news.merged.append(f"{copy.stem}: {both} changed by you and by the course; both versions stand there, marked")
+        news.merged.append(f"{copy.stem}: {both} changed by you and by the course; both versions are there, and the new one is marked")
     return True
 
 
@@ -174,7 +174,7 @@ def follow_names(lessons: dict[Path, Path], news: News) -> None:
 
 
 def follow_splits(lessons: dict[Path, Path], news: News) -> None:
-    """When part of a lesson becomes a lesson of its own, the learner's work in that part goes along."""
+    """When part of a lesson becomes a lesson of its own, the learner's work in that part moves with it."""
     new = {place: file for place, file in lessons.items() if not (GIVEN / place).exists() and not (DESK / place).exists()}
     for old, file in lessons.items() if new else ():
         base = read(GIVEN / old)
@@ -182,17 +182,21 @@ def follow_splits(lessons: dict[Path, Path], news: News) -> None:
             continue
         for place in list(new):
             mine = read(DESK / old)
-            if not mine or same_work(mine["cells"], base["cells"]):
+            if not mine or not holds_work(mine["cells"], base["cells"]):
                 break
             parts = split(base["cells"], mine["cells"], handed_out(file), handed_out(new[place]))
-            if not parts.going or same_work(parts.going, parts.base):
+            if not parts.going or not holds_work(parts.going, parts.base):
                 continue
             # In this order, an interruption leaves the work in both copies rather than in neither.
             write(GIVEN / place, base | {"cells": parts.base})
-            write(DESK / place, mine | {"cells": parts.going})
+            rewrite(DESK / place, mine, mine | {"cells": parts.going})
             rewrite(DESK / old, mine, mine | {"cells": parts.staying})
             news.merged.append(f"{place.stem} was split off from {old.stem}; your work in that part has moved with it")
             del new[place]
+
+
+def holds_work(mine: list[Cell], base: list[Cell]) -> bool:
+    return not same_work(mine, base) or any(cell.get("outputs") for cell in mine)
 
 
 def handed_out(file: Path) -> list[Cell]:

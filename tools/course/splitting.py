@@ -6,7 +6,7 @@ from itertools import groupby
 
 from .merge import Cell, aligned, identity, origins
 
-ENOUGH = 3  # cells that must have moved word for word; fewer could be a coincidence
+ENOUGH = 3  # cells that must turn up in the new lesson; fewer could be a coincidence
 
 
 @dataclass(frozen=True)
@@ -19,14 +19,16 @@ class Split:
 
 
 def moved(base: Sequence[Cell], rest: Sequence[Cell], new: Sequence[Cell]) -> set[int]:
-    """The cells of the old lesson that went to the new one: each stretch that left it and has a cell that turns up there unchanged."""
+    """The cells of the old lesson that went to the new one: each stretch that left it and has a cell that turns up there, even reworded."""
     arrived = set(map(identity, new)) - set(map(identity, rest))
-    verbatim = {index for index, cell in enumerate(base) if identity(cell) in arrived}
-    if len(verbatim) < ENOUGH:
+    found = {index for index, cell in enumerate(base) if identity(cell) in arrived}
+    kept = aligned(base, rest).keys() - found
+    left = [index for index in range(len(base)) if index not in kept]
+    found |= {left[at] for at in aligned([base[index] for index in left], new)}
+    if len(found) < ENOUGH:
         return set()
-    kept = aligned(base, rest).keys() - verbatim
     stretches = [set(stretch) for stays, stretch in groupby(range(len(base)), kept.__contains__) if not stays]
-    return {index for stretch in stretches if stretch & verbatim for index in stretch}
+    return {index for stretch in stretches if stretch & found for index in stretch}
 
 
 def split(base: Sequence[Cell], mine: Sequence[Cell], rest: Sequence[Cell], new: Sequence[Cell]) -> Split:

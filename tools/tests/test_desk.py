@@ -138,9 +138,10 @@ class DeskTest(unittest.TestCase):
         self.assertIn("class MyClock { int tick() { return 1; } }", self.sources("1-the-problem/16-time.ipynb"))
         self.assertFalse(self.desk.exists())
 
-    def test_work_in_a_part_that_is_split_off_goes_along(self) -> None:
+    def test_work_in_a_part_that_is_split_off_and_reworded_moves_with_it(self) -> None:
         second = [cell("markdown", "## 4 · Vectors"), cell("code", "var vector = new int[3];"), cell("code", "merge(vector, other)"),
-                  cell("markdown", "Compare.\n\n<details><summary>Ours</summary>\n\n1. They differ.\n</details>", tags=["written:15-compare"])]
+                  cell("markdown", "Compare.\n\n<details><summary>Ours</summary>\n\n1. They differ.\n</details>",
+                       tags=["written:15-compare"])]
         self.publish([*LESSON[:6], *second, LESSON[6]])
         self.update()
         notebook = json.loads(self.desk.read_text(encoding="utf-8"))
@@ -152,11 +153,14 @@ class DeskTest(unittest.TestCase):
         self.desk.write_text(json.dumps(notebook), encoding="utf-8")
         other = "1-the-problem/15b-vectors.ipynb"
         self.publish(LESSON)
-        self.publish([cell("markdown", "# 15b · Vectors"), cell("markdown", "## 1 · Vectors"), *second[1:]], other)
+        self.publish([cell("markdown", "# 15b · Vectors"), cell("markdown", "## 1 · Vectors"), cell("code", "int[] vector = new int[3];"),
+                      cell("code", "merge(vector, others)"), second[3] | {"source": second[3]["source"].replace("differ", "vary")}], other)
 
         self.assertIn("15b-vectors was split off from 15-clocks", self.update())
-        self.assertEqual(self.sources(other)[:-1], ["# 15b · Vectors", "## 1 · Vectors", "var vector = new int[5];", "vector.length",
-                                                    "merge(vector, other)", "Compare.", "my answer:15-compare"])
+        sources = self.sources(other)
+        self.assertEqual(sources[:2] + sources[3:-1], ["# 15b · Vectors", "## 1 · Vectors", "var vector = new int[5];", "vector.length",
+                                                       "merge(vector, others)", "Compare.", "my answer:15-compare"])
+        self.assertIn("int[] vector = new int[3];", sources[2], "the new version is offered above the learner's")
         self.assertEqual(self.sources()[-4:-1], ["class MyClock { int tick() { throw null; } }", "Summarize.", "my answer:15-reading"])
         self.assertEqual(self.update().strip(), "")
 
