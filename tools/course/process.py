@@ -14,6 +14,7 @@ from .paths import COMMAND, LOGS, ROOT, shown
 JAVA_OPTION_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 
 _running: set[subprocess.Popen[bytes]] = set()
+_stopped: set[subprocess.Popen[bytes]] = set()
 
 
 def without_java_options(environment: dict[str, str] | None = None) -> dict[str, str]:
@@ -42,8 +43,12 @@ def stop(child: subprocess.Popen[bytes], patience: float = 5) -> None:
 
 
 def stop_all() -> None:
-    """Ends the commands that other threads are waiting for: Ctrl-C reaches only the main thread."""
+    """Ends the commands that other threads are waiting for: Ctrl-C reaches only the main thread.
+
+    Those threads get a KeyboardInterrupt, so that none of them takes its command's end for a failure.
+    """
     for child in list(_running):
+        _stopped.add(child)
         stop(child)
 
 
@@ -60,7 +65,10 @@ def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[st
             raise Failure(f"{command[0]} cannot be started: {problem.strerror}; {COMMAND} doctor says what is missing.") from None
         _running.add(child)
         try:
-            return child.wait(), log
+            code = child.wait()
+            if child in _stopped:
+                raise KeyboardInterrupt
+            return code, log
         except BaseException:
             stop(child)
             raise

@@ -48,7 +48,7 @@ def library_only() -> None:
 def cache_meanwhile() -> Iterator[None]:
     """Trains the kernel's start-up cache in the background, without a word. If that is cut short, the next start tries again."""
     def train() -> None:
-        with suppress(Failure), exclusively():
+        with suppress(Failure, KeyboardInterrupt), exclusively():
             ensure([kernel.CACHE], quietly=True)
 
     training = Thread(target=train, daemon=True)

@@ -13,7 +13,7 @@ from unittest import mock
 from course import doctor, packages, process, steps, uninstall
 from course.failure import Failure
 from course.steps import Step
-from course.together import Chain, ensure_together, status
+from course.together import Chain, ensure_together, side_by_side, status
 
 PATIENCE = 120  # seconds; only a broken test waits so long
 
@@ -43,6 +43,14 @@ class Together(InAFolder):
         with self.assertRaisesRegex(Failure, "no network"):
             ensure_together([endless], [step("failing", fail)])
         self.assertEqual(steps.stamped("endless"), "")
+
+    def test_a_command_that_is_stopped_is_not_taken_for_a_failed_one(self):
+        def fail():
+            raise Failure("no network")
+        codes = []
+        with self.assertRaisesRegex(Failure, "no network"):
+            side_by_side(lambda: codes.append(process.logged([sys.executable, "-c", "import signal; signal.pause()"], "endless")), fail)
+        self.assertEqual(codes, [])
 
     def test_the_status_is_that_of_the_chain_that_takes_longest(self):
         chains = [Chain([step("a", seconds=10)], 0), Chain([step("b", seconds=20), step("c", seconds=5)], 2), Chain([], 0)]
