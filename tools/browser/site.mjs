@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
 
 const served = join(process.env.COURSE_ROOT, 'target', 'browser-site');
-execFileSync(join(process.env.COURSE_ROOT, 'course'), ['site', join(served, 'copy')], { stdio: 'ignore' });
+execFileSync(join(process.env.COURSE_ROOT, 'course'), ['site', join(served, 'copy')], { stdio: ['ignore', 'ignore', 'inherit'] });
 const server = spawn(process.env.COURSE_PYTHON, ['-u', '-m', 'http.server', '0', '--bind', '127.0.0.1', '--directory', served],
   { stdio: ['ignore', 'pipe', 'ignore'] });
 process.on('exit', () => server.kill());
@@ -51,13 +51,13 @@ await check('the front page leads to the first lesson, and that to the second', 
 
 await check('a guess opens its result, and is still there after a reload', async () => {
   const page = await open(FIRST);
-  const result = page.locator('.result').first();
-  demand(await result.getByText('The answer: 2.').isHidden(), 'the answer is shown before the guess');
+  const [answer, chart] = [page.getByText('The answer: 2.'), page.locator('.ds-chart img').first()];
+  demand(await answer.isHidden() && await chart.isHidden(), 'the result is shown before the guess');
   await page.locator('.guess').first().getByLabel('11').check();
   await page.screenshot({ path: join(screens, 'site-guess.png') });
   await page.reload();
-  await result.getByText('Your guess: 11').waitFor();
-  demand(await result.getByText('The answer: 2.').isVisible(), 'the answer is not shown after the guess');
+  await page.getByText('Your guess: 11').waitFor();
+  demand(await answer.isVisible() && await chart.isVisible(), 'the result is not shown after the guess');
   await page.close();
 });
 
@@ -90,7 +90,7 @@ for (const colorScheme of ['light', 'dark']) {
     const page = await open('notebooks/4-consensus/45b-raft-as-a-service.html', { colorScheme });
     await page.locator('.guess input').first().check();
     await page.locator('.result input[type=range]').waitFor();
-    await page.locator('.result .shown').scrollIntoViewIfNeeded();
+    await page.locator('.result .shown').first().scrollIntoViewIfNeeded();
     await page.screenshot({ path: join(screens, `site-${colorScheme}.png`) });
     const found = await violations(page);
     await page.close();
@@ -101,7 +101,7 @@ for (const colorScheme of ['light', 'dark']) {
 await check('without scripts, a result can be opened and its picture is there', async () => {
   const page = await open('notebooks/4-consensus/45b-raft-as-a-service.html', { javaScriptEnabled: false });
   await page.click('.result > summary');
-  demand((await page.locator('.result img').boundingBox())?.width > 500, 'the picture is not drawn');
+  demand((await page.locator('.result img').first().boundingBox())?.width > 500, 'the picture is not drawn');
 });
 
 await check('no script fails, no file is missing, and no other host is asked', () => demand(errors.length === 0, errors.join('; ')));

@@ -76,7 +76,7 @@ def points() -> dict[str, int]:
 def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
     cells = jupytext.reads(lesson.read_text(encoding="utf-8"), fmt="java:percent").cells
     for cell in cells:
-        if cell.cell_type == "markdown":  # an assignment lies in another folder than its lesson
+        if cell.cell_type == "markdown":  # an assignment is in a different folder from its lesson
             cell.source = LESSON_LINK.sub(lambda link: f"](../../notebooks/{link[1] or lesson.parent.name}/{link[2]}", cell.source)
     setup = next((cell for cell in cells if "setup" in tags(cell)), None)
     for index, cell in enumerate(cells):

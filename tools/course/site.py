@@ -25,7 +25,7 @@ STEP = Step("site", "installing Pagefind (once, for the site's search)", lambda:
 
 
 def parser() -> Parser:
-    parser = Parser("site", "write the lessons and the manual as a web site to read")
+    parser = Parser("site", "write the lessons and the manual as a read-only website")
     parser.add_argument("folder", metavar="FOLDER", help="a new or empty folder, or one that this command has written before")
     return parser
 
@@ -36,14 +36,14 @@ def needs_library(arguments: list[str]) -> bool:
 
 
 def written_before(folder: Path) -> list[Path]:
-    """The files of an earlier site in this folder. Refuses a folder that is in use for something else; hidden files such as .git are fine."""
+    """The files of an earlier site in this folder. Refuses a folder that holds other files, unless they are hidden, like .git."""
     if folder.exists() and not folder.is_dir():
-        raise Failure(f"site: {folder} is a file; name a new or empty folder.", WRONG_USE)
+        raise Failure(f"site: {folder} is a file; choose a new or empty folder.", WRONG_USE)
     if (folder / WRITTEN).is_file():
         files = (folder / name for name in (folder / WRITTEN).read_text(encoding="utf-8").splitlines())
         return [file for file in files if file.resolve().is_relative_to(folder.resolve()) and file.is_file()]
     if folder.exists() and any(not entry.name.startswith(".") for entry in folder.iterdir()):
-        raise Failure(f"site: {folder} contains other files, which could be overwritten; name a new or empty folder.", WRONG_USE)
+        raise Failure(f"site: {folder} contains other files, which could be overwritten; choose a new or empty folder.", WRONG_USE)
     return []
 
 
@@ -74,6 +74,8 @@ def write(folder: Path) -> int:
 def replace(old: list[Path], draft: Path, folder: Path) -> None:
     """Files that we did not write, such as a CNAME, stay."""
     new = sorted(file.relative_to(draft) for file in draft.rglob("*") if file.is_file())
+    if taken := sorted({folder / file for file in new if (folder / file).exists()}.difference(old)):
+        raise Failure(f"site: {taken[0]} was not written by this command and would be overwritten; move it away and run this again.")
     folder.mkdir(parents=True, exist_ok=True)
     for file in old:
         file.unlink()
@@ -91,5 +93,6 @@ def main(arguments: list[str]) -> int:
     with tempfile.TemporaryDirectory() as draft:
         count = write(Path(draft))
         replace(old, Path(draft), folder)
-    result(f"{counted(count, 'page')} in {folder}. To read them: python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(folder))}")
+    serve = shlex.join(["python3", "-m", "http.server", "--bind", "127.0.0.1", "--directory", str(folder)])
+    result(f"{counted(count, 'page')} in {folder}. To read them: {serve}")
     return YES

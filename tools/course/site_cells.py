@@ -1,16 +1,19 @@
-"""A built notebook's cells as HTML, for the site. A prediction becomes a question to answer, and the cell that reveals it is folded."""
+"""A built notebook's cells as HTML, for the site. A prediction becomes a multiple-choice question, and its answer is folded."""
 
 import re
 from collections.abc import Iterator, Sequence
 from html import escape
 from typing import Any
 
+from .copies import parts
 from .merge import Cell, text
 from .site_text import Prose, listing
 
+STRING = r'"(?:[^"\\]|\\.)*"'
 # The first argument, a variable or a string, is what ties a reveal to its prediction.
-ARGUMENT = r'\(\s*(\w+|"(?:[^"\\]|\\.)*")'
+ARGUMENT = rf"\(\s*(\w+|{STRING})"
 PREDICT, REVEAL = re.compile(rf"\bpredict{ARGUMENT}"), re.compile(rf"\breveal{ARGUMENT}")
+ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")  # once its strings are taken out
 # What distsys.Predictions returns when there is no guess yet.
 ASKED = re.compile(r"(?P<question>.+)\n  (?P<options>.+)\nPut your guess between the quotes and run this cell again\.")
 COLOURS = re.compile(r"\x1b\[[0-9;]*m")
@@ -36,41 +39,51 @@ def output(one: dict[str, Any]) -> str:
 
 
 def question(cell: Cell, name: str) -> str | None:
-    """The form for a cell that ends by asking for a guess; None for other cells. Its code is shown only if it prints something else too."""
+    """The form for a cell that ends by asking for a guess; None for other cells. Its code is shown only if it does something else too."""
     *before, last = cell["outputs"] or [{}]
     asked = ASKED.fullmatch(joined(last.get("data", {}).get("text/plain", "")))
     if not asked:
         return None
     options = "".join(f'<label><input type="radio" name="{name}" value="{escape(option)}"> {escape(option)}</label>'
                       for option in asked["options"].split("  ·  "))
-    return (f'{code(cell | {"outputs": before}) if before else ""}'
+    only_asks = ONLY_ASKS.fullmatch(re.sub(STRING, "", text(cell)))
+    return (f'{"" if only_asks else code(cell | {"outputs": before})}'
             f'<fieldset class="guess" data-question="{escape(asked["question"])}"><legend>{escape(asked["question"])}</legend>{options}'
             '<p class="note">Make a guess before you read on.</p></fieldset>')
 
 
 def code(cell: Cell) -> str:
-    live = LIVE * ("live" in cell["metadata"].get("tags", []))
-    return listing(text(cell), "java") + "".join(map(output, cell["outputs"])) + live
+    tags = cell["metadata"].get("tags", [])
+    html = listing(text(cell), "java") + "".join(map(output, cell["outputs"])) + LIVE * ("live" in tags)
+    return f'<details class="setup"><summary>Imports</summary>{html}</details>' if "setup" in tags else html
+
+
+def is_section(piece: Cell) -> bool:
+    return piece["cell_type"] == "markdown" and text(piece).startswith("## ")
 
 
 def cells(all_cells: Sequence[Cell], prose: Prose) -> Iterator[str]:
-    """One element for each cell. Search reads only the prose."""
-    open_questions: dict[str, str] = {}
-    for number, cell in enumerate(all_cells):
-        if cell["cell_type"] != "code":
-            yield f'<div class="prose">{prose.html(text(cell))}</div>'
+    """The elements of a page. What follows a question or reveals its answer is folded, up to the next section or question."""
+    unrevealed: dict[str, str] = {}  # the names of questions, by the argument that identifies them
+    asked: list[str] = []  # since the last fold, in this section
+    folded = False
+    for number, piece in ((number, piece) for number, cell in enumerate(all_cells) for piece in parts(cell | {"id": ""})):
+        name, source = f"cell-{number}", text(piece) if piece["cell_type"] == "code" else ""
+        predicts = PREDICT.search(source)
+        form = predicts and question(piece, name)
+        answers = [unrevealed.pop(argument) for argument in REVEAL.findall(source) if argument in unrevealed]
+        if form or is_section(piece):
+            yield "</details>" * folded
+            folded, asked = False, [*asked, name] if form else []
+        elif not folded and (asked or answers):
+            yield f'<details class="result" data-answers="{" ".join(asked or answers)}"><summary>When you have guessed, read on</summary>'
+            folded, asked = True, []
+        if predicts and form:
+            unrevealed[predicts[1]] = name
+        if not source:
+            yield f'<div class="prose">{prose.html(text(piece))}</div>'
             continue
-        name = f"cell-{number}"
-        predicts = PREDICT.search(text(cell))
-        answers = [open_questions.pop(argument) for argument in REVEAL.findall(text(cell)) if argument in open_questions]
-        if predicts and (form := question(cell, name)):
-            open_questions[predicts[1]] = name
-            inside = form
-        elif answers:
-            inside = (f'<details class="result" data-answers="{" ".join(answers)}"><summary>The experiment and its result</summary>'
-                      f'<p class="guessed" hidden></p>{code(cell)}</details>')
-        elif "setup" in cell["metadata"].get("tags", []):
-            inside = f'<details class="setup"><summary>Imports</summary>{code(cell)}</details>'
-        else:
-            inside = code(cell)
-        yield f'<div class="cell" id="{name}" data-pagefind-ignore>{inside}</div>'
+        guessed = f'<p class="guessed" data-answers="{" ".join(answers)}" hidden></p>' if answers else ""
+        # Search reads only the prose.
+        yield f'<div class="cell" id="{name}" data-pagefind-ignore>{guessed}{form or code(piece)}</div>'
+    yield "</details>" * folded

@@ -1,4 +1,4 @@
-"""Turns a file of the course into a page of the site. Pages keep the places of their files, so relative links need only new endings."""
+"""Turns a file of the course into a page of the site. Pages keep the places of their files, so relative links need only new extensions."""
 
 import json
 import os
@@ -44,7 +44,7 @@ def place_of(file: Path) -> Path:
     return file.with_suffix(".html") if file.suffix in (".md", ".ipynb") else file.with_name(f"{file.name}.html")
 
 
-def way(start: Path, file: Path) -> str:
+def relative_address(start: Path, file: Path) -> str:
     """The address of a file's page, as seen from the page of another file. It is relative, so the site works below any path."""
     return quote(os.path.relpath(place_of(file), start.parent))
 
@@ -76,7 +76,7 @@ class Site:
         return page
 
     def entry(self, start: Path, lesson: Path) -> dict[str, object]:
-        return {"title": self.lessons[lesson].title, "address": way(start, lesson), "current": lesson == start}
+        return {"title": self.lessons[lesson].title, "address": relative_address(start, lesson), "current": lesson == start}
 
     def body(self, file: Path, prose: Prose) -> str:
         text = (self.root / file).read_text(encoding="utf-8")
@@ -87,7 +87,7 @@ class Site:
         return f"<h1>{escape(file.name)}</h1>{listing(text, file.suffix[1:])}"
 
     def linked(self, html: str, start: Path, found: set[Path]) -> str:
-        """Points links at pages, and adds their files to `found`. A link to what is not published becomes plain words."""
+        """Points links at pages, and adds their files to `found`. A link to what is not published becomes plain text."""
         def address(given: str) -> str | None:
             parts = urlsplit(unescape(given))
             if parts.scheme or parts.netloc or not parts.path:
@@ -98,7 +98,7 @@ class Site:
             if not (self.root / file).is_file() or not any(map(file.is_relative_to, PUBLIC)):
                 return None
             found.add(file)
-            return escape(way(start, file) + (f"#{parts.fragment}" if parts.fragment else ""))
+            return escape(relative_address(start, file) + (f"#{parts.fragment}" if parts.fragment else ""))
 
         def link(match: re.Match[str]) -> str:
             there = address(match["address"])

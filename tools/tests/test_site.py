@@ -75,9 +75,23 @@ class Pages(unittest.TestCase):
         outputs = [{"output_type": "stream", "text": ["<script>1</script>"]},
                    {"output_type": "error", "traceback": ["\x1b[1;31m<b>failed"]},
                    {"output_type": "execute_result", "data": {"text/plain": "List<Integer>"}}]
-        html, = cells([{"cell_type": "code", "metadata": {}, "source": "a < b", "outputs": outputs}], Prose())
+        html = "".join(cells([{"cell_type": "code", "metadata": {}, "source": "a < b", "outputs": outputs}], Prose()))
         for shown in ("&lt;script&gt;1", ">&lt;b&gt;failed", "List&lt;Integer&gt;"):
             self.assertIn(shown, html)
+
+    def test_what_follows_a_question_is_folded_to_the_end_of_its_section(self):
+        asked = [{"output_type": "execute_result",
+                  "data": {"text/plain": "Who?\n  Ann  ·  Bob\nPut your guess between the quotes and run this cell again."}}]
+        for before, shown in (('var q = "Who?";', False), ("class Racer {}", True)):
+            source = before + '\npredict(q, "", "Ann", "Bob")'
+            lesson = [{"cell_type": "code", "metadata": {}, "source": source, "outputs": asked},
+                      {"cell_type": "markdown", "source": "A hint.\n\n## Next\n\nNo hint."},
+                      {"cell_type": "code", "metadata": {}, "source": 'reveal(q, "Bob")', "outputs": []},
+                      {"cell_type": "markdown", "source": "The reason."}]
+            html = "".join(cells(lesson, Prose()))
+            folds = re.findall(r'data-answers="cell-0"><summary>(.*?)</details>', html, re.S)
+            self.assertEqual([re.findall(r"<p>(.*?)</p>", fold) for fold in folds], [["A hint."], ["The reason."]])
+            self.assertEqual("predict" in html, shown)
 
     def test_lessons_lead_to_each_other_in_order(self):
         for name in ("45-log", "45b-service", "46-lab"):
@@ -113,9 +127,16 @@ class Folder(unittest.TestCase):
             self.publish("index.html")
         self.assertEqual((self.folder / "index.html").read_text(), "mine")
 
+    def test_a_new_page_does_not_overwrite_the_owners_file(self):
+        self.publish("index.html")
+        (self.folder / "new.html").write_text("mine")
+        with self.assertRaisesRegex(Failure, "new.html was not written by this command"):
+            self.publish("index.html", "new.html")
+        self.assertEqual([(self.folder / name).read_text() for name in ("index.html", "new.html")], ["page", "mine"])
+
     def test_nothing_outside_the_folder_is_removed(self):
         self.publish("index.html")
         (self.top / "notes.txt").write_text("mine")
-        (self.folder / site.WRITTEN).write_text(f"../notes.txt\n{self.top / 'notes.txt'}\n")
+        (self.folder / site.WRITTEN).write_text(f"index.html\n../notes.txt\n{self.top / 'notes.txt'}\n")
         self.publish("index.html")
         self.assertTrue((self.top / "notes.txt").exists())

@@ -12,13 +12,11 @@ function stored(use) {
 const chosen = (name) => document.querySelector(`input[name="${name}"]:checked`)?.value;
 
 function reveal() {
-  for (const result of document.querySelectorAll(".result")) {
-    const guesses = result.dataset.answers.split(" ").map(chosen);
+  for (const waiting of document.querySelectorAll("[data-answers]")) {
+    const guesses = waiting.dataset.answers.split(" ").map(chosen);
     if (guesses.includes(undefined)) continue;
-    const line = result.querySelector(".guessed");
-    line.textContent = `Your guess: ${guesses.join("; ")}`;
-    line.hidden = false;
-    result.open = true;
+    if (waiting.matches("details")) waiting.open = true;
+    else Object.assign(waiting, {textContent: `Your guess: ${guesses.join("; ")}`, hidden: false});
   }
 }
 
