@@ -61,14 +61,15 @@ evening.run().logBook()
 // Both of them get the seat. No replica crashed, and every request got a normal response. All that happened is that from 50 ms to 600 ms no
 // message passed between {`r0`, Ann} and {`r1`, `r2`, Bob}. This is called a **partition**; `partition(from, until, 0, 3)` cuts nodes 0 and
 // 3 (here `r0` and Ann) off from the others. When both sides carry on as if the other did not exist, operators call it *split brain*. Here
-// is a picture of that evening, without the messages that store a name on the other replicas. (Drag the slider, or click the picture and
-// use the arrow keys.)
+// is a picture of that evening, which leaves out most messages between the replicas: it shows only the first question that `r0` and `r2`
+// ask the others. (Drag the slider, or click the picture and use the arrow keys.)
 
 // %%
 var words = Map.of("Read", "free?", "Value", "yes", "Write", "book", "Written", "booked", "Ask", "question", "Have", "answer");
-evening.run().spaceTime().title("The cable is cut, and each side sells the same seat")
+evening.run().spaceTime().title("The cable is cut, and each side sells the same seat").rows("Ann", "r0", "r1", "r2", "Bob")
         .without(e -> e.isMessage() ? e.type().startsWith("Store") : e.kind().atNode())
-        .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Written"), "sold to Ann")
+        .without(e -> Set.of("Ask", "Have").contains(e.type()) && e.time() > ms(e.from().name().equals("r0") ? 200 : 400).toNanos())
+        .violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Written"), "sold to Ann")
         .violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Written") && e.node().name().equals("Bob"), "sold to Bob too")
         .saying(message -> words.get(MessageText.of(message).type())).withoutFields()
         .subtitle("three replicas, two buyers; cut from 50 ms to 600 ms")

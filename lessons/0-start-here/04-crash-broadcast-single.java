@@ -177,9 +177,10 @@ var reply = past.event(15);
 var drawn = past.events().stream().map(e -> e.kind() != Kind.FAIL ? e
         : new Event(e.seq(), e.time(), e.node(), Kind.DELIVER, reply.seq(), reply.from(), reply.to(), reply.payload())).toList();
 SpaceTime.of(new Trace(past.settings(), past.nodes(), drawn, past.changes(), past.clocks(), past.digest(), past.total()))
-        .title("The response holds the node's own list, so Bob's 8 changes it in flight").between(ms(38), ms(84)).arriving().fields("values")
-        .saying(text -> text.startsWith("ReadOk") ? "the list itself, not a copy" : text.startsWith("Read") ? "read" : text.contains("8") ? "add 8" : "ok")
-        .mark(15, "sends [7]").mark(16, "adds 8 to the same list").violation(18, "would arrive as [7, 8]")
+        .title("The response holds the node's own list, so Bob's 8 changes it in flight").rows("Bob", "node", "Ann").withoutFields()
+        .without(e -> !e.isMessage() || e.type().equals("BroadcastOk")).between(ms(38), ms(84))
+        .saying(text -> text.startsWith("ReadOk") ? "the list itself, not a copy" : text.startsWith("Read") ? "read" : "add 8")
+        .mark(15, "sends [7]").mark(16, "adds 8 to the same list").violation(18, "the response now holds [7, 8]")
 
 // %% [markdown]
 // The picture begins after Ann has added her 7. At 60 ms the node responded to her read with `[7]`. At 65 ms, while that message was still

@@ -150,7 +150,7 @@ assert replica(mixed.replay("undefined"), 0).blocks().equals(List.of("Bob", "Ann
 SpaceTime.of(mixed.spaceTime("undefined").trace()).without(e -> !e.type().equals("Write")).withoutFields().rows("Ann", "file", "Bob")
         .title("The file ends up a mixture: it keeps Bob’s first half and Ann’s second half")
         .subtitle("both write to the same place and succeed; the later arrival overwrites the earlier")
-        .mark(8, "Bob’s is kept").mark(24, "Ann’s is kept")
+        .mark(8, "keeps Bob’s first half").mark(24, "keeps Ann’s second half")
         .saying(text -> brief(text).replace(" 1", "’s first half").replace(" 2", "’s second half"))
 
 // %% [markdown]

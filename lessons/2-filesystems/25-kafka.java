@@ -331,7 +331,7 @@ System.out.println(kafka.write("jobs", "Ann closes it"))
 
 // %% tags=["live"]
 real.restart(first).run(seconds(8));
-System.out.println(kafka.write("jobs", "Ann closes it at last"));
+System.out.println(kafka.write("jobs", "Ann finally closes it"));
 System.out.println(kafka.read("jobs"));
 System.out.println(kafka.state("jobs"));
 real.stop();

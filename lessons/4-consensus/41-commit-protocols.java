@@ -170,8 +170,8 @@ var cut = sale3().partition(ms(23), ms(300), 2).run(ms(400));
 assert cut.node(1).finished() && !cut.node(2).finished();
 cut.spaceTime().between(ms(19), ms(87))
         .without(e -> e.isMessage() ? !e.type().equals("PreCommit") : e.kind().atNode() && (e.kind() != Kind.LOG || e.node().index() == 0))
-        .mark(e -> e.payload().contains("commits"), "because it has PreCommit")
-        .violation(e -> e.payload().contains("aborts"), "because it has no PreCommit")
+        .mark(e -> e.payload().contains("commits"), "commits: it has PreCommit")
+        .violation(e -> e.payload().contains("aborts"), "aborts: it has no PreCommit")
         .withoutFields().subtitle("only the PreCommit messages are drawn")
         .title("A partition blocks one PreCommit: bankA commits, and bankB aborts")
 

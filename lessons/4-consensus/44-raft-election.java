@@ -27,9 +27,10 @@ var alike = Options.PAPER.withElectionTimeout(ms(150), ms(150));
 var stuck = cluster(5, () -> new Raft(alike)).latency(constant(ms(2))).run(seconds(10));
 
 assert stuck.nodes().stream().allMatch(s -> s.role() == Role.CANDIDATE && s.term() == 66);
-stuck.story().between(ms(0), ms(160)).show("RequestVote").fields("votedFor")
-        .mark(e -> e.kind() == Kind.FIRE, "votes for itself").mark(e -> e.kind() == Kind.DELIVER && e.node().index() == 0, "refuses the other four")
-        .title("Each server votes for itself, so none wins: the first of 66 failed elections in ten seconds")
+var firstElection = stuck.story().between(ms(0), ms(160)).hide("RequestVote", "RequestVoteReply").fields("votedFor");
+for (Event timeout : stuck.trace().ofKind(Kind.FIRE).subList(0, 5)) firstElection = firstElection.mark(timeout.seq(), "votes for itself");
+firstElection.violation(e -> e.kind() == Kind.DELIVER && e.type().equals("RequestVoteReply"), "1 vote each, 3 needed: no leader")
+        .title("Each server votes for itself, so none wins").subtitle("the first of 66 failed elections in ten seconds")
 
 // %% [markdown]
 // All five time out at the same instant, vote for themselves and reject each other. 150 ms later they do it again. This is a **split vote**, and here it never ends.

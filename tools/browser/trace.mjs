@@ -218,7 +218,7 @@ await check('shows messages on their way, partitions, crashes, pauses, disks, cl
     await go(large, n);
     const text = await large.locator('.ds-trace').textContent();
     if (/On the way: .*#\d+\)/.test(text)) seen.add('on its way');
-    if (/Partition: Ann Bob from Cai Dee Eve since/.test(text)) seen.add('partition');
+    if (/Partition: Ann, Bob \| Cai, Dee, Eve since/.test(text)) seen.add('partition');
     if (/✗ crashed/.test(text)) seen.add('crash');
     if (/✗ paused/.test(text)) seen.add('pause');
     if (/✗ DiskSlow/.test(text)) seen.add('fault');

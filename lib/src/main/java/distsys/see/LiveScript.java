@@ -56,6 +56,8 @@ final class LiveScript {
     private static String function(CharSequence css, String parts) {
         // Comments and indentation are for those who read the files.
         String bare = parts.replaceAll("(?m)^\\s*//.*\\n|(?m)^\\s*/\\*\\*.*\\*/\\n|(?m)^\\s+", "");
+        // So are line breaks after a semicolon, a comma or an opening brace. One that ends a comment has to stay.
+        bare = bare.replaceAll("(?m)^(?!.*// )(.*[;{,])\\n", "$1");
         return "(function(id,word,options){\"use strict\";const CSS=" + css + ";\n" + bare + "})";
     }
 

@@ -58,9 +58,9 @@ final class Network {
     }
 
     private List<String> texts(Cut c) {
-        String parted = "partition: " + Words.sides(c.cut().payload());
+        String parted = Words.partition(c.cut().payload());
         String time = c.heal() == null ? "from " + at.trace.moment(c.cut().time()) + " on" : Words.span(at.trace, c.cut().time(), c.heal().time());
-        return List.of(parted + ", " + time, parted, "partition");
+        return List.of(parted + " · " + time, parted, "partition");
     }
 
     private long end(Cut c) {

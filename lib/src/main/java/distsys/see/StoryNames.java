@@ -279,7 +279,7 @@ final class StoryNames {
     private void partitions() {
         var byCut = at.barriers.stream().collect(Collectors.groupingBy(Barrier::cut, LinkedHashMap::new, Collectors.toList()));
         byCut.values().stream().limit(MOST_DECISIVE).forEach(bands -> {
-            String sides = "partition: " + Words.sides(bands.getFirst().cut().cut().payload());
+            String sides = Words.partition(bands.getFirst().cut().cut().payload());
             for (String text : List.of(sides, "partition")) {
                 if (add(labels.tryPlace("cutname", List.of(text), within(bands, Sheet.STORY.width("cutname", text))))) return;
             }

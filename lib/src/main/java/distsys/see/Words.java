@@ -60,6 +60,12 @@ final class Words {
         return payload.substring(at + 1, closing(payload, at) - 1).replace("\\\"", "\"").replace("\\\\", "\\");
     }
 
+    /** The label on a partition's band, from the payload of its cut: {@code partition: A, B | C, D, E}. */
+    static String partition(String payload) {
+        boolean oneWay = payload.contains("/>");
+        return "partition: " + (oneWay ? sides(payload) : payload.strip().replaceAll("\\s+", ", ").replaceAll("(, )?[/|](, )?", " | "));
+    }
+
     /** {@code A B from C D E}, from the payload of a cut or a heal; {@code A to B (one way)} if only that direction is cut. */
     static String sides(String payload) {
         if (payload.contains("/>")) return payload.strip().replaceAll("\\s*/>\\s*", " to ") + " (one way)";

@@ -66,6 +66,7 @@ class DiagramTest {
         SpaceTime picture = of("r0 r1 Ann Bob", "0 0 - cut - - r0 Ann / r1 Bob\n1 9 r0 log - - \"alone\"\n");
         assertEquals("[r0, Ann, r1, Bob]", picture.diagram().layout().lines.shown().toString());
         assertEquals(1, new Network(picture.diagram().layout()).barriers().size());
+        assertTrue(picture.svg().contains("partition: r0, Ann | r1, Bob"));
     }
 
     @Test @DisplayName("a partition in one direction says which")

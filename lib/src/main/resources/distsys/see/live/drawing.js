@@ -154,7 +154,7 @@ function Picture(svg, story, {notes, cut, title, selected}) {
     }
     for (const c of bands.filter(span)) {
       const [x1, x2] = span(c);
-      c.gaps.forEach((g, k) => shown.push({box: [x1, gapBelow(g) - half, Math.max(x1 + 6, x2), gapBelow(g) + half], text: k ? "" : sides(c.what)}));
+      c.gaps.forEach((g, k) => shown.push({box: [x1, gapBelow(g) - half, Math.max(x1 + 6, x2), gapBelow(g) + half], text: k ? "" : parted(c.what)}));
     }
     const corners = story.lines.filter(i => cutAt.has(i)).map(i => [markX(cutAt.get(i)), Y(i)]);
     if (corners.length) { corners.unshift([corners[0][0], corners[0][1] - 28]); corners.push([corners.at(-1)[0], corners.at(-1)[1] + 28]); }
@@ -166,7 +166,8 @@ function Picture(svg, story, {notes, cut, title, selected}) {
   function worded(at) {
     if (at.many) return {all: [], lacking: [], hidden: 0, missing: 0};
     if (at.arrows.length > 2 * CROWDED) return captions(story, at, true);
-    const full = captions(story, at, false), terse = full.missing || full.hidden > 2 ? captions(story, at, true) : full;
+    const full = captions(story, at, false), shortens = at.arrows.some(a => a.name.length > TERSE_NAME);
+    const terse = shortens && (full.missing || full.hidden > 2) ? captions(story, at, true) : full;
     return terse.missing < full.missing || terse.missing === full.missing && terse.hidden < full.hidden - 1 ? terse : full;
   }
 

@@ -4,7 +4,16 @@ const pen = document.createElement("canvas").getContext("2d"), widths = new Map(
 /** Sizes in pixels; negative for bold. */
 const FONTS = {lb: 14, lostname: 14, num: 12, say: 13, crashname: 13, upname: 13, badname: -14, flagname: -14, cutname: 13, name: -14, axis: 13,
   faultname: 13, pausename: 13};
+const glyphs = {};
+/** ASCII is added up letter by letter: labels with numbers are all different, and measuring each one is slow. Kerning is negligible. */
 function width(look, text) {
+  if (/[^ -~–…]/.test(text)) return measured(look, text);
+  const known = glyphs[look] ??= [];
+  let sum = 0;
+  for (let i = 0; i < text.length; i++) sum += known[text.charCodeAt(i)] ??= measured(look, text[i]);
+  return sum;
+}
+function measured(look, text) {
   const key = look + text;
   if (!widths.has(key)) {
     if (widths.size > 20000) widths.clear();
@@ -62,9 +71,25 @@ OFFSETS.sort((a, b) => a[4] - b[4]);
 /** What a leader costs besides its length, in pixels, for each arrow and for each mark or node's line that it crosses. */
 const OVER_ARROW = 30, OVER_RESERVED = 90;
 
+/** Things by the columns of 32 pixels that they reach into, so that a label is compared only with what is near it. */
+function Columns(right) {
+  const all = [], columns = [], column = x => Math.max(0, Math.min(right, x)) >> 5;
+  function add(thing, b = thing) {
+    all.push(thing);
+    for (let c = column(b[0]); c <= column(b[2]); c++) (columns[c] ??= []).push({thing, top: b[1], bottom: b[3]});
+  }
+  function near(b, test) {
+    for (let c = column(b[0]); c <= column(b[2]); c++) {
+      for (const one of columns[c] ?? []) if (one.top <= b[3] && one.bottom >= b[1] && test(one.thing)) return true;
+    }
+    return false;
+  }
+  return {all, add, near};
+}
+
 // No label lies on another, on a mark or on any line, and no arrow's name is close to an arrow with a different name.
 function Labels(area) {
-  const reserved = [], taken = [], lines = [];
+  const reserved = Columns(area[2]), taken = Columns(area[2]), lines = Columns(area[2]), avoid = line => lines.add(line, line.route.hull);
   const size = (look, text) => {
     const rows = text.split("\n");
     return [Math.max(...rows.map(row => width(look, row))), rows.length * (Math.abs(FONTS[look]) + 2)];
@@ -72,26 +97,27 @@ function Labels(area) {
   const box = ([w, h], x, y, left, above) => [x - w * left - 3, y - h * above, x + w * (1 - left) + 3, y + h * (1 - above)];
   function free(b) {
     if (b[0] < area[0] || b[2] > area[2] + 0.01 || b[1] < area[1] || b[3] > area[3]) return false;
-    const letters = grown(b, -2, -1);
-    return !reserved.some(o => overlap(o, b)) && !taken.some(o => overlap(o, b)) && !lines.some(l => l.route.crosses(letters));
+    const letters = grown(b, -2, -1), covers = o => overlap(o, b);
+    return !taken.near(b, covers) && !reserved.near(b, covers) && !lines.near(b, l => l.route.crosses(letters));
   }
   function place(look, texts, spots, arrow) {
     for (const text of texts) {
       const needs = size(look, text), boxes = spots.map(spot => box(needs, ...spot));
       for (const apart of arrow ? [14, 7] : [0]) {
-        const misleads = b => lines.some(l => l.name && l !== arrow && l.route.crosses(l.name === arrow.name ? b : grown(b, apart, apart)));
+        const misleads = (b, wider = grown(b, apart, apart)) =>
+          lines.near(wider, l => l.name && l !== arrow && l.route.crosses(l.name === arrow.name ? b : wider));
         const b = boxes.find(b => free(b) && !(arrow && misleads(b)));
-        if (b) { taken.push(b); return {look, text, box: b}; }
+        if (b) { taken.add(b); return {look, text, box: b}; }
       }
     }
     return null;
   }
   function cost(leader, target) {
-    if (taken.some(leader.crosses)) return Infinity;
+    if (taken.all.some(leader.crosses)) return Infinity;
     const own = boxAround(target, 1), length = Math.hypot(leader.x1 - target[0], leader.y1 - target[1]), steps = 1 + (length >> 3);
     const along = Array.from({length: steps + 1}, (_, i) => boxAround(leader.at(i / steps), 4));
-    return length + OVER_RESERVED * reserved.filter(b => !overlap(b, own) && leader.crosses(b)).length
-        + OVER_ARROW * lines.filter(l => along.some(l.route.crosses) && l.route.distance(target) > 2).length;
+    return length + OVER_RESERVED * reserved.all.filter(b => !overlap(b, own) && leader.crosses(b)).length
+        + OVER_ARROW * lines.all.filter(l => along.some(l.route.crosses) && l.route.distance(target) > 2).length;
   }
   /** Further away, with a leader that ends radius pixels before one of the targets and costs less than least. */
   function callout(look, texts, targets, radius, least = Infinity) {
@@ -111,8 +137,8 @@ function Labels(area) {
       }
       least -= OVER_RESERVED;
     }
-    if (best) { taken.push(best.box); lines.push({route: best.leader}); }
+    if (best) { taken.add(best.box); avoid({route: best.leader}); }
     return best;
   }
-  return {reserve: b => reserved.push(b), avoid: line => lines.push(line), place, callout};
+  return {reserve: b => reserved.add(b), avoid, place, callout};
 }

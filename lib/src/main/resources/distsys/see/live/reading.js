@@ -99,6 +99,8 @@ function said(payload) {
 
 const sides = payload => payload.includes("/>") ? payload.trim().replace(/\s*\/>\s*/g, " to ") + " (one way)"
   : payload.trim().replace(/\s*[/|]\s*/g, " from ");
+/** The same for a label, as Words.partition writes it. */
+const parted = payload => payload.includes("/>") ? sides(payload) : payload.trim().replace(/\s+/g, ", ").replace(/(, )?[/|](, )?/g, " | ");
 
 /** Words from a learner that run from right to left, or turn others round, keep to themselves. */
 const alone = s => /[\u0590-\u08FF\u200F\u202A-\u202E\u2066-\u2069\uFB1D-\uFDFF\uFE70-\uFEFC]/.test(s) ? "\u2068" + s + "\u2069" : s;
@@ -148,7 +150,8 @@ function Story(t, lost, lines) {
   /** How each event stands to event i: n not at all, p past, f future, x elsewhere, s itself. */
   function tones(i) {
     const tone = new Array(count).fill(atNode[i] ? "x" : "n");
-    if (!atNode[i]) return tone;          // what happens in the network has no past: nothing is shaded
+    // What happens in the network has no past, so nothing is shaded.
+    if (!atNode[i]) return tone;
     tone[i] = "s";
     for (let j = i; j >= 0; j--) {
       if (tone[j] !== "s" && tone[j] !== "p") continue;

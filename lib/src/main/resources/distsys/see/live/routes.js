@@ -9,13 +9,14 @@ const xy = p => p[0].toFixed(1) + " " + p[1].toFixed(1);
 /** Its middle is moved bow pixels to the right and lift pixels up. */
 function Route(x1, y1, x2, y2, bow = 0, lift = 0) {
   const at = t => [x1 + t * (x2 - x1) + 4 * t * (1 - t) * bow, y1 + t * (y2 - y1) - 4 * t * (1 - t) * lift];
-  const n = bow || lift ? PIECES : 1, points = Array.from({length: n + 1}, (_, i) => at(i / n));
+  const n = bow || lift ? PIECES : 1, points = [];
+  for (let i = 0; i <= n; i++) points.push(at(i / n));
   const hull = [Math.min(x1, x2) + Math.min(0, bow), Math.min(y1, y2) - lift, Math.max(x1, x2) + Math.max(0, bow), Math.max(y1, y2)];
   const before = pixels => Math.max(0.1, 1 - pixels / Math.max(1, Math.hypot(x2 - x1 - 4 * bow, y2 - y1 + 4 * lift)));
   function distance([px, py]) {
     let least = Infinity;
     for (let i = 0; i < n; i++) {
-      const [ax, ay] = points[i], dx = points[i + 1][0] - ax, dy = points[i + 1][1] - ay;
+      const ax = points[i][0], ay = points[i][1], dx = points[i + 1][0] - ax, dy = points[i + 1][1] - ay;
       const along = Math.max(0, Math.min(1, ((px - ax) * dx + (py - ay) * dy) / (dx * dx + dy * dy || 1)));
       least = Math.min(least, (ax + along * dx - px) ** 2 + (ay + along * dy - py) ** 2);
     }
@@ -24,11 +25,11 @@ function Route(x1, y1, x2, y2, bow = 0, lift = 0) {
   function crosses(b) {
     if (hull[2] < b[0] || hull[0] > b[2] || hull[3] < b[1] || hull[1] > b[3]) return false;
     for (let i = 0; i < n; i++) {
-      const [ax, ay] = points[i], [bx, by] = points[i + 1];
+      const ax = points[i][0], ay = points[i][1], bx = points[i + 1][0], by = points[i + 1][1];
       if (Math.max(ax, bx) < b[0] || Math.min(ax, bx) > b[2] || Math.max(ay, by) < b[1] || Math.min(ay, by) > b[3]) continue;
-      const side = (x, y) => (bx - ax) * (y - ay) - (by - ay) * (x - ax);
-      const s = [side(b[0], b[1]), side(b[2], b[1]), side(b[0], b[3]), side(b[2], b[3])];
-      if (Math.min(...s) <= 0 && Math.max(...s) >= 0) return true;
+      // The box is crossed unless all its corners are on the same side of this piece.
+      const top = (bx - ax) * (b[1] - ay), bottom = (bx - ax) * (b[3] - ay), left = (by - ay) * (b[0] - ax), right = (by - ay) * (b[2] - ax);
+      if (Math.min(top, bottom) <= Math.max(left, right) && Math.max(top, bottom) >= Math.min(left, right)) return true;
     }
     return false;
   }
@@ -43,7 +44,7 @@ function Route(x1, y1, x2, y2, bow = 0, lift = 0) {
     const ux = (x - back[0]) / size, uy = (y - back[1]) / size;
     return [[x, y], [x - ux * 9 - uy * 4.5, y - uy * 9 + ux * 4.5], [x - ux * 9 + uy * 4.5, y - uy * 9 - ux * 4.5]];
   }
-  return {x1, y1, x2, y2, at, distance, crosses, path, head};
+  return {x1, y1, x2, y2, hull, at, distance, crosses, path, head};
 }
 
 /** The route with the slightest bow, between left and right, that stays clear of the dots on the lines that it crosses. */

@@ -113,7 +113,8 @@ function enliven(root, story, options) {
   }
   function ends() {
     const first = next(here() - 1, -1) < 0, last = next(here() + 1, 1) < 0, focused = document.activeElement;
-    if (focused === back && first || focused === on && last) keys();    // who is disabled hears no keys
+    // A disabled button receives no keys.
+    if (focused === back && first || focused === on && last) keys();
     back.disabled = first;
     on.disabled = last;
   }
@@ -316,7 +317,7 @@ function enliven(root, story, options) {
     const flying = story.onTheWay(i), words = [];
     if (flying.length) words.push("On the way: " + flying.slice(-MOST_FLYING).map(j => story.short(story.what[j]) + " " + story.name(story.from[j]) + "→" + story.name(story.to[j]) + " (#" + seq(j) + ")").join(", ")
       + (flying.length > MOST_FLYING ? " and " + number(flying.length - MOST_FLYING) + " more" : ""));
-    for (const o of wrong) if (o.node < 0) words.push((o.kind === "cut" ? "Partition: " + sides(o.what) : "Fault: " + o.what) + " since " + time(story.time[o.from]));
+    for (const o of wrong) if (o.node < 0) words.push((o.kind === "cut" ? "Partition: " + parted(o.what) : "Fault: " + o.what) + " since " + time(story.time[o.from]));
     network.textContent = words.join(". ");
   }
   function chip(n, field, f, changed) {
