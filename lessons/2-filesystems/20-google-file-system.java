@@ -147,7 +147,10 @@ String brief(String text) {
 var mixed = outcomes(2, false, 2, 2).names("file", "copy", "Ann", "Bob");
 
 assert replica(mixed.replay("undefined"), 0).blocks().equals(List.of("Bob", "Ann"));
-SpaceTime.of(mixed.spaceTime("undefined").trace()).without(e -> !e.type().equals("Write")).withoutFields().rows("Ann", "file", "Bob")
+Trace mixing = mixed.spaceTime("undefined").trace();
+long success = mixing.events().stream().filter(e -> e.kind() == Kind.SEND && e.to().name().equals("Ann")).toList().getLast().seq();
+SpaceTime.of(mixing).without(e -> !e.type().equals("Write") && e.seq() != success && e.cause() != success)
+        .withoutFields().rows("Ann", "file", "Bob")
         .title("The file ends up a mixture: it keeps Bob’s first half and Ann’s second half")
         .subtitle("both write to the same place and succeed; the later arrival overwrites the earlier")
         .mark(8, "keeps Bob’s first half").mark(24, "keeps Ann’s second half")

@@ -106,7 +106,7 @@ var decisive = Set.of(99, 127, 130, 133, 136, 137, 145, 152, 156, 158);
 SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contains((int) e.seq())).withoutFields().rows("n0", "n2", "n1", "n3")
         .between(ms(3), ms(6)).saying(text -> text.contains("Reply") ? "Yes" : text.replaceAll("\\(.*", ""))
         .mark(99, "its list: n0, n1, n2").mark(127, "its list: n0, n1, n3")
-        .violation(137, "majority: n1 + n3").violation(158, "majority: n0 + n2")
+        .violation(137, "n1 + n3: 2 of its 3, a majority").violation(158, "n0 + n2: 2 of its 3, a majority")
         .title("Two majorities have no server in common: n1 + n3, and n0 + n2")
         .subtitle("n0 and n1 each list only 3 of the 4 servers, so 2 servers are a majority")
 

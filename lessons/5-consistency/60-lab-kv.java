@@ -81,9 +81,7 @@ twice.history()
 
 // %%
 assert twice.nodes().stream().allMatch(node -> !(node instanceof Naive server) || server.data.get("Ann").equals("coffee coffee "));
-var followers = twice.trace().nodes().subList(1, 3);
-twice.spaceTime().without(e -> e.type().startsWith("Client") && (followers.contains(e.from()) || followers.contains(e.to()))).story()
-        .show("ClientReply").hide("AppendEntries", "Appended", "NotLeader").between(ms(395), ms(582))
+twice.spaceTime().rows("n0", "Ann").story().show("ClientReply").marks("commitIndex").between(ms(395), ms(582))
         .title("The reply is lost, so Ann asks again, and her one order becomes two coffees").subtitle("only the messages between Ann and the leader are drawn")
         .quotes(said -> said.startsWith("committed 1") ? "one coffee" : "two coffees")
         .mark(e -> e.type().equals("ClientRequest"), "Ann orders a coffee")
