@@ -72,11 +72,11 @@ lagging.logs("log").between(ms(980), ms(1100)).title("n0 catches up: a snapshot 
 // ## 3 · Changing membership one server at a time
 //
 // The list of servers is itself stored as a log entry, and each server uses the latest list in its log, even if that entry is not yet
-// committed. While some servers still use the old
-// list and others use the new one, two majorities may have no server in common. The paper's solution is *joint consensus*: during a change,
-// the servers use a joint configuration, in which every decision needs a majority of both the old list and the new one (§6). The PhD
-// thesis of Diego Ongaro, the paper's first author, offers a simpler method: add or remove only *one* server at a time, so that every majority of the old list overlaps every majority
-// of the new one. A leader may begin a change only when the previous change in its log is committed.
+// committed. While some servers still use the old list and others use the new one, two majorities may have no server in common. The paper's
+// solution is *joint consensus*: during a change, the servers use a joint configuration, in which every decision needs a majority of both
+// the old list and the new one (§6). The PhD thesis of Diego Ongaro, the paper's first author, offers a simpler method: add or remove only
+// *one* server at a time, so that every majority of the old list overlaps every majority of the new one. A leader may begin a change only
+// when the previous change in its log is committed.
 
 // %%
 var oneAtATime = "Each change adds or removes one server, and a leader makes one change at a time. Can a committed entry be lost?";
@@ -95,7 +95,8 @@ Raft.ChangeServers only(int... left) { return new Raft.ChangeServers(Arrays.stre
 
 /** Four servers, with up to two of these requests, two partitions and three timeouts, in every order. */
 <N extends Raft> Exploration<N> changes(Supplier<N> server, Object... requests) {
-    return explore(4, server).settling().cuts(2).timeouts(3).commands(2, requests).always("safe", s -> Safety.violation(s.nodes()).isEmpty());
+    return explore(4, server).settling().cuts(2).timeouts(3).commands(2, requests)
+            .always("safe", s -> Safety.violation(s.nodes()).isEmpty());
 }
 var published = changes(AsPublished::new, only(0, 1, 2), only(0, 1, 3));
 
@@ -123,14 +124,15 @@ SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contain
 //
 // Each change removed only one server. But both started from the same list of four, so the two resulting lists differ by two servers.
 //
-// The method had already been published and built into products when Ongaro announced this bug on the Raft mailing list in 2015.
-// The fix is that a leader must not change the list until it has committed an entry from its own term. Then a majority of the original four
-// servers has an entry that n0 lacks, and n0 can no longer be elected. This is the same idea as in section 4 of lesson 45: *first commit an
-// entry from your own term*. Our `Raft` has this rule. We search again, and now also allow a write, so that a leader can
-// have an entry of its own to commit:
+// The method had already been published and built into products when Ongaro announced this bug on the Raft mailing list in 2015. The fix is
+// that a leader must not change the list until it has committed an entry from its own term. Then a majority of the original four servers
+// has an entry that n0 lacks, and n0 can no longer be elected. This is the same idea as in section 4 of lesson 45: *first commit an entry
+// from your own term*. Our `Raft` has this rule. We search again, and now also allow a write, so that a leader can have an entry of its own
+// to commit:
 
 // %%
-var corrected = changes(() -> new Raft(Options.PAPER.withSingleServerChanges(true)), only(0, 1, 2), only(0, 1, 3), new Raft.Put("x", 1))
+var corrected = changes(() -> new Raft(Options.PAPER.withSingleServerChanges(true)), only(0, 1, 2), only(0, 1, 3),
+                new Raft.Put("x", 1))
         .sometimes("a server is removed", s -> any(s, server -> server.configuration().servers().size() < 4));
 
 assert corrected.holds("safe") && corrected.holds("a server is removed") && corrected.isExhaustive();
@@ -203,9 +205,9 @@ for (String[] row : rows) System.out.printf("%-18s %-22s %-13s %-26s %s%n", (Obj
 // includes this news in its next message.
 //
 // A Paxos proposer asks two questions for each value: *may I propose?* and then *will you accept this value?* Raft asks the first one only
-// once per term, in the election. Paxos
-// with a stable leader (multi-Paxos) does the same, and then needs as few messages as Raft. Two-phase commit needs only six messages here,
-// because every participant prepares without being asked. A coordinator that asked them to prepare would send three more.
+// once per term, in the election. Paxos with a stable leader (multi-Paxos) does the same, and then needs as few messages as Raft. Two-phase
+// commit needs only six messages here, because every participant prepares without being asked. A coordinator that asked them to prepare
+// would send three more.
 //
 // **Failures.** Paxos and Raft need a majority of the servers, and any majority will do. Two-phase commit needs *every* participant,
 // because each holds different data: if one is down before it has voted, no other can take its place, so the transaction is aborted. If the
@@ -214,8 +216,8 @@ for (String[] row : rows) System.out.printf("%-18s %-22s %-13s %-26s %s%n", (Obj
 // crash cannot make a participant unavailable for long.
 //
 // **Gaps.** Each place of a log is a separate run of Paxos, so a later place can be filled even if the proposer for an earlier one has
-// crashed. A Raft follower refuses an entry if it lacks the one before it, as we saw in lesson 45. So Raft's logs have no gaps for a new leader to
-// fill, and a single number says how much of the leader's log a server has.
+// crashed. A Raft follower refuses an entry if it lacks the one before it, as we saw in lesson 45. So Raft's logs have no gaps for a new
+// leader to fill, and a single number says how much of the leader's log a server has.
 
 // %% [markdown]
 // ## 5 · Measured against the paper

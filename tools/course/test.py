@@ -228,7 +228,7 @@ def main(arguments: list[str]) -> int:
     if options.rewrite and not options.topics:
         raise Failure("test: --rewrite goes with a topic, such as raft.", WRONG_USE)
     tally = Tally()
-    with suppress(Failure):  # lint reports it. Done first, so that two Mavens never download the same jar
+    with suppress(Failure):  # lint reports it. This comes first so that two Maven runs never download the same jar
         ensure(lint.STEPS)
     tally.together(lint_tests, lambda _: library_tests.compile())
     if options.topics:
