@@ -106,9 +106,9 @@ System.out.println(reveal(oneAtATime, "yes, if the leader changes at the wrong m
 var decisive = Set.of(127, 130, 133, 136, 137, 145, 152, 156, 158);
 SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contains((int) e.seq())).withoutFields().rows("n1", "n3", "n0", "n2")
         .between(ms(4), ms(6)).saying(text -> text.contains("Reply") ? "Yes" : text.replaceAll("\\(.*", ""))
-        .violation(137, "n1 + n3 are a majority of {n0, n1, n3}").violation(158, "n0 + n2 are a majority of {n0, n1, n2}")
-        .title("Two separate pairs are both majorities, because each uses a different list of three servers")
-        .subtitle("n1 has removed n2 from its list, and n0 has removed n3")
+        .violation(137, "2 of 3, because n1 has removed n2").violation(158, "2 of 3, because n0 has removed n3")
+        .title("Two separate pairs each count as a majority, because each has one server fewer on its list")
+        .subtitle("four servers, and two changes of membership")
 
 // %% [markdown]
 // The explorer finds a violation in five steps; the picture shows the decisive events of the last two.
