@@ -102,16 +102,17 @@ var published = changes(AsPublished::new, only(0, 1, 2), only(0, 1, 3));
 
 assert published.finding("safe").steps() == 5;
 System.out.println(reveal(oneAtATime, "yes, if the leader changes at the wrong moment"));
-// The numbers of the events to draw: one round trip for each majority.
-var decisive = Set.of(127, 130, 133, 136, 137, 145, 152, 156, 158);
-SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contains((int) e.seq())).withoutFields().rows("n1", "n3", "n0", "n2")
-        .between(ms(4), ms(6)).saying(text -> text.contains("Reply") ? "Yes" : text.replaceAll("\\(.*", ""))
-        .violation(137, "2 of 3, because n1 has removed n2").violation(158, "2 of 3, because n0 has removed n3")
-        .title("Two separate pairs each count as a majority, because each has one server fewer on its list")
-        .subtitle("four servers, and two changes of membership")
+// The numbers of the events to draw: the two changes, and one round trip for each majority.
+var decisive = Set.of(99, 127, 130, 133, 136, 137, 145, 152, 156, 158);
+SpaceTime.of(published.spaceTime("safe").trace()).without(e -> !decisive.contains((int) e.seq())).withoutFields().rows("n0", "n2", "n1", "n3")
+        .between(ms(3), ms(6)).saying(text -> text.contains("Reply") ? "Yes" : text.replaceAll("\\(.*", ""))
+        .mark(99, "its list: n0, n1, n2").mark(127, "its list: n0, n1, n3")
+        .violation(137, "majority: n1 + n3").violation(158, "majority: n0 + n2")
+        .title("Two majorities have no server in common: n1 + n3, and n0 + n2")
+        .subtitle("n0 and n1 each list only 3 of the 4 servers, so 2 servers are a majority")
 
 // %% [markdown]
-// The explorer finds a violation in five steps; the picture shows the decisive events of the last two.
+// The explorer finds a violation in five steps; the picture shows the decisive events of the last three.
 //
 // 1. n0 is elected.
 // 2. While n0 is isolated, the others elect n1.
