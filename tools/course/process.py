@@ -53,14 +53,14 @@ def stop_all() -> None:
 
 
 def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[str, str] | None = None,
-           append: bool = False) -> tuple[int, Path]:
+           append: bool = False, folder: Path = ROOT) -> tuple[int, Path]:
     """Runs a command with its output in a log file; an exception here (Ctrl-C) ends the command."""
     LOGS.mkdir(parents=True, exist_ok=True)
     log = LOGS / f"{log_name}.log"
     with log.open("ab" if append else "wb") as output:
         try:
             child = subprocess.Popen([str(part) for part in command], stdin=subprocess.DEVNULL, stdout=output,
-                                     stderr=subprocess.STDOUT, cwd=ROOT, env=environment, start_new_session=True)
+                                     stderr=subprocess.STDOUT, cwd=folder, env=environment, start_new_session=True)
         except OSError as problem:
             raise Failure(f"{command[0]} cannot be started: {problem.strerror}; {COMMAND} doctor says what is missing.") from None
         _running.add(child)
@@ -77,9 +77,9 @@ def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[st
 
 
 def must(command: Sequence[str | Path], log_name: str, what: str, *, environment: dict[str, str] | None = None,
-         telling: Sequence[str] = ("ERROR",)) -> None:
+         telling: Sequence[str] = ("ERROR",), folder: Path = ROOT) -> None:
     """Runs a logged command and turns its failure into one sentence, with the first telling line of its log."""
-    code, log = logged(command, log_name, environment=environment)
+    code, log = logged(command, log_name, environment=environment, folder=folder)
     if code != 0:
         lines = log.read_text(errors="replace").splitlines()
         line = next((line for word in telling for line in lines if word in line), lines[-1] if lines else f"exit code {code}")

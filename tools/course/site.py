@@ -6,7 +6,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import packages
+from . import packages, tab
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
 from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS
@@ -17,22 +17,18 @@ from .steps import Step, digest, ensure
 HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
 REQUIREMENTS = LOCKS / "site.txt"
-ASSETS = (*(TOOLS / "templates" / "site").glob("site.*"), *(LIBRARY / "src/main/resources/distsys/see/fonts").iterdir())
+TEMPLATES = TOOLS / "templates" / "site"
+ASSETS = (*TEMPLATES.glob("site.*"), TEMPLATES / "offline.js", *(LIBRARY / "src/main/resources/distsys/see/fonts").iterdir())
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 
-STEP = Step("site", "installing Pagefind (once, for the site's search)", lambda: digest(str(ROOT), REQUIREMENTS), PYTHON.exists,
+STEP = Step("site", "installing JupyterLite and Pagefind (once, for the site)", lambda: digest(str(ROOT), REQUIREMENTS), PYTHON.exists,
             lambda: packages.install(HOME, REQUIREMENTS, "site", afresh=True))
 
 
 def parser() -> Parser:
-    parser = Parser("site", "write the lessons and the manual as a read-only website")
+    parser = Parser("site", "write a website on which the lessons can be read and run")
     parser.add_argument("folder", metavar="FOLDER", help="a new or empty folder, or one that this command has written before")
     return parser
-
-
-def needs_library(arguments: list[str]) -> bool:
-    """The pages are made from the committed notebooks."""
-    return False
 
 
 def written_before(folder: Path) -> list[Path]:
@@ -63,12 +59,16 @@ def pages() -> Iterator[tuple[Path, bytes]]:
 def write(folder: Path) -> int:
     """Writes the site into an empty folder, and returns how many pages it has."""
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
+    # A service worker serves only the folder that it is in.
+    assets.append((Path("service-worker.js"), (TEMPLATES / "service-worker.js").read_bytes()))
     for place, content in [*pages(), *assets]:
         (folder / place).parent.mkdir(parents=True, exist_ok=True)
         (folder / place).write_bytes(content)
     # https://pagefind.app/docs/installation/, "Running via Python"
     must([PYTHON, "-m", "pagefind", "--site", folder], "site-search", "the site's search index could not be built", telling=("rror",))
-    return len(list(folder.rglob("*.html")))
+    count = len(list(folder.rglob("*.html")))
+    tab.write(PYTHON, folder)
+    return count
 
 
 def replace(old: list[Path], draft: Path, folder: Path) -> None:
@@ -88,11 +88,11 @@ def replace(old: list[Path], draft: Path, folder: Path) -> None:
 def main(arguments: list[str]) -> int:
     folder = Path(parser().parse_args(arguments).folder)
     old = written_before(folder)
-    ensure([STEP])
+    ensure([STEP, *tab.STEPS])
     progress("writing the pages …")
     with tempfile.TemporaryDirectory() as draft:
         count = write(Path(draft))
         replace(old, Path(draft), folder)
     serve = shlex.join(["python3", "-m", "http.server", "--bind", "127.0.0.1", "--directory", str(folder)])
-    result(f"{counted(count, 'page')} in {folder}. To read them: {serve}")
+    result(f"{counted(count, 'page')} in {folder}. To open them: {serve}")
     return YES

@@ -62,8 +62,11 @@ def is_section(piece: Cell) -> bool:
     return piece["cell_type"] == "markdown" and text(piece).startswith("## ")
 
 
-def cells(all_cells: Sequence[Cell], prose: Prose) -> Iterator[str]:
-    """The elements of a page. What follows a question or reveals its answer is folded, up to the next section or question."""
+def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterator[str]:
+    """The elements of a page. What follows a question or reveals its answer is folded, up to the next section or question.
+
+    :param notebook: the address at which the cells can be run, if there is one
+    """
     unrevealed: dict[str, str] = {}  # the names of questions, by the argument that identifies them
     asked: list[str] = []  # since the last fold, in this section
     folded = False
@@ -84,6 +87,8 @@ def cells(all_cells: Sequence[Cell], prose: Prose) -> Iterator[str]:
             yield f'<div class="prose">{prose.html(text(piece))}</div>'
             continue
         guessed = f'<p class="guessed" data-answers="{" ".join(answers)}" hidden></p>' if answers else ""
+        runs = notebook and not form and not {"setup", "live"} & set(piece["metadata"].get("tags", []))
+        run = f'<a class="run-cell" href="{escape(notebook)}&amp;run={all_cells[number]["id"]}">Change and run</a>' if runs else ""
         # Search reads only the prose.
-        yield f'<div class="cell" id="{name}" data-pagefind-ignore>{guessed}{form or code(piece)}</div>'
+        yield f'<div class="cell" id="{name}" data-pagefind-ignore>{guessed}{run}{form or code(piece)}</div>'
     yield "</details>" * folded

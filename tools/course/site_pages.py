@@ -17,6 +17,7 @@ from .lessons import number_of
 from .paths import TOOLS
 from .site_cells import cells
 from .site_text import Prose, listing
+from .tab import PLACE
 
 TEMPLATES = Environment(loader=FileSystemLoader(TOOLS / "templates" / "site"), autoescape=True, undefined=StrictUndefined,
                         trim_blocks=True, lstrip_blocks=True)
@@ -69,11 +70,16 @@ class Site:
         page.content = TEMPLATES.get_template("page.html").render(
             title=title, body=body, top="../" * len(file.parent.parts), sections=[one for one in prose.headings if one.level == 2],
             searched=at is not None or file.parts[0] == "docs", number=number_of(file.stem) if at is not None else "",
+            running=self.running(file),
             parts=[(part, [self.entry(file, lesson) for lesson in lessons])
                    for part, lessons in groupby(order, lambda lesson: self.lessons[lesson].part)],
             previous=self.entry(file, order[at - 1]) if at else None,
             following=self.entry(file, order[at + 1]) if at is not None and order[at + 1:] else None).encode()
         return page
+
+    def running(self, file: Path) -> str:
+        """The address at which a lesson runs in the browser, as seen from its page; empty for other files."""
+        return f"../../{PLACE}/notebooks/index.html?path={quote(self.lessons[file].notebook)}" if file in self.lessons else ""
 
     def entry(self, start: Path, lesson: Path) -> dict[str, object]:
         return {"title": self.lessons[lesson].title, "address": relative_address(start, lesson), "current": lesson == start}
@@ -83,7 +89,7 @@ class Site:
         if file.suffix == ".md":
             return f'<div class="prose">{prose.html(text)}</div>'
         if file.suffix == ".ipynb":
-            return "\n".join(cells(json.loads(text)["cells"], prose))
+            return "\n".join(cells(json.loads(text)["cells"], prose, self.running(file)))
         return f"<h1>{escape(file.name)}</h1>{listing(text, file.suffix[1:])}"
 
     def linked(self, html: str, start: Path, found: set[Path]) -> str:

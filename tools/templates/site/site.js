@@ -1,5 +1,7 @@
 // Remembers a reader's guesses in this browser, and opens the result once the guess is made. The pages can be read without it.
 
+import "./offline.js";
+
 /** Browsers may refuse storage, for example when cookies are blocked; a guess then lasts as long as the page. */
 function stored(use) {
   try {

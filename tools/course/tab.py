@@ -1,0 +1,141 @@
+"""The part of the site in which cells run: JupyterLite, the JVM in web/jvm/, and the packs it loads its classes from. See docs/tab.md."""
+
+import hashlib
+import json
+import os
+import shutil
+import tempfile
+import zipfile
+from collections.abc import Iterator
+from dataclasses import asdict
+from pathlib import Path
+
+from . import contents, copies, jdk, kernel, library, maven
+from .failure import Failure
+from .paths import NOTEBOOKS, ROOT, STATE
+from .process import must, without_java_options
+from .steps import Step, digest
+
+WEB = ROOT / "web"
+BUILT = STATE / "tab"  # the JVM and its packs, as the site serves them
+PLACE = "run"  # in the site
+# A port of zlib, so saved runs are compressed as the JDK compresses them. Browsers' own streams are asynchronous, which the JVM cannot be.
+PAKO = "org.webjars.npm:pako:2.1.0"
+PAKO_FILE = "META-INF/resources/webjars/pako/2.1.0/dist/pako.esm.mjs"
+PAKO_SHA256 = "8a7c072b6e15441bb736059ffaf212b1bb42e90cefc0532807cd1651bbbbbfea"
+JAVAC_OPTIONS = ("-proc:none", "-XDstringConcat=inline")
+# JupyterLite's service worker would take the place of ours, and serves only kernels that read files through it.
+LITE = {"appName": "Distributed Systems, Live", "appUrl": "./tree", "defaultKernelName": kernel.NAME, "exposeAppInBrowser": True,
+        "faviconUrl": "../assets/site.svg", "contentsAllJsonFile": "all.json",
+        "disabledExtensions": ["@jupyterlite/application-extension:service-worker-manager"],
+        "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5}}}
+NO_TIME = "2025-01-01T00:00:00Z"  # equal courses make equal sites
+
+
+def class_path() -> list[Path]:
+    return [kernel.jjava(), library.JAR, *sorted(library.JARS.glob("*.jar"))]
+
+
+def pako(scratch: Path) -> bytes:
+    maven.run(["--non-recursive", "dependency:copy", f"-Dartifact={PAKO}", f"-DoutputDirectory={scratch}"], "tab-pako",
+              "pako could not be downloaded (is the network there?)")
+    jar = next(scratch.glob("pako*.jar"))
+    if hashlib.sha256(jar.read_bytes()).hexdigest() != PAKO_SHA256:
+        raise Failure(f"the download of {PAKO} is not the expected file; delete it from ~/.m2/repository and run this again.")
+    with zipfile.ZipFile(jar) as files:
+        return files.read(PAKO_FILE)
+
+
+def pack() -> None:
+    java = jdk.find().java
+    shutil.rmtree(BUILT / "packs", ignore_errors=True)
+    (BUILT / "packs").mkdir(parents=True)
+    with tempfile.TemporaryDirectory() as classes:
+        path = os.pathsep.join(map(str, [classes, *class_path()]))
+        must([java.with_name("javac"), *JAVAC_OPTIONS, "-cp", path, "-d", classes, *sorted((WEB / "src").rglob("*.java"))], "tab-compile",
+             "web/src could not be compiled", environment=without_java_options(), telling=("error",))
+        must([java, "-XX:+UseParallelGC", "-XX:TieredStopAtLevel=1", "-Xmx1g", "-cp", path, "distsys.tab.Packer", BUILT / "packs",
+              WEB / "together.txt", classes, *class_path()], "tab-packs", "the classes for the browser could not be packed",
+             environment=without_java_options(), telling=("Exception",))
+
+
+def copy_machine() -> None:
+    with tempfile.TemporaryDirectory() as scratch:
+        zlib = pako(Path(scratch))
+    shutil.rmtree(BUILT / "jvm", ignore_errors=True)
+    shutil.copytree(WEB / "jvm", BUILT / "jvm")
+    (BUILT / "jvm" / "pako.js").write_bytes(zlib)
+    shutil.copyfile(WEB / "package.json", BUILT / "package.json")
+
+
+STEPS = [
+    Step("tab-packs", "packing the JDK and the library for the browser",
+         lambda: digest(jdk.find().home / "release", Path(__file__), (WEB / "src").rglob("*.java"), WEB / "together.txt", library.JAR,
+                        library.WILD_JAR, kernel.jjava()), (BUILT / "packs" / "index.bin").exists, pack, 20),
+    Step("tab-jvm", "assembling the JVM for the browser", lambda: digest(PAKO, (WEB / "jvm").rglob("*.js")),
+         (BUILT / "jvm" / "pako.js").exists, copy_machine),
+]
+
+
+def notebooks() -> Iterator[tuple[str, bytes]]:
+    """The same copies as on a desk, so a learner can take theirs along."""
+    for lesson in contents.lessons():
+        copy = copies.working_copy(json.loads((NOTEBOOKS / lesson.notebook).read_text(encoding="utf-8")))
+        yield lesson.notebook, json.dumps(copy, ensure_ascii=False, indent=1).encode()
+
+
+def listings(files: dict[str, bytes]) -> Iterator[tuple[Path, str]]:
+    """What Jupyter Server would answer for each folder. JupyterLite can write these itself, but only with all of Jupyter Server installed.
+
+    The model: https://jupyter-server.readthedocs.io/en/latest/developers/contents.html#filesystem-entities
+    """
+    def model(path: str) -> dict[str, object]:
+        return {"name": Path(path).name, "path": path, "type": "notebook" if path in files else "directory", "writable": True,
+                "created": NO_TIME, "last_modified": NO_TIME, "size": len(files[path]) if path in files else None,
+                "content": None, "format": None, "mimetype": None}
+
+    folders = sorted({os.path.dirname(path) for path in files})
+    for folder in ["", *folders]:
+        entries = [model(path) for path in [*folders, *files] if os.path.dirname(path) == folder]
+        yield Path("api/contents", folder, "all.json"), json.dumps(model(folder) | {"content": entries, "format": "json"})
+
+
+def build_lite(python: Path, folder: Path) -> None:
+    """https://jupyterlite.readthedocs.io/en/stable/reference/cli.html"""
+    with tempfile.TemporaryDirectory() as scratch:
+        Path(scratch, "jupyter-lite.json").write_text(json.dumps({"jupyter-lite-schema-version": 0, "jupyter-config-data": LITE}))
+        extensions = Path(scratch, "extensions")
+        shutil.copytree(kernel.EXTENSION, extensions / "distsys-course")
+        shutil.copytree(WEB / "notebook" / "extension", extensions / "distsys-tab")
+        # It keeps a database of its tasks in the current folder.
+        must([python, "-m", "jupyterlite_core", "build", "--lite-dir", scratch, "--output-dir", folder, "--no-sourcemaps",
+              "--no-unused-shared-packages", "--ignore-sys-prefix", *(f"--apps={app}" for app in ("notebooks", "tree", "edit")),
+              *(f"--LiteBuildConfig.federated_extensions={extension}" for extension in sorted(extensions.iterdir()))],
+             "site-lite", "JupyterLite could not be built", folder=Path(scratch), telling=("rror",))
+    head = (WEB / "notebook" / "head.html").read_text(encoding="utf-8")
+    for page in folder.glob("*/index.html"):
+        page.write_text(page.read_text(encoding="utf-8").replace("<head>", f"<head>\n{head}", 1), encoding="utf-8")
+
+
+def settings() -> str:
+    """For web/notebook/worker.js. `scripts` are the files that the worker itself consists of, which the page cannot see it load."""
+    packs = (BUILT / "packs" / "together.txt").read_text(encoding="utf-8").split()
+    scripts = ["worker.js", "progress.js", "settings.js", *sorted(file.relative_to(BUILT).as_posix() for file in BUILT.glob("jvm/**/*.js"))]
+    lessons = [asdict(lesson) for lesson in contents.lessons()]
+    return f"export default {json.dumps({'packs': packs, 'scripts': scripts, 'lessons': lessons})};\n"
+
+
+def write(python: Path, site: Path) -> None:
+    """Adds the folder run/ to a site. `python` is that of an environment with JupyterLite."""
+    folder = site / PLACE
+    build_lite(python, folder)
+    for part in ("jvm", "packs"):
+        shutil.copytree(BUILT / part, folder / part)
+    for script in (WEB / "notebook").glob("*.js"):
+        shutil.copyfile(script, folder / script.name)
+    files = dict(notebooks())
+    written = [(Path("files", path), content) for path, content in files.items()]
+    written += [(place, text.encode()) for place, text in [*listings(files), (Path("settings.js"), settings())]]
+    for place, content in written:
+        (folder / place).parent.mkdir(parents=True, exist_ok=True)
+        (folder / place).write_bytes(content)

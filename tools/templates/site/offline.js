@@ -1,0 +1,13 @@
+// Keeps what this page has loaded, so that it opens again without a network. The service worker only sees requests that are made after it
+// has started, which on a first visit is too late; so the page tells it what else to keep.
+
+const SITE = new URL("../", import.meta.url);
+// Service workers need HTTPS or localhost, and private windows may refuse them. The site then simply needs its server.
+const worker = navigator.serviceWorker?.register(new URL("service-worker.js", SITE)).then(() => navigator.serviceWorker.ready, () => null);
+
+export async function keep(addresses) {
+  (await worker)?.active.postMessage(addresses.filter((address) => address.startsWith(SITE.href)));
+}
+
+keep([location.href]);
+new PerformanceObserver((list) => keep(list.getEntries().map((entry) => entry.name))).observe({type: "resource", buffered: true});

@@ -1,0 +1,44 @@
+// Java's exceptions are thrown as they are. JavaScript's own errors become Java's where they are caught, so translated code needs no
+// null checks and no stack checks.
+import { construct } from './classes.js';
+import { string } from './strings.js';
+
+/** The methods that have been translated. Number n is the JavaScript function `Jn`, which is how stack traces lead back to it. */
+export const translated = [];
+
+/** A class without a package is in java.lang. */
+export function exception(name, message = null) {
+  return construct(name.includes('/') ? name : `java/lang/${name}`, '(Ljava/lang/String;)V', message === null ? null : string(message));
+}
+
+export function raise(name, message) {
+  throw exception(name, message);
+}
+
+// V8 writes "at Object.J12 (eval at …, <anonymous>:3:5)", SpiderMonkey "J12@… > eval:3:5". JavaScriptCore may leave out the position.
+const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)(?![\w.])(?:.*:(\d+):\d+\)?$)?/gm;
+
+/** The Java frames of a JavaScript error, innermost first. A `place` has the line, and what it means if a reference is null there. */
+export function frames(error) {
+  return Array.from(error.stack.matchAll(FRAME), ([, number, line]) => {
+    const { method, places } = translated[number];
+    return { method, place: places?.[line - 1] };
+  }).filter(frame => !frame.method.owner.hidden);
+}
+
+function converted(error) {
+  if (/call stack|too much recursion/i.test(error.message)) return exception('StackOverflowError');
+  if (/alloc|out of memory|Invalid (string|typed array) length/i.test(error.message ?? error)) {
+    return exception('OutOfMemoryError', 'Java heap space');
+  }
+  if (error instanceof TypeError && /\bnull\b/.test(error.message)) return exception('NullPointerException', frames(error)[0]?.place?.ifNull);
+  return exception('InternalError', `the JVM in this tab failed: ${error}\n${error.stack}`);
+}
+
+/** Whatever a `catch` received, as a Throwable. */
+export function caught(thrown) {
+  if (thrown.$class) return thrown;
+  const throwable = converted(thrown);
+  if (thrown.stack) throwable.backtrace = thrown;
+  return throwable;
+}

@@ -1,0 +1,143 @@
+// Object, System, Throwable, numbers and references.
+import { arrayWith, cloneArray, copy, newArray, newReferences } from '../arrays.js';
+import { allocator, arrayOf, construct, isInstance, isSubtype, named, staticsOf } from '../classes.js';
+import { dotted } from '../classfile.js';
+import { frames, raise } from '../errors.js';
+import { string, stringOrNull } from '../strings.js';
+import { mirror } from './classes.js';
+import { implement, nothing } from './registry.js';
+
+/** The explorer sizes its tables by this. Browsers do not say how much a tab may have; desktop ones allow at least 2 GB. */
+const MEMORY = 2n ** 30n;
+
+let lastHash = 0x2545F491;
+
+/** Marsaglia's xorshift, cut to the 30 bits that engines store without boxing. */
+function newHash() {
+  lastHash ^= lastHash << 13;
+  lastHash ^= lastHash >>> 17;
+  lastHash ^= lastHash << 5;
+  return lastHash & 0x3FFFFFFF || 1;
+}
+
+const arrayHashes = new WeakMap();  // a new property would give the array a new shape, and slow down all code that sees it
+
+function identityHash(object) {
+  if (object.$hash !== undefined) return object.$hash ||= newHash();
+  if (!arrayHashes.has(object)) arrayHashes.set(object, newHash());
+  return arrayHashes.get(object);
+}
+
+implement('java/lang/Object', {
+  getClass() { return mirror(this.$class); },
+  hashCode() { return identityHash(this); },
+  clone() {
+    if (this.$class.component) return cloneArray(this);
+    if (!isInstance(this, named('java/lang/Cloneable'))) raise('CloneNotSupportedException', dotted(this.$class.name));
+    return Object.assign(new (allocator(this.$class))(), this, { $hash: 0 });
+  },
+});
+
+const setStream = name => stream => { staticsOf('java/lang/System')[name] = stream; };
+
+implement('java/lang/System', {
+  arraycopy: copy,
+  identityHashCode: object => object === null ? 0 : identityHash(object),
+  currentTimeMillis: () => BigInt(Date.now()),
+  nanoTime: () => BigInt(Math.round(performance.now() * 1e6)),
+  setIn0: setStream('in'), setOut0: setStream('out'), setErr0: setStream('err'),
+  loadLibrary: nothing,
+});
+implement('java/lang/Runtime', {
+  availableProcessors: () => 1, maxMemory: () => MEMORY, totalMemory: () => MEMORY, freeMemory: () => MEMORY, gc: nothing,
+  addShutdownHook: nothing, removeShutdownHook: () => 1,
+});
+implement('jdk/internal/misc/VM', {
+  initialize: nothing, initializeOSEnvironment: nothing,
+  getNanoTimeAdjustment: seconds => BigInt(Date.now()) * 1_000_000n - seconds * 1_000_000_000n,
+});
+implement('jdk/internal/misc/CDS', { getCDSConfigStatus: () => 0, initializeFromArchive: nothing, getRandomSeedForDumping: () => 0n });
+implement('jdk/internal/misc/PreviewFeatures', { isPreviewEnabled: () => 0 });
+implement('java/lang/Terminator', { setup: nothing });
+
+// The JDK creates these by reflection, and relies on HotSpot to make that fast.
+implement('java/util/Arrays', {
+  'copyOf([Ljava/lang/Object;I)': (array, length) => copyOf(array, length, array.$class),
+  'copyOf([Ljava/lang/Object;ILjava/lang/Class;)': (array, length, type) => copyOf(array, length, type.$of),
+});
+
+function copyOf(array, length, type) {
+  const result = newReferences(type, length);
+  for (let i = Math.min(length, array.length) - 1; i >= 0; i--) result[i] = array[i];
+  return result;
+}
+
+implement('java/util/Objects', { 'requireNonNull(Ljava/lang/Object;)': object => object ?? raise('NullPointerException') });
+
+// Stack traces
+
+function element({ method: { owner, name }, place }) {
+  const file = owner.file.attribute('SourceFile');
+  return construct('java/lang/StackTraceElement', '(Ljava/lang/String;Ljava/lang/String;Ljava/lang/String;I)V',
+    string(dotted(owner.name)), string(name), stringOrNull(file ? owner.file.text(owner.file.u2(file)) : null), place?.line ?? -1);
+}
+
+implement('java/lang/Throwable', {
+  'fillInStackTrace(I)'() {
+    this.backtrace = new Error();
+    return this;
+  },
+});
+implement('java/lang/StackTraceElement', {
+  'of(Ljava/lang/Object;I)'(error) {
+    const throwable = named('java/lang/Throwable'), all = frames(error);
+    const makesIt = ({ method }) => ['<init>', 'fillInStackTrace'].includes(method.name) && isSubtype(method.owner, throwable);
+    while (all.length && makesIt(all[0])) all.shift();
+    return arrayWith('java/lang/StackTraceElement', all.map(element));
+  },
+});
+implement('java/lang/NullPointerException', { getExtendedNPEMessage: () => null });
+
+// Numbers. Logarithms, powers and the like are not JavaScript's, which differ between browsers: the JDK has them in Java (FdLibm).
+
+const doubles = new Float64Array(1), longs = new BigInt64Array(doubles.buffer);
+const floats = new Float32Array(doubles.buffer), ints = new Int32Array(doubles.buffer);
+const through = (from, to, at = 0) => value => {
+  from[0] = value;
+  return to[at];
+};
+const withWord = at => (value, word) => {
+  doubles[0] = value;
+  ints[at] = word;
+  return doubles[0];
+};
+
+implement('java/lang/Double', { doubleToRawLongBits: through(doubles, longs), longBitsToDouble: through(longs, doubles) });
+implement('java/lang/Float', { floatToRawIntBits: through(floats, ints), intBitsToFloat: through(ints, floats) });
+implement('java/lang/FdLibm', {
+  '__LO(D)': through(doubles, ints, 0), '__HI(D)': through(doubles, ints, 1), '__LO(DI)': withWord(0), '__HI(DI)': withWord(1),
+});
+// IEEE 754 leaves no choice in these.
+for (const name of ['java/lang/Math', 'java/lang/StrictMath']) {
+  implement(name, { sqrt: Math.sqrt, floor: Math.floor, ceil: Math.ceil, 'abs(D)': Math.abs });
+}
+implement('java/lang/Math', {
+  multiplyHigh: (a, b) => a * b >> 64n,
+  unsignedMultiplyHigh: (a, b) => BigInt.asIntN(64, BigInt.asUintN(64, a) * BigInt.asUintN(64, b) >> 64n),
+});
+implement('java/lang/Integer', { numberOfLeadingZeros: Math.clz32 });
+
+// Weak and soft references are never cleared, so nothing needs a thread that handles them.
+const reference = {
+  refersTo0(object) { return +(this.referent === object); },
+  clear0() { this.referent = null; },
+};
+implement('java/lang/ref/Reference', { ...reference, reachabilityFence: nothing });
+implement('java/lang/ref/Reference$1', { startThreads: nothing });
+implement('java/lang/ref/PhantomReference', reference);
+
+implement('java/lang/reflect/Array', {
+  getLength: array => array.$class.component ? array.length : raise('IllegalArgumentException', 'Argument is not an array'),
+  newArray: (component, length) => newArray(arrayOf(component.$of), length),
+  multiNewArray: (component, lengths) => newArray(lengths.reduce(arrayOf, component.$of), ...lengths),
+});

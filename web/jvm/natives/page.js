@@ -1,0 +1,29 @@
+// distsys.tab.Page, and what else leads out of the JVM.
+import { arrayWith, signed, unsigned } from '../arrays.js';
+import { world } from '../classes.js';
+import { string, textOf } from '../strings.js';
+import { implement, nothing } from './registry.js';
+
+export const strings = texts => arrayWith('java/lang/String', [...texts].map(string));
+
+implement('distsys/tab/Page', {
+  resource(name) {
+    const content = world.packs.read(textOf(name));
+    return content && signed(content);
+  },
+  has: name => +world.packs.has(textOf(name)),
+  list: folder => strings(world.packs.list(textOf(folder)).keys()),
+  folders: () => strings(Object.keys(world.packs.index.folders)),
+  isOfJdk: folder => +world.packs.isOfJdk(textOf(folder)),
+  overview: progress => string(world.host.overview(textOf(progress))),
+  random(bytes) { crypto.getRandomValues(bytes); },
+  send(type, fields) {
+    const content = {};
+    for (let i = 0; i < fields.length; i += 2) content[textOf(fields[i])] = textOf(fields[i + 1]);
+    world.host.send(textOf(type), content);
+  },
+  saved(path, content) { world.host.send('saved', { path: textOf(path), content: content && unsigned(content).slice() }); },
+});
+
+implement('java/io/FileDescriptor', { getHandle: () => -1n, getAppend: () => 0 });
+implement('jdk/internal/misc/Signal', { '<clinit>': nothing });

@@ -1,0 +1,206 @@
+// Java's threads on JavaScript's one. A thread runs until it blocks; nothing preempts it.
+//
+// A started thread runs as generators, so it can be suspended and resumed. Plain functions (the main thread, and whatever `staysPlain`
+// in methods.js) cannot be suspended. When they block, the other threads run on top of their stack until they can go on. The price: a
+// thread that is buried like this must wait until all above it have left plain code.
+import { call, construct, named, selector, world } from './classes.js';
+import { caught, raise } from './errors.js';
+import { string } from './strings.js';
+
+// JVMTI thread states, which Thread.getState decodes (jdk.internal.misc.VM.toThreadState).
+const RUNNABLE = 0x5, TERMINATED = 0x2, WAITING = 0x191, TIMED_WAITING = 0x1A1;
+/** How often, in milliseconds, a long computation looks at the stop button and lets timers run. */
+const GLANCE = 100;
+/** A thread that waits this long while it keeps a buried thread from running is probably waiting for that very thread. */
+const STUCK = 3_000;
+
+export let current = null;
+const ready = [], buried = [], timed = new Set(), monitors = new WeakMap();
+let nextGlance = 0, glancing = false, onStop = () => {};
+
+class Thread {
+  steps = null;       // its generator
+  suspended = false;  // not on the JavaScript stack
+  blocked = false;
+  permit = false;
+  parked = false;
+  deadline = Infinity;
+
+  constructor(object) {
+    this.object = object;
+    object.$thread = this;
+    object.eetop = 1n;  // Thread.isAlive reads this
+  }
+}
+
+export function attachMain(object) {
+  current = new Thread(object);
+}
+
+export function whenStopped(action) {
+  onStop = action;
+}
+
+export function wake(thread) {
+  if (!thread?.blocked) return;
+  thread.blocked = false;
+  timed.delete(thread);
+  if (thread.suspended) ready.push(thread);
+}
+
+/** Blocks until `wake` or the deadline, which is in the time of performance.now. */
+function* block(deadline) {
+  const thread = current, status = thread.object.holder;
+  thread.blocked = true;
+  thread.deadline = deadline;
+  if (deadline !== Infinity) timed.add(thread);
+  status.threadStatus = deadline === Infinity ? WAITING : TIMED_WAITING;
+  yield;
+  status.threadStatus = RUNNABLE;
+}
+
+function resume(thread) {
+  buried.push(current);
+  current = thread;
+  thread.suspended = false;
+  try {
+    thread.suspended = !thread.steps.next().done;
+    if (thread.suspended && !thread.blocked) ready.push(thread);
+  } finally {
+    current = buried.pop();
+  }
+}
+
+function wakeDue() {
+  const now = performance.now();
+  for (const thread of timed) if (thread.deadline <= now) wake(thread);
+}
+
+/** Gives one turn to each thread that can use it. */
+export function runReady() {
+  wakeDue();
+  for (let turns = ready.length; turns > 0 && ready.length; turns--) resume(ready.shift());
+}
+
+export const anyReady = () => ready.length > 0;
+
+/** Called often by long computations. */
+export function glance() {
+  if (glancing || performance.now() < nextGlance) return;
+  glancing = true;
+  try {
+    if (world.host.isStopped()) onStop();
+    runReady();
+  } finally {
+    glancing = false;
+    nextGlance = performance.now() + GLANCE;
+  }
+}
+
+function idle(since) {
+  if (current.deadline === Infinity && performance.now() > since + STUCK && buried.some(thread => !thread.blocked)) {
+    wake(current);
+    throw construct('distsys/tab/NeedsInstallation', '(Ljava/lang/String;)V', string('This way of waiting for another thread'));
+  }
+  world.host.pause(Math.min(GLANCE, ...[...timed].map(thread => thread.deadline - performance.now())));
+  wakeDue();
+  if (world.host.isStopped()) onStop();
+}
+
+/** Runs a blocking operation for plain code. */
+export function runToEnd(steps) {
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done) return step.value;
+    if (!current.blocked) runReady();
+    for (let idleSince = null; current.blocked;) {
+      if (ready.length) resume(ready.shift());
+      else idle(idleSince ??= performance.now());
+    }
+  }
+}
+
+function* life(object) {
+  try {
+    yield* object[selector(named('java/lang/Thread'), 'run()V', true)]();
+  } catch (thrown) {
+    call(object, 'dispatchUncaughtException(Ljava/lang/Throwable;)V', caught(thrown));
+  } finally {
+    named('java/lang/Thread').statics[selector(named('java/lang/Thread'), 'exit()V')].call(object);
+    object.holder.threadStatus = TERMINATED;
+    object.eetop = 0n;
+    notify(object, Infinity);
+  }
+}
+
+export function start(object) {
+  object.holder.threadStatus = RUNNABLE;
+  ready.push(Object.assign(new Thread(object), { steps: life(object), suspended: true }));
+}
+
+export function* park(deadline) {
+  const thread = current;
+  if (!thread.permit && !thread.object.interrupted) {
+    thread.parked = true;
+    yield* block(deadline);
+    thread.parked = false;
+  }
+  thread.permit = false;
+}
+
+export function unpark(thread) {
+  if (!thread) return;
+  thread.permit = true;
+  if (thread.parked) wake(thread);
+}
+
+function checkInterrupt(message) {
+  if (!current.object.interrupted) return;
+  current.object.interrupted = 0;
+  raise('InterruptedException', message);
+}
+
+export function* sleep(deadline) {
+  do {
+    checkInterrupt('sleep interrupted');
+    yield* block(deadline);
+  } while (performance.now() < deadline);
+}
+
+function monitorOf(object) {
+  let monitor = monitors.get(object ?? raise('NullPointerException'));
+  if (!monitor) monitors.set(object, monitor = { owner: null, depth: 0, entering: [], waiting: [] });
+  return monitor;
+}
+
+export function* enter(object, depth = 1) {
+  const monitor = monitorOf(object);
+  while (monitor.owner && monitor.owner !== current) {
+    monitor.entering.push(current);
+    yield* block(Infinity);
+  }
+  monitor.owner = current;
+  monitor.depth += depth;
+}
+
+export function exit(object, depth = 1) {
+  const monitor = monitorOf(object);
+  if ((monitor.depth -= depth) > 0) return;
+  monitor.owner = null;
+  monitor.entering.splice(0).forEach(wake);
+}
+
+/** Object.wait. The caller need not own the monitor, since only learners' classes take monitors at all. */
+export function* wait(object, deadline) {
+  checkInterrupt();
+  const monitor = monitorOf(object), thread = current, depth = monitor.owner === thread ? monitor.depth : 0;
+  monitor.waiting.push(thread);
+  if (depth) exit(object, depth);
+  yield* block(deadline);
+  monitor.waiting = monitor.waiting.filter(other => other !== thread);
+  if (depth) yield* enter(object, depth);
+  checkInterrupt();
+}
+
+export function notify(object, count) {
+  monitors.get(object)?.waiting.splice(0, count).forEach(wake);
+}

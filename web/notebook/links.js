@@ -1,0 +1,51 @@
+// Links into and out of the notebook.
+
+const SITE = new URL('../', import.meta.url);
+
+/** A page of the site links to `?path=…&run=ID`: this runs the cells up to that one, and shows it. */
+async function runUpTo(panel, id, actions) {
+  await Promise.all([panel.context.ready, panel.sessionContext.ready]);
+  const notebook = panel.content, index = notebook.widgets.findIndex(cell => cell.model.id === id);
+  if (index < 0) return;
+  const target = notebook.widgets[index], show = () => notebook.scrollToCell(target, 'start');
+  notebook.activeCellIndex = index;  // tools/labextension opens the folds above it
+  show();
+  const cells = notebook.widgets.slice(0, index + 1).filter(cell => cell.model.type === 'code');
+  // A cell that fails would cancel all that were sent with it, and some are meant to fail, or need an installation.
+  for (const cell of cells) {
+    const succeeded = await actions.runCells(notebook, [cell], panel.sessionContext).catch(() => false);
+    if (!succeeded && !cell.model.getMetadata('tags')?.some(tag => tag === 'live' || tag === 'raises-exception')) {
+      notebook.activeCellIndex = notebook.widgets.indexOf(cell);
+      return notebook.scrollToCell(cell, 'start');
+    }
+  }
+  if (notebook.activeCell === target) show();
+}
+
+/** The manual is not in the file browser, so a link that leaves the lessons leads to the site's page (place_of in site_pages.py). */
+function openOutside(event) {
+  const link = event.target.closest?.('a[data-commandlinker-args]');
+  const { path, id } = link ? JSON.parse(link.dataset.commandlinkerArgs) : {};
+  if (!path?.startsWith('../')) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  const page = path.slice(3).replace(/README\.md$/, 'index.md').replace(/\.(md|ipynb)$/, '');
+  open(new URL(`${page}.html${id ?? ''}`, SITE), '_blank');
+}
+
+/** `notebook` is the module @jupyterlab/notebook. */
+export const linksPlugin = ({ INotebookTracker, NotebookActions }) => ({
+  id: 'distsys-tab:links', autoStart: true, requires: [INotebookTracker],
+  activate(app, tracker) {
+    addEventListener('click', openOutside, { capture: true });
+    const address = new URL(location), id = address.searchParams.get('run');
+    if (!id) return;
+    address.searchParams.delete('run');  // a reload must not run anything
+    history.replaceState(history.state, '', address);
+    const once = (_, panel) => {
+      tracker.widgetAdded.disconnect(once);
+      runUpTo(panel, id, NotebookActions);
+    };
+    tracker.widgetAdded.connect(once);
+  },
+});

@@ -1,0 +1,82 @@
+// One kernel, as the page sees it: a worker, and a queue of requests to it.
+import { keep } from '../assets/offline.js';
+
+/** distsys.tab.files.Drive.DESK */
+export const DESK = '/desk';
+/** Loops in cells and in the engines notice the stop button at once. A loop elsewhere never does, so its worker is ended. */
+const STOP_PATIENCE = 5_000;
+const ENDED = 'The cell did not stop, so the kernel was restarted. Run the cells above it again.';
+
+export class Session {
+  queue = Promise.resolve();
+  listener = null;
+  stop = null;
+
+  /** `path` is that of the notebook in the file browser. */
+  constructor(path) {
+    this.path = path;
+    this.start();
+  }
+
+  start() {
+    /** The time of the last change of each file that the kernel has been given. */
+    this.known = new Map();
+    this.worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' });
+    this.worker.onmessage = ({ data: { type, content } }) => type === 'used' ? keep(content) : this.listener?.(type, content);
+    this.worker.onerror = event => this.fail(`The kernel could not be loaded (${event.message ?? 'are you offline?'}). Reload this page.`);
+    const notebook = `${DESK}/${this.path}`, environment = { DISTSYS_DESK: DESK, JPY_SESSION_NAME: notebook, ...globalThis.courseEnvironment };
+    this.failure = null;
+    this.ready = this.ask('start', { folder: notebook.slice(0, notebook.lastIndexOf('/')), environment },
+      (type, content) => { if (type === 'error') this.failure = content.text; });
+  }
+
+  fail(text) {
+    this.listener?.('error', { text });
+    this.listener?.('done');
+  }
+
+  /** Resolves when the request has been answered completely. `hear(type, content)` gets each part of the answer. */
+  ask(type, content, hear) {
+    return this.queue = this.queue.then(() => new Promise(resolve => {
+      this.listener = (kind, part) => kind === 'done' ? resolve(this.listener = null) : hear(kind, part);
+      if (this.failure) this.fail(this.failure);
+      else this.worker.postMessage({ type, content });
+    }));
+  }
+
+  /** `files` are pairs of a path and its bytes, or null for a file that is gone. */
+  async execute(source, files, hear) {
+    const stop = this.stop = URL.createObjectURL(new Blob(['go on']));
+    await this.ask('execute', { source, files, stop }, hear);
+    URL.revokeObjectURL(stop);
+    if (this.stop === stop) this.stop = null;
+  }
+
+  async interrupt() {
+    const { stop } = this;
+    if (!stop) return;
+    URL.revokeObjectURL(stop);
+    await this.ready;
+    setTimeout(() => {
+      if (this.stop !== stop) return;
+      this.worker.terminate();
+      this.fail(ENDED);
+      this.start();
+    }, STOP_PATIENCE);
+  }
+
+  close() {
+    this.stop = null;
+    this.worker.terminate();
+  }
+}
+
+/** The kernel takes longer to start than the notebook, so it starts as soon as the page loads this file. */
+const wanted = location.pathname.includes('/notebooks/') && new URLSearchParams(location.search).get('path');
+let early = wanted ? new Session(wanted) : null;
+
+export function openSession(folder) {
+  const session = early ?? new Session(wanted || `${folder}/Untitled.ipynb`);
+  early = null;
+  return session;
+}

@@ -1,0 +1,91 @@
+// The worker in which the JVM runs. It answers each request from session.js with any number of messages, and then with "done".
+import { startKernel } from './jvm/machine.js';
+import { overview } from './progress.js';
+import settings from './settings.js';
+
+const PACKS = new URL('packs/', import.meta.url);
+const UNREACHABLE = 'A part of the course could not be downloaded. If you are offline, connect; then reload this page.';
+
+let kernel, stopAddress = null, unreachable = false;
+const fetched = new Map();
+
+/** A class is needed in the middle of running Java code, which cannot wait for a promise. Workers may still use synchronous requests. */
+function request(address) {
+  try {
+    const http = new XMLHttpRequest();
+    http.open('GET', address, false);
+    http.responseType = 'arraybuffer';
+    http.send();
+    return http.status === 200 ? new Uint8Array(http.response) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** WebAssembly hands out shared memory even where the page may not share it, and only with shared memory can a worker sleep. */
+function sleeper() {
+  try {
+    const cell = new Int32Array(new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true }).buffer);
+    Atomics.wait(cell, 0, 0, 0);
+    return milliseconds => Atomics.wait(cell, 0, 0, milliseconds);
+  } catch {
+    return () => {};  // the scheduler then keeps looking at the clock
+  }
+}
+
+const host = {
+  download(name) {
+    const address = new URL(name, PACKS).href, bytes = fetched.get(name) ?? request(address);
+    fetched.delete(name);
+    unreachable ||= !bytes;
+    if (!bytes) throw new Error(UNREACHABLE);
+    postMessage({ type: 'used', content: [address] });
+    return bytes;
+  },
+  send: (type, content) => postMessage({ type, content: type === 'error' && unreachable ? { text: UNREACHABLE } : content }),
+  // A busy worker receives no messages, and sharing memory with it needs HTTP headers that static hosts do not send. So the page
+  // gives each request a blob URL, and revokes it to say "stop".
+  isStopped() {
+    if (!stopAddress || request(stopAddress)) return false;
+    stopAddress = null;
+    return true;
+  },
+  pause: sleeper(),
+  overview: progress => JSON.stringify(overview(JSON.parse(progress), settings.lessons)),
+};
+
+/** In parallel, and without waiting for the JVM to ask. */
+async function prefetch(names) {
+  await Promise.all(names.map(async name => {
+    const response = await fetch(new URL(name, PACKS)).catch(() => null);
+    if (response?.ok) fetched.set(name, new Uint8Array(await response.arrayBuffer()));
+  }));
+}
+
+const REQUESTS = {
+  async start(place) {
+    const [first, second] = settings.packs;
+    await prefetch(['index.bin', first]);
+    // The second pack is downloaded while the kernel starts.
+    postMessage({ type: 'used', content: [`packs/${second}`, ...settings.scripts].map(name => new URL(name, import.meta.url).href) });
+    kernel = startKernel(host, place);
+  },
+  execute({ source, files, stop }) {
+    stopAddress = stop;
+    for (const [path, content] of files) kernel.receive(path, content);
+    kernel.execute(source);
+    stopAddress = null;
+  },
+  complete: ({ source, cursor }) => kernel.complete(source, cursor),
+  inspect: ({ source, cursor, whole }) => kernel.inspect(source, cursor, whole),
+};
+
+onmessage = async ({ data: { type, content } }) => {
+  try {
+    await REQUESTS[type](content);
+  } catch (problem) {
+    console.error(problem);
+    host.send('error', { text: `The kernel in this tab failed; restart it, and please report this:\n${problem.message}` });
+  }
+  postMessage({ type: 'done' });
+};

@@ -1,0 +1,117 @@
+package distsys.tab;
+
+import distsys.kernel.Evaluation;
+import distsys.tab.files.Drive;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.IllegalClassFormatException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.dflib.jjava.jupyter.kernel.ReplacementOptions;
+import org.dflib.jjava.jupyter.kernel.display.DisplayData;
+import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
+import org.dflib.jjava.kernel.JavaKernel;
+import org.dflib.jjava.kernel.magics.TimeMagic;
+
+/** The installed kernel, JJava with the course's extension, without its sockets. {@code web/jvm/machine.js} calls these methods. */
+final class Kernel {
+
+    private static final List<String> FORMS = List.of("text/plain", "text/html", "text/markdown", "text/latex", "image/svg+xml");
+
+    private static JavaKernel kernel;
+    private static ClassFileTransformer instrumenter;
+
+    private Kernel() {}
+
+    /** Does what JJava's main method and the library's agent do. The packs hold the kernel's classes as the agent rewrites them. */
+    static void start() throws ReflectiveOperationException {
+        System.setOut(stream("stdout"));
+        System.setErr(stream("stderr"));
+        Thread.currentThread().setContextClassLoader(Loader.INSTANCE);
+        Field open = Class.forName("distsys.kernel.KernelHooks").getDeclaredField("open");
+        open.setAccessible(true);
+        open.set(null, true);
+        instrumenter = transformer("Instrumenter");
+        var time = new TimeMagic();
+        kernel = JavaKernel.builder().name("JJava").version("tab").extensionsEnabled(true)
+                .compilerOpts(List.of("-g", "-proc:none")).lineMagic("time", time).cellMagic("time", time).build();
+        kernel.onStartup();
+        Evaluation.await();
+    }
+
+    static ClassFileTransformer transformer(String name) throws ReflectiveOperationException {
+        Constructor<?> constructor = Class.forName("distsys.kernel." + name).getDeclaredConstructor();
+        constructor.setAccessible(true);
+        return (ClassFileTransformer) constructor.newInstance();
+    }
+
+    /** A class that a class loader is defining; null if it stays as it is. */
+    static byte[] transform(String name, byte[] file) throws IllegalClassFormatException {
+        return instrumenter.transform(null, name, null, null, file);
+    }
+
+    static void execute(String source) {
+        NeedsInstallation.latest = null;
+        try {
+            DisplayData result = kernel.evalBuilder(source).resolveMagics().renderResults().eval();
+            if (result != null) send("result", result);
+        } catch (RuntimeException | Error e) {
+            List<String> lines = NeedsInstallation.latest == null ? Evaluation.format(kernel, e)
+                    : List.of(NeedsInstallation.latest.getMessage());
+            Page.send("error", "text", String.join("\n", lines));
+        }
+    }
+
+    static void interrupt() {
+        if (kernel != null) kernel.interrupt();
+    }
+
+    /** @param cursor in UTF-16 units */
+    static void complete(String source, int cursor) {
+        ReplacementOptions options = kernel.complete(source, cursor);
+        if (options == null) return;
+        Page.send("completions", "matches", String.join("\n", options.getReplacements()),
+                "start", Integer.toString(options.getSourceStart()), "end", Integer.toString(options.getSourceEnd()));
+    }
+
+    /** Shift-Tab. @param cursor in Unicode code points */
+    static void inspect(String source, int cursor, boolean whole) throws ReflectiveOperationException {
+        Method described = Class.forName("distsys.kernel.Requests").getDeclaredMethod("described", String.class, int.class, boolean.class);
+        described.setAccessible(true);
+        if (described.invoke(null, source, cursor, whole) instanceof DisplayData found) send("help", found);
+    }
+
+    /** A file from the notebook's file browser; null if it is no longer there. */
+    static void receive(String path, byte[] content) {
+        Drive.INSTANCE.receive(path, content);
+    }
+
+    @Replaces({"org/dflib/jjava/jupyter/kernel/DisplayStream.display",
+        "org/dflib/jjava/jupyter/kernel/DisplayStream.updateDisplay(Lorg/"})
+    static void display(Object stream, DisplayData data) {
+        Evaluation.beforePicture();
+        send("display", data);
+    }
+
+    private static void send(String type, DisplayData data) {
+        var fields = new ArrayList<String>();
+        for (String form : FORMS) {
+            if (data.getData(MIMEType.parse(form)) instanceof String text) fields.addAll(List.of(form, text));
+        }
+        Page.send(type, fields.toArray(String[]::new));
+    }
+
+    private static PrintStream stream(String name) {
+        return new PrintStream(new ByteArrayOutputStream() {
+            @Override public void flush() {
+                if (size() > 0) Page.send("stream", "name", name, "text", toString(StandardCharsets.UTF_8));
+                reset();
+            }
+        }, true, StandardCharsets.UTF_8);
+    }
+}

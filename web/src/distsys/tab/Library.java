@@ -1,0 +1,90 @@
+package distsys.tab;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.dflib.jjava.jupyter.kernel.display.DisplayData;
+import org.dflib.jjava.jupyter.kernel.display.RenderContext;
+import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
+
+/** Every difference between the library in the tab and the installed one, including the libraries that it uses. */
+final class Library {
+
+    private Library() {}
+
+    /** A tab always shows a picture's HTML, so the forms for viewers that do not are left out. */
+    @Replaces("org/dflib/jjava/jupyter/kernel/display/RenderContext.renderIfRequested(Lorg/dflib/jjava/jupyter/kernel/display/mime/MIMEType;"
+            + "Ljava/util/function/BiConsumer;)")
+    static boolean render(RenderContext context, MIMEType type, BiConsumer<MIMEType, DisplayData> renderer) {
+        MIMEType requested = context.resolveRequestedType(type);
+        DisplayData out = context.getOutputContainer();
+        boolean redundant = type.getGroup().equals("image") && (type.getSubtype().equals("png") || out.hasDataForType(MIMEType.TEXT_HTML));
+        if (requested == null || redundant) return false;
+        renderer.accept(requested, out);
+        return true;
+    }
+
+    /** The self-test looks at the form of a diagram that a tab shows. */
+    @Replaces("distsys/SelfTest.draws")
+    static boolean draws(distsys.Run<?> run) {
+        return run.spaceTime().svg().contains("<circle");
+    }
+
+    /** The library asks {@code ./course}, which is written in Python. */
+    @Replaces("distsys/CourseProgress.asked")
+    static String asked(String verb, Path desk) throws IOException {
+        if (!verb.equals("progress")) throw new NeedsInstallation(verb + "()");
+        Path file = desk.resolve("progress.json");
+        // Jackson names the place where the file is damaged, in the exception that the library expects.
+        return Page.overview(Files.exists(file) ? new ObjectMapper().readTree(Files.readAllBytes(file)).toString() : "{}");
+    }
+
+    @Replaces({"distsys/AsProcesses.run", "distsys/Cluster.liveInProcesses"})
+    static Object processes() {
+        throw new NeedsInstallation("Running nodes as processes");
+    }
+
+    /** Lessons go on without a real system that is missing, and say why. */
+    @Replaces({"distsys/wild/Wild.begun", "distsys/wild/Store.worthWhile", "distsys/wild/Store.unpacked", "distsys/wild/Store.jar",
+        "distsys/wild/Store.jars", "distsys/wild/Store.fetched", "distsys/wild/Store.shelf", "distsys/wild/Store.compiled"})
+    static Object realSystem() throws Exception {
+        Constructor<?> missing = Class.forName("distsys.wild.Missing").getDeclaredConstructor(String.class);
+        missing.setAccessible(true);
+        throw (Exception) missing.newInstance("it " + NeedsInstallation.ADVICE);
+    }
+
+    /** The fault that this repairs cannot occur: the JVM in the tab does not load a superclass when it defines a class. */
+    @Replaces("distsys/kernel/Redefinition.repair")
+    static void skip() {
+        // see above
+    }
+
+    /** Tablesaw would search the class path for readers and writers of files. */
+    @Replaces("tech/tablesaw/api/Table.autoRegisterReadersAndWriters")
+    static void registerCsv() throws ClassNotFoundException {
+        Class.forName("tech.tablesaw.io.csv.CsvReader");
+        Class.forName("tech.tablesaw.io.csv.CsvWriter");
+    }
+
+    /** How the library finds its exercises. */
+    @Replaces("org/junit/platform/commons/support/ReflectionSupport.findAllClassesInPackage")
+    static List<Class<?>> classesIn(String name, Predicate<Class<?>> wanted, Predicate<String> named) throws ClassNotFoundException {
+        var found = new ArrayList<Class<?>>();
+        for (String folder : Page.folders()) {
+            if (!(folder + "/").startsWith(name.replace('.', '/') + "/")) continue;
+            for (String file : Page.list(folder)) {
+                String className = (folder + "/" + file).replace('/', '.').replace(".class", "");
+                if (!file.endsWith(".class") || !named.test(className)) continue;
+                Class<?> type = Class.forName(className, false, Loader.INSTANCE);
+                if (wanted.test(type)) found.add(type);
+            }
+        }
+        return found;
+    }
+}

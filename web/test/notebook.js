@@ -1,0 +1,40 @@
+// Compares what a notebook's cells show in the tab with what they show in the committed notebook.
+import { readFileSync } from 'node:fs';
+
+const joined = text => Array.isArray(text) ? text.join('') : text;
+
+/** The code cells, each with its number among all cells. */
+export function codeCells(file) {
+  return JSON.parse(readFileSync(file, 'utf8')).cells
+    .map((cell, number) => ({ ...cell, number, source: joined(cell.source), isLive: cell.metadata.tags?.includes('live') ?? false }))
+    .filter(cell => cell.cell_type === 'code');
+}
+
+/** A message of the kernel in the tab as an output of a notebook; nothing for other messages. */
+export function asOutput(type, content) {
+  if (type === 'stream') return { output_type: 'stream', ...content };
+  if (type === 'error') return { output_type: 'error', traceback: [content.text] };
+  return type === 'result' || type === 'display' ? { data: content } : null;
+}
+
+/** What a reader sees, as one text: all that is printed, and the text and HTML of each result. The tab makes no PNG. */
+export function shown(outputs) {
+  let text = '', stream = null;
+  for (const output of outputs) {
+    if (output.output_type === 'stream') text += (output.name === stream ? '' : `\n[${output.name}]\n`) + joined(output.text);
+    else if (output.output_type === 'error') text += `\n[error]\n${output.traceback.join('\n')}`;
+    else text += ['text/plain', 'text/html'].map(form => `\n[${form}]\n${joined(output.data[form] ?? '')}`).join('');
+    stream = output.name ?? null;
+  }
+  return text;
+}
+
+/** Null if the outputs are the same; otherwise both, around the first difference. */
+export function difference(expected, actual) {
+  const [wanted, got] = [expected, actual].map(shown);
+  if (wanted === got) return null;
+  let at = 0;
+  while (wanted[at] === got[at]) at++;
+  const part = text => JSON.stringify(text.slice(Math.max(0, at - 60), at + 300));
+  return `expected ${part(wanted)}\n     got ${part(got)}`;
+}

@@ -1,0 +1,33 @@
+// Writes web/together.txt from the files that lessons have read.
+import { writeFileSync } from 'node:fs';
+
+const HEAD = `# Which files are packed together, so that a lesson downloads little that it does not use. Names without a dot are classes.
+# Written by "./course test tab --rewrite". If it is out of date, more is downloaded, but nothing breaks.`;
+const WIDTH = 140;
+/** A file that this many lessons read is downloaded for all that read any such file. */
+const MANY = 8;
+
+function lines(names) {
+  const all = [];
+  for (const name of names.sort()) {
+    const cut = name.lastIndexOf('/') + 1, folder = `/${name.slice(0, cut)} `, word = name.slice(cut).replace(/\.class$/, '');
+    if (!name.includes('.', cut)) continue;
+    if (all.at(-1)?.startsWith(folder) && all.at(-1).length + word.length < WIDTH) all.push(`${all.pop()} ${word}`);
+    else all.push(folder + word);
+  }
+  return all;
+}
+
+/** `reads` has one list for each lesson, the first lesson first: [name, the number of code cells that had begun when it was read]. */
+export function writeTogether(file, reads, firstPicture) {
+  const counts = new Map(), groups = new Map();
+  for (const [name] of reads.flat()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const take = (title, names) => groups.set(title, names.filter(name => counts.delete(name)));
+  const ofFirst = test => reads[0].filter(([, cell]) => test(cell)).map(([name]) => name);
+  take('starting the kernel', ofFirst(cell => cell === 0));
+  take('up to the first picture', ofFirst(cell => cell <= firstPicture));
+  take('the rest of the first lesson', ofFirst(() => true));
+  take('many lessons', [...counts].filter(([, count]) => count >= MANY).map(([name]) => name));
+  take('other parts of the JDK and of libraries that lessons use', [...counts.keys()].filter(name => !name.startsWith('distsys/')));
+  writeFileSync(file, `${[HEAD, ...[...groups].flatMap(([title, names]) => [`\n[${title}]`, ...lines(names)])].join('\n')}\n`);
+}
