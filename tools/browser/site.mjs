@@ -1,20 +1,12 @@
 // Reads the site that ./course site writes, served below a path as GitHub Pages serves it. Prints one line "ok NAME" or
 // "not ok NAME: why" a check. With COURSE_EVERY_LESSON=1, the checks of whole pages visit all lessons instead of a sample.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
-
-const served = join(process.env.COURSE_ROOT, 'target', 'browser-site');
-execFileSync(join(process.env.COURSE_ROOT, 'course'), ['site', join(served, 'copy')], { stdio: ['ignore', 'ignore', 'inherit'] });
-const server = spawn(process.env.COURSE_PYTHON, ['-u', '-m', 'http.server', '0', '--bind', '127.0.0.1', '--directory', served],
-  { stdio: ['ignore', 'pipe', 'ignore'] });
-process.on('exit', () => server.kill());
-const site = `http://127.0.0.1:${/port (\d+)/.exec((await once(server.stdout, 'data'))[0])[1]}/copy/`;
+import { folder, site } from './served.mjs';
 
 const FIRST = 'notebooks/0-start-here/00-start-here.html';
-const lessons = readdirSync(join(served, 'copy'), { recursive: true })
+const lessons = readdirSync(folder, { recursive: true })
   .filter((file) => (process.env.COURSE_EVERY_LESSON ? /^notebooks\/.+\/\d/ : /^notebooks\/.+\/(00|40|45b)-/).test(file)).sort();
 
 mkdirSync(screens, { recursive: true });

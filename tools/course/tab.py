@@ -24,10 +24,16 @@ PAKO = "org.webjars.npm:pako:2.1.0"
 PAKO_FILE = "META-INF/resources/webjars/pako/2.1.0/dist/pako.esm.mjs"
 PAKO_SHA256 = "8a7c072b6e15441bb736059ffaf212b1bb42e90cefc0532807cd1651bbbbbfea"
 JAVAC_OPTIONS = ("-proc:none", "-XDstringConcat=inline")
-# JupyterLite's service worker would take the place of ours, and serves only kernels that read files through it.
+# The lessons use none of these, and each makes the notebook start later.
+UNUSED = [*(f"@jupyterlab/{name}-extension" for name in (
+    "audio", "celltags", "console", "csvviewer", "inspector", "logconsole", "mathjax", "mermaid", "metadataform", "pdf", "terminal",
+    "vega5", "video")), "@jupyter-notebook/console-extension", "@jupyterlite/repl-extension"]
+# The first would take the place of our service worker; the others show icons and dates that a static site does not have.
+UNFIT = ["@jupyterlite/application-extension:service-worker-manager",
+         *(f"@jupyter-notebook/notebook-extension:{name}" for name in ("tab-icon", "checkpoints"))]
 LITE = {"appName": "Distributed Systems, Live", "appUrl": "./tree", "defaultKernelName": kernel.NAME, "exposeAppInBrowser": True,
         "faviconUrl": "../assets/site.svg", "contentsAllJsonFile": "all.json",
-        "disabledExtensions": ["@jupyterlite/application-extension:service-worker-manager"],
+        "disabledExtensions": UNUSED + UNFIT,
         "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5}}}
 NO_TIME = "2025-01-01T00:00:00Z"  # equal courses make equal sites
 

@@ -54,7 +54,7 @@ const kernel = (key, ...args) => reporting(() => callStatic(KERNEL, key, ...args
 /**
  * Starts the JVM and the kernel, and returns what can be asked of it. All of it is synchronous, and answers go to `host.send`.
  *
- * - `host.download(name)`: the bytes of a file in the folder of the packs
+ * - `host.download(name)`: the inflated bytes of a file in the folder of the packs
  * - `host.send(type, content)`: stream, display, result, error, completions, help or saved
  * - `host.isStopped()`: whether the stop button was pressed since the last call
  * - `host.overview(progress)`: see distsys.tab.Page.overview
@@ -79,6 +79,7 @@ export function startKernel(host, { folder, environment, files = {} }) {
   kernel('start()V');
   return {
     receive,
+    warmUp: () => kernel('warmUp()V'),
     execute(source) {
       kernel(`execute(${STRING})V`, string(source));
       for (let turn = 0; turn < LAST_TURNS && anyReady(); turn++) reporting(runReady);

@@ -1,8 +1,8 @@
 // The class files and resources, downloaded in packs when they are first needed. distsys.tab.pack.PackFile describes the format.
-import { ENTRY_SIZES, UTF8, packageOf, places, u2 } from './classfile.js';
-import { inflate } from './pako.js';
+import { ENTRY_SIZES, UTF8, packageOf, places } from './classfile.js';
 
 const POOL = 10;  // where the constant pool of a class file begins
+const FIRST_REFERRING = 7, LAST_REFERRING = 12;  // the tags of entries that consist of indexes of others
 const utf8 = new TextDecoder();
 
 class Reader {
@@ -22,65 +22,71 @@ class Reader {
   take(length = this.number()) { return this.bytes.subarray(this.at, this.at += length); }
 }
 
+/** Where constant pools are put together. */
+let scratch = new Uint8Array(1 << 18);
+
 class Pack {
   starts = [];
   lengths = [];
   files = new Map();
 
   constructor(bytes) {
-    const whole = new Reader(bytes), [texts, table, bodies] = [0, 1, 2].map(() => new Reader(whole.take()));
+    const whole = new Reader(bytes), [texts, table, ...parts] = [0, 1, 2, 3, 4].map(() => new Reader(whole.take()));
     this.texts = texts.bytes;
     for (; texts.more; texts.at += this.lengths.at(-1)) {
       this.lengths.push(texts.number());
       this.starts.push(texts.at);
     }
-    while (table.more) this.files.set(utf8.decode(table.take()), { textsBefore: table.number(), body: bodies.take(table.number()) });
+    while (table.more) this.files.set(utf8.decode(table.take()), [table.number(), ...parts.map(part => part.take(table.number()))]);
   }
 
   read(name) {
-    const { textsBefore, body } = this.files.get(name);
-    return name.endsWith('.class') ? this.classFile(body, textsBefore) : body;
-  }
-
-  classFile(body, nextText) {
-    const from = new Reader(body), { texts } = this;
-    let out = new Uint8Array(4 * body.length), at = 0;
-    const write = (source, start, length) => {
-      if (at + length > out.length) out = grown(out, at + length);
-      for (let i = 0; i < length; i++) out[at++] = source[start + i];
-    };
-    const pass = length => write(body, (from.at += length) - length, length);
-    pass(POOL);
-    for (let entry = 1, count = u2(body, POOL - 2); entry < count;) {
-      const tag = body[from.at];
-      pass(1 + ENTRY_SIZES[tag]);
-      entry += places(tag);
-      if (tag !== UTF8) continue;
-      const number = from.number(), text = number ? number - 1 : nextText++, length = this.lengths[text];
-      write([length >> 8, length], 0, 2);
-      write(texts, this.starts[text], length);
-    }
-    const file = new Uint8Array(at + body.length - from.at);
-    file.set(out.subarray(0, at));
-    file.set(body.subarray(from.at), at);
+    const [textsBefore, pool, uses, rest] = this.files.get(name);
+    if (!name.endsWith('.class')) return rest;
+    const length = this.unfold(new Reader(pool), new Reader(uses), textsBefore), file = new Uint8Array(length + rest.length);
+    file.set(scratch.subarray(0, length));
+    file.set(rest, length);
     return file;
   }
-}
 
-function grown(bytes, least) {
-  const larger = new Uint8Array(2 * least);
-  larger.set(bytes);
-  return larger;
+  /** Writes a class file up to the end of its constant pool into `scratch`, and returns the length. */
+  unfold(pool, uses, nextText) {
+    const { texts } = this, most = 4 * pool.bytes.length + texts.length;
+    const out = most > scratch.length ? scratch = new Uint8Array(most) : scratch;
+    let at = POOL;
+    out.set(pool.take(POOL));
+    for (let entry = 1; pool.more;) {
+      const tag = out[at++] = pool.bytes[pool.at++];
+      if (tag === UTF8) {
+        const text = (uses.number() || ++nextText) - 1, length = this.lengths[text];
+        out[at++] = length >> 8;
+        out[at++] = length;
+        for (let i = this.starts[text], end = i + length; i < end; i++) out[at++] = texts[i];
+      } else if (tag >= FIRST_REFERRING && tag <= LAST_REFERRING) {
+        for (let i = 0; i < ENTRY_SIZES[tag]; i += 2) {
+          const number = pool.number(), index = number < 3 ? entry - number : number - 3;
+          out[at++] = index >> 8;
+          out[at++] = index;
+        }
+      } else {
+        for (let i = 0; i < ENTRY_SIZES[tag]; i++) out[at++] = pool.bytes[pool.at++];
+      }
+      entry += places(tag);
+    }
+    return at;
+  }
 }
 
 export class Packs {
   opened = new Map();
   folders = new Map();
+  /** The names that have been read, in order: web/together.txt is made from them. */
+  used = new Set();
 
-  /** `download(name)` returns the bytes of a file in the folder of the packs. It must not return before it has them. */
+  /** `download(name)` returns the inflated bytes of a file in the folder of the packs. It must not return before it has them. */
   constructor(download) {
     this.download = download;
-    this.index = JSON.parse(utf8.decode(inflate(download('index.bin'))));
+    this.index = JSON.parse(utf8.decode(download('index.bin')));
     this.replacements = this.index.replacements;
     this.jdk = new Set(this.index.jdk);
   }
@@ -104,7 +110,8 @@ export class Packs {
   read(name) {
     const number = this.packOf(name);
     if (number === undefined) return null;
-    if (!this.opened.has(number)) this.opened.set(number, new Pack(inflate(this.download(this.index.packs[number]))));
+    this.used.add(name);
+    if (!this.opened.has(number)) this.opened.set(number, new Pack(this.download(this.index.packs[number])));
     return this.opened.get(number).read(name);
   }
 }

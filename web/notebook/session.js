@@ -12,9 +12,10 @@ export class Session {
   listener = null;
   stop = null;
 
-  /** `path` is that of the notebook in the file browser. */
-  constructor(path) {
+  /** `path` is that of the notebook in the file browser. `environment` adds to the kernel's environment variables. */
+  constructor(path, environment = {}) {
     this.path = path;
+    this.environment = environment;
     this.start();
   }
 
@@ -24,7 +25,7 @@ export class Session {
     this.worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' });
     this.worker.onmessage = ({ data: { type, content } }) => type === 'used' ? keep(content) : this.listener?.(type, content);
     this.worker.onerror = event => this.fail(`The kernel could not be loaded (${event.message ?? 'are you offline?'}). Reload this page.`);
-    const notebook = `${DESK}/${this.path}`, environment = { DISTSYS_DESK: DESK, JPY_SESSION_NAME: notebook, ...globalThis.courseEnvironment };
+    const notebook = `${DESK}/${this.path}`, environment = { DISTSYS_DESK: DESK, JPY_SESSION_NAME: notebook, ...this.environment };
     this.failure = null;
     this.ready = this.ask('start', { folder: notebook.slice(0, notebook.lastIndexOf('/')), environment },
       (type, content) => { if (type === 'error') this.failure = content.text; });

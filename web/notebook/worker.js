@@ -1,5 +1,6 @@
 // The worker in which the JVM runs. It answers each request from session.js with any number of messages, and then with "done".
 import { startKernel } from './jvm/machine.js';
+import { inflate } from './jvm/pako.js';
 import { overview } from './progress.js';
 import settings from './settings.js';
 
@@ -35,12 +36,11 @@ function sleeper() {
 
 const host = {
   download(name) {
-    const address = new URL(name, PACKS).href, bytes = fetched.get(name) ?? request(address);
-    fetched.delete(name);
+    const address = new URL(name, PACKS).href, known = fetched.get(name), bytes = known ?? request(address);
     unreachable ||= !bytes;
     if (!bytes) throw new Error(UNREACHABLE);
     postMessage({ type: 'used', content: [address] });
-    return bytes;
+    return known ?? inflate(bytes);
   },
   send: (type, content) => postMessage({ type, content: type === 'error' && unreachable ? { text: UNREACHABLE } : content }),
   // A busy worker receives no messages, and sharing memory with it needs HTTP headers that static hosts do not send. So the page
@@ -54,21 +54,25 @@ const host = {
   overview: progress => JSON.stringify(overview(JSON.parse(progress), settings.lessons)),
 };
 
-/** In parallel, and without waiting for the JVM to ask. */
-async function prefetch(names) {
-  await Promise.all(names.map(async name => {
-    const response = await fetch(new URL(name, PACKS)).catch(() => null);
-    if (response?.ok) fetched.set(name, new Uint8Array(await response.arrayBuffer()));
-  }));
+/** Before the JVM asks, the browser can do the inflating, which is several times as fast. If this fails, `download` tries again. */
+async function prefetch(name) {
+  try {
+    const { body } = await fetch(new URL(name, PACKS));
+    fetched.set(name, new Uint8Array(await new Response(body.pipeThrough(new DecompressionStream('deflate'))).arrayBuffer()));
+  } catch {
+    // see above
+  }
 }
 
 const REQUESTS = {
   async start(place) {
-    const [first, second] = settings.packs;
-    await prefetch(['index.bin', first]);
-    // The second pack is downloaded while the kernel starts.
-    postMessage({ type: 'used', content: [`packs/${second}`, ...settings.scripts].map(name => new URL(name, import.meta.url).href) });
+    const [first, second, third] = settings.packs;
+    await Promise.all(['index.bin', first].map(prefetch));
+    const forFirstCell = prefetch(second);  // it arrives while the kernel starts
     kernel = startKernel(host, place);
+    await forFirstCell;
+    kernel.warmUp();
+    postMessage({ type: 'used', content: [`packs/${third}`, ...settings.scripts].map(name => new URL(name, import.meta.url).href) });
   },
   execute({ source, files, stop }) {
     stopAddress = stop;

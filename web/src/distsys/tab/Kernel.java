@@ -44,6 +44,11 @@ final class Kernel {
         Evaluation.await();
     }
 
+    /** Does what the first cell would wait for longest, while the notebook is still loading. It leaves nothing that a cell could see. */
+    static void warmUp() {
+        kernel.getJShell().eval("if (ms(1).isZero()) throw new Error();");
+    }
+
     static ClassFileTransformer transformer(String name) throws ReflectiveOperationException {
         Constructor<?> constructor = Class.forName("distsys.kernel." + name).getDeclaredConstructor();
         constructor.setAccessible(true);

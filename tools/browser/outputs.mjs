@@ -10,11 +10,11 @@ export function codeCells(file) {
     .filter(cell => cell.cell_type === 'code');
 }
 
-/** A message of the kernel in the tab as an output of a notebook; nothing for other messages. */
+/** A message of the kernel in the tab as an output of a notebook. */
 export function asOutput(type, content) {
   if (type === 'stream') return { output_type: 'stream', ...content };
   if (type === 'error') return { output_type: 'error', traceback: [content.text] };
-  return type === 'result' || type === 'display' ? { data: content } : null;
+  return { data: content };
 }
 
 /** What a reader sees, as one text: all that is printed, and the text and HTML of each result. The tab makes no PNG. */

@@ -2,7 +2,9 @@
 import { writeFileSync } from 'node:fs';
 
 const HEAD = `# Which files are packed together, so that a lesson downloads little that it does not use. Names without a dot are classes.
-# Written by "./course test tab --rewrite". If it is out of date, more is downloaded, but nothing breaks.`;
+# Written by tools/browser/lessons.mjs (see docs/tab.md). If it is out of date, more is downloaded, but nothing breaks.`;
+/** The code cell of the first lesson that draws its first picture. */
+const FIRST_PICTURE = 3;
 const WIDTH = 140;
 /** A file that this many lessons read is downloaded for all that read any such file. */
 const MANY = 8;
@@ -19,13 +21,13 @@ function lines(names) {
 }
 
 /** `reads` has one list for each lesson, the first lesson first: [name, the number of code cells that had begun when it was read]. */
-export function writeTogether(file, reads, firstPicture) {
+export function writeTogether(file, reads) {
   const counts = new Map(), groups = new Map();
   for (const [name] of reads.flat()) counts.set(name, (counts.get(name) ?? 0) + 1);
   const take = (title, names) => groups.set(title, names.filter(name => counts.delete(name)));
   const ofFirst = test => reads[0].filter(([, cell]) => test(cell)).map(([name]) => name);
   take('starting the kernel', ofFirst(cell => cell === 0));
-  take('up to the first picture', ofFirst(cell => cell <= firstPicture));
+  take('up to the first picture', ofFirst(cell => cell <= FIRST_PICTURE));
   take('the rest of the first lesson', ofFirst(() => true));
   take('many lessons', [...counts].filter(([, count]) => count >= MANY).map(([name]) => name));
   take('other parts of the JDK and of libraries that lessons use', [...counts.keys()].filter(name => !name.startsWith('distsys/')));

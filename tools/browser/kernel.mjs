@@ -1,0 +1,32 @@
+// The kernel of the site, in its worker, without the notebook around it.
+import { asOutput } from './outputs.mjs';
+import { site } from './served.mjs';
+
+/** No cell of a lesson should take this long, even on a busy machine. */
+const PATIENCE = 240_000;
+/** As when the notebooks are built (tools/course/execute.py). */
+export const AS_BUILT = { DISTSYS_DESK: '', DISTSYS_PROGRESS: 'off' };
+
+export async function openKernel(browser, path, environment = AS_BUILT) {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  await page.goto(`${site}docs/tab.html`);
+  await page.evaluate(async ([address, ...args]) => {
+    window.session = new (await import(address)).Session(...args);
+    await window.session.ready;
+  }, [`${site}run/session.js`, path, environment]);
+  return {
+    /** The cell's outputs. The stop button is pressed after `patience` milliseconds. */
+    async run(source, patience = PATIENCE) {
+      const heard = await page.evaluate(async ([code, limit]) => {
+        const all = [], timer = setTimeout(() => window.session.interrupt(), limit);
+        await window.session.execute(code, [], (...message) => { if (message[0] !== 'saved') all.push(message); });
+        clearTimeout(timer);
+        return all;
+      }, [source, patience]);
+      return heard.map((message) => asOutput(...message));
+    },
+    /** The names of the files that it has read from the packs. */
+    used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
+    close: () => page.close(),
+  };
+}
