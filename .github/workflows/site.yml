@@ -37,3 +37,24 @@ jobs:
     steps:
       - id: deployment
         uses: actions/deploy-pages@v4
+    outputs:
+      address: ${{ steps.deployment.outputs.page_url }}
+
+  # Points the link in the README's first line at this copy's site. A protected branch may refuse the commit; the site is up all the same.
+  link:
+    needs: deploy
+    runs-on: ubuntu-latest
+    continue-on-error: true
+    permissions:
+      contents: write
+    env:
+      SITE: ${{ needs.deploy.outputs.address }}
+    steps:
+      - uses: actions/checkout@v4
+      # The bot's name and address: https://github.com/actions/checkout#push-a-commit-using-the-built-in-token
+      - run: |
+          sed -i "1s|](.*)|](${SITE%/}/run/notebooks/index.html?path=0-start-here/00-start-here.ipynb)|" README.md
+          git diff --quiet && exit
+          git -c user.name="github-actions[bot]" -c user.email="41898282+github-actions[bot]@users.noreply.github.com" \
+            commit -am "Link the README to this copy's site"
+          git push

@@ -1,6 +1,9 @@
-// The kernel of the site, in its worker, without the notebook around it.
+// The kernel of the site, in its worker, without the notebook around it; and the installed kernel, to compare it with.
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { asOutput } from './outputs.mjs';
-import { site } from './served.mjs';
+import { root, site } from './served.mjs';
 
 /** No cell of a lesson should take this long, even on a busy machine. */
 const PATIENCE = 240_000;
@@ -29,4 +32,12 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
     used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
     close: () => page.close(),
   };
+}
+
+/** The outputs of each of these cells in the installed kernel. */
+export async function installed(sources) {
+  const running = promisify(execFile)(process.env.COURSE_PYTHON, [join(root, 'tools', 'browser', 'installed.py')],
+    { env: { ...process.env, PYTHONPATH: join(root, 'tools') }, maxBuffer: 1 << 28 });
+  running.child.stdin.end(JSON.stringify(sources));
+  return JSON.parse((await running).stdout);
 }

@@ -1,11 +1,10 @@
-// Builds the site and serves it below a path, as GitHub Pages does. With COURSE_SITE set, the site in that folder is served as it is.
-import { execFileSync, spawn } from 'node:child_process';
+// Serves the site in the folder COURSE_SITE below a path, as GitHub Pages does.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 
 export const root = process.env.COURSE_ROOT;
-export const folder = process.env.COURSE_SITE ?? join(root, 'target', 'browser-site', 'copy');
-if (!process.env.COURSE_SITE) execFileSync(join(root, 'course'), ['site', folder], { stdio: ['ignore', 'ignore', 'inherit'] });
+export const folder = process.env.COURSE_SITE;
 
 export const server = spawn(process.env.COURSE_PYTHON, ['-u', '-m', 'http.server', '0', '--bind', '127.0.0.1', '--directory', dirname(folder)],
   { stdio: ['ignore', 'pipe', 'ignore'] });

@@ -16,6 +16,9 @@ from .together import side_by_side
 
 FOLDER = TOOLS / "browser"
 LOCK = FOLDER / "package-lock.json"
+SITE = ROOT / "target" / "browser-site" / "copy"
+# Between them: charts, sweeps, client scripts, the explorer, checkers, graders and signatures. tab.mjs runs lesson 00.
+TAB_LESSONS = ("15", "17", "50")
 CHROMIUMS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 
 
@@ -63,7 +66,8 @@ def surroundings() -> dict[str, str]:
     must([jdk.find().java, "-cp", class_path, "distsys.BrowserPages", pages], "browser-pages", "the pages for the browser tests could not be made",
          telling=("Exception",))
     environment = dict(os.environ) | {"CHROMIUM": chromium() or "", "COURSE_ROOT": str(ROOT), "COURSE_SCREENS": str(STATE / "screens"),
-                                      "COURSE_PYTHON": str(course_environment.python()), "COURSE_PAGES": str(pages)}
+                                      "COURSE_PYTHON": str(course_environment.python()), "COURSE_PAGES": str(pages),
+                                      "COURSE_SITE": str(SITE)}
     environment.pop("COURSE_INSIDE", None)
     return environment
 
@@ -83,15 +87,22 @@ def run() -> Outcome:
         for script in scripts:
             counts.append(checks(node, script, environment))
 
+    def site_checks() -> None:
+        must([ROOT / "course", "site", SITE], "browser-site-build", "the site could not be built", environment=environment,
+             telling=("course:",))
+        in_turn("site.mjs", "tab.mjs")
+
     # JupyterLab's checks mostly wait, for the kernel or the page.
-    side_by_side(lambda: in_turn("trace.mjs", "protocols.mjs", "beliefs.mjs", "site.mjs"), lambda: in_turn("drive.mjs"))
+    side_by_side(site_checks, lambda: in_turn("drive.mjs", "trace.mjs", "protocols.mjs", "beliefs.mjs"))
+    side_by_side(lambda: in_turn("jvm.mjs"), lambda: in_turn(f"lessons.mjs {' '.join(TAB_LESSONS)}"))
     return Outcome(sum(good for good, _ in counts), sum(bad for _, bad in counts), 0)
 
 
 def checks(node: str, script: str, environment: dict[str, str]) -> tuple[int, int]:
-    """How many checks of a script pass, and how many fail."""
+    """How many checks of a script pass, and how many fail. Its arguments follow its name."""
+    script, *arguments = script.split()
     name = f"browser-{script.removesuffix('.mjs')}"
-    code, log = logged([node, FOLDER / script], name, environment=environment)
+    code, log = logged([node, FOLDER / script, *arguments], name, environment=environment)
     text = log.read_text(errors="replace")
     for line in text.splitlines():
         if line.startswith("not ok"):

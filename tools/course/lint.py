@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from . import environment, jdk, library, maven, packages, wording
+from . import environment, jdk, kernel, library, maven, packages, wording
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
 from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS
@@ -114,7 +114,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     words = said(root, jdk.find().home / "bin" / "javac", "-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1",  # half the time, on two cores
                  "--release", str(jdk.NEEDED), *lints, "-Xmaxwarns", "1000", "-proc:none",
                  "-implicit:none", "--should-stop=ifNoError=FLOW", "-sourcepath", LIBRARY / "src/test/java",
-                 "-classpath", f"{library.JAR}{os.pathsep}{LIBRARIES.read_text()}", *files, on_stderr=True)
+                 "-classpath", os.pathsep.join([str(kernel.jjava()), str(library.JAR), LIBRARIES.read_text()]), *files, on_stderr=True)
     for file, line, rule, sentence in re.findall(r"^(\S.*\.java):(\d+): (?:error|warning): (?:\[([\w-]+)\] )?(.*)", words, re.M):
         yield Finding(file, int(line), rule or "javac", sentence)
     if without_place := re.search(r"^error: .*", words, re.M):

@@ -64,6 +64,8 @@ class Site:
             return page
         prose = Prose()
         body = self.linked(self.body(file, prose), file, page.links)
+        if file == Path("README.md") and self.lessons:  # its first link says how to get this site; here it can lead into it
+            body = LINK.sub(lambda link: f'<a class="start" href="{self.running(next(iter(self.lessons)), "")}">{link["words"]}</a>', body, 1)
         title = next((heading.text for heading in prose.headings if heading.level == 1), file.name)
         order = list(self.lessons)
         at = order.index(file) if file in self.lessons else None
@@ -77,9 +79,9 @@ class Site:
             following=self.entry(file, order[at + 1]) if at is not None and order[at + 1:] else None).encode()
         return page
 
-    def running(self, file: Path) -> str:
-        """The address at which a lesson runs in the browser, as seen from its page; empty for other files."""
-        return f"../../{PLACE}/notebooks/index.html?path={quote(self.lessons[file].notebook)}" if file in self.lessons else ""
+    def running(self, file: Path, top: str = "../../") -> str:
+        """The address at which a lesson runs in the browser; empty for other files. `top` leads to the top of the site."""
+        return f"{top}{PLACE}/notebooks/index.html?path={quote(self.lessons[file].notebook)}" if file in self.lessons else ""
 
     def entry(self, start: Path, lesson: Path) -> dict[str, object]:
         return {"title": self.lessons[lesson].title, "address": relative_address(start, lesson), "current": lesson == start}

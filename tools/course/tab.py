@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import re
 import shutil
 import tempfile
 import zipfile
@@ -14,6 +15,7 @@ from . import contents, copies, jdk, kernel, library, maven
 from .failure import Failure
 from .paths import NOTEBOOKS, ROOT, STATE
 from .process import must, without_java_options
+from .say import progress
 from .steps import Step, digest
 
 WEB = ROOT / "web"
@@ -27,7 +29,8 @@ JAVAC_OPTIONS = ("-proc:none", "-XDstringConcat=inline")
 # The lessons use none of these, and each makes the notebook start later.
 UNUSED = [*(f"@jupyterlab/{name}-extension" for name in (
     "audio", "celltags", "console", "csvviewer", "inspector", "logconsole", "mathjax", "mermaid", "metadataform", "pdf", "terminal",
-    "vega5", "video")), "@jupyter-notebook/console-extension", "@jupyterlite/repl-extension"]
+    "vega5", "video")), "@jupyter-notebook/console-extension", "@jupyterlite/repl-extension", "@jupyterlab/tooltip-extension:consoles",
+    "@jupyterlab/notebook-extension:update-raw-mimetype"]
 # The first would take the place of our service worker; the others show icons and dates that a static site does not have.
 UNFIT = ["@jupyterlite/application-extension:service-worker-manager",
          *(f"@jupyter-notebook/notebook-extension:{name}" for name in ("tab-icon", "checkpoints"))]
@@ -35,6 +38,7 @@ LITE = {"appName": "Distributed Systems, Live", "appUrl": "./tree", "defaultKern
         "faviconUrl": "../assets/site.svg", "contentsAllJsonFile": "all.json",
         "disabledExtensions": UNUSED + UNFIT,
         "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5}}}
+LEGAL = re.compile(r"(META-INF/|licenses/)?[^/]*(LICEN[SC]E|NOTICE)[^/]*", re.I)
 NO_TIME = "2025-01-01T00:00:00Z"  # equal courses make equal sites
 
 
@@ -131,6 +135,19 @@ def settings() -> str:
     return f"export default {json.dumps({'packs': packs, 'scripts': scripts, 'lessons': lessons})};\n"
 
 
+def licenses(folder: Path) -> None:
+    """The packs hold classes of the JDK and of libraries. The JDK's license, GPL 2, wants their source offered in the same place."""
+    home = jdk.find().home
+    shutil.copytree(home / "legal", folder / "jdk", copy_function=shutil.copyfile, ignore_dangling_symlinks=True)
+    if (home / "lib" / "src.zip").exists():
+        shutil.copyfile(home / "lib" / "src.zip", folder / "jdk" / "src.zip")
+    else:
+        progress(f"  note: this JDK has no lib/src.zip; before you publish the site, add its source to {PLACE}/licenses/jdk/")
+    for jar in class_path():
+        with zipfile.ZipFile(jar) as files:
+            files.extractall(folder / jar.stem, [name for name in files.namelist() if LEGAL.fullmatch(name)])
+
+
 def write(python: Path, site: Path) -> None:
     """Adds the folder run/ to a site. `python` is that of an environment with JupyterLite."""
     folder = site / PLACE
@@ -139,6 +156,7 @@ def write(python: Path, site: Path) -> None:
         shutil.copytree(BUILT / part, folder / part)
     for script in (WEB / "notebook").glob("*.js"):
         shutil.copyfile(script, folder / script.name)
+    licenses(folder / "licenses")
     files = dict(notebooks())
     written = [(Path("files", path), content) for path, content in files.items()]
     written += [(place, text.encode()) for place, text in [*listings(files), (Path("settings.js"), settings())]]

@@ -1,4 +1,4 @@
-// Arrays of primitives are typed arrays. Arrays of references are JavaScript arrays with a `$class`; stores into them are not type-checked.
+// Arrays of primitives are typed arrays. Arrays of references are JavaScript arrays with a `$class`.
 import { arrayOf, loaded, named, primitives, resolve, selector } from './classes.js';
 import { OBJECT } from './classfile.js';
 import { raise } from './errors.js';
@@ -45,6 +45,7 @@ export const checkedLength = (length, bytesEach) => length < 0 || length * bytes
 export const typedArray = descriptor => TYPED[descriptor];
 
 export function newArray(type, length, ...inner) {
+  for (const size of inner) if (size < 0) refuse(size);
   const Typed = TYPED[type.component.primitive];
   if (Typed) return new Typed(checkedLength(length, Typed.BYTES_PER_ELEMENT));
   const array = newReferences(type, length);

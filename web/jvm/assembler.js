@@ -56,7 +56,8 @@ export class Assembler {
     }
     if (isPrimitive(from)) return this.invoke('static', BOXES[from][0], 'valueOf', `(${from})L${BOXES[from][0]};`);
     if (!isPrimitive(to)) return nameOf(to) === OBJECT ? this : this.refer(192, nameOf(to));
-    const held = unboxedType(nameOf(from)) ?? to, [box, word] = BOXES[held];
+    const known = unboxedType(nameOf(from)), held = known ?? to, word = BOXES[held][1];
+    const box = known || to === 'Z' || to === 'C' ? BOXES[held][0] : 'java/lang/Number';
     return this.convert(from, `L${box};`).invoke('virtual', box, `${word}Value`, `()${held}`).convert(held, to);
   }
 

@@ -19,7 +19,7 @@ const HIDDEN_FIELDS = {
 };
 
 /** What the machine was started with: `packs` has the class files, and `host` is the way out (see machine.js). */
-export const world = { packs: null, host: null, transform: (name, bytes) => bytes };
+export const world = { packs: null, host: null, transform: (name, bytes) => bytes, initializing: 0, starting: true };
 
 const packed = new Map();
 const members = new Map();  // what each property name stands for
@@ -138,8 +138,8 @@ export function load(type) {
   return type;
 }
 
-export const identifier = name =>
-  /^[\w$]+$/.test(name) && name !== '__proto__' ? name : name.replace(/[^A-Za-z0-9$]/g, character => `_${character.charCodeAt(0)}`);
+export const identifier = name => name === 'constructor' || name === '__proto__' ? `${name}$$`
+  : /^[\w$]+$/.test(name) ? name : name.replace(/[^\w$]/g, character => `_${character.charCodeAt(0)}`);
 
 /** A field keeps its name, so that natives can use it, unless it hides a field of a superclass. */
 function propertyOf(type, name, flags) {
@@ -181,8 +181,10 @@ export function initialize(type) {
     define(type.statics, field.property, typeof value === 'string' ? intern(value) : value);
   }
   type.state = INITIALIZING;
+  world.initializing++;
   try {
     if (type.parent) initialize(type.parent);
+    for (const other of type.flags & INTERFACE ? [] : type.interfaces) initializeIfDefaults(other);
     code?.();
   } catch (problem) {
     type.state = FAILED;
@@ -192,9 +194,16 @@ export function initialize(type) {
     const thrown = caught(problem);
     throw isInstance(thrown, named('java/lang/Error')) ? thrown
       : construct('java/lang/ExceptionInInitializerError', '(Ljava/lang/Throwable;)V', thrown);
+  } finally {
+    world.initializing--;
   }
   type.state = READY;
   return type;
+}
+
+function initializeIfDefaults(type) {
+  type.interfaces.forEach(initializeIfDefaults);
+  if (type.methods.has('<clinit>()V') && [...type.methods.values()].some(method => !(method.flags & (ABSTRACT | STATIC)))) initialize(type);
 }
 
 /** A JavaScript constructor for objects of the class, with every field at its default value. */
@@ -202,16 +211,13 @@ export function allocator(type) {
   if (type.allocator) return type.allocator;
   const fields = [['$hash', 0]];
   for (let one = load(type); one; one = one.parent) {
-    const own = one.fields.filter(field => !(field.flags & STATIC)).map(field => [field.property, zero(field.type)]);
+    const own = one.fields.filter(field => !(field.flags & STATIC)).map(field => [field.property, field.type === 'J' ? '0n' : zero(field.type)]);
     fields.splice(1, 0, ...own, ...(HIDDEN_FIELDS[one.name] ?? []).map(name => [name, null]));
   }
-  const prototype = Object.create(OBJECTS);
-  define(prototype, '$class', type);
-  // Otherwise the first store into each field would search the prototype chain as far as the Proxy, which no engine does quickly.
-  for (const [name] of fields) define(prototype, name, null);
+  // Class fields, because an assignment would search the prototype chain as far as the Proxy, which takes Firefox thirty times as long.
   // The comment keeps the engine from sharing code, and with it type feedback, between classes that have the same fields.
-  const made = new Function(`/*${identifier(type.name)}*/${fields.map(([name, value]) => `this.${name}=${value === 0n ? '0n' : value}`).join(';')}`);
-  made.prototype = type.prototype = prototype;
+  const made = (0, eval)(`(class{/*${identifier(type.name)}*/${fields.map(([name, value]) => `${name}=${value}`).join(';')}})`);
+  define(type.prototype = Object.setPrototypeOf(made.prototype, OBJECTS), '$class', type);
   return type.allocator = made;
 }
 
@@ -283,7 +289,8 @@ export function select(type, { owner, key }) {
 // For natives that call Java.
 export const call = (object, key, ...args) => compiled(resolve(object.$class, key)).apply(object, args);
 export const staticsOf = name => initialize(named(name)).statics;
-export const callStatic = (name, key, ...args) => compiled(resolve(initialize(named(name)), key))(...args);
+export const staticMethod = (name, key) => compiled(resolve(initialize(named(name)), key));
+export const callStatic = (name, key, ...args) => staticMethod(name, key)(...args);
 export const allocate = name => new (allocator(initialize(named(name))))();
 
 export function construct(name, descriptor, ...args) {

@@ -3,7 +3,7 @@
 import { construct } from './classes.js';
 import { string } from './strings.js';
 
-/** The methods that have been translated. Number n is the JavaScript function `Jn`, which is how stack traces lead back to it. */
+/** The methods that have been translated. Number n is the JavaScript function `Jn_…`, which is how stack traces lead back to it. */
 export const translated = [];
 
 /** A class without a package is in java.lang. */
@@ -15,8 +15,8 @@ export function raise(name, message) {
   throw exception(name, message);
 }
 
-// V8 writes "at Object.J12 (eval at …, <anonymous>:3:5)", SpiderMonkey "J12@… > eval:3:5". JavaScriptCore may leave out the position.
-const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)(?![\w.])(?:.*:(\d+):\d+\)?$)?/gm;
+// V8 writes "at Object.J12_… (eval at …, <anonymous>:3:5)", SpiderMonkey "J12_…@… > eval:3:5". JavaScriptCore may leave out the position.
+const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)_[\w$]*(?![\w$.])(?:.*:(\d+):\d+\)?$)?/gm;
 
 /** The Java frames of a JavaScript error, innermost first. A `place` has the line, and what it means if a reference is null there. */
 export function frames(error) {
@@ -26,12 +26,17 @@ export function frames(error) {
   }).filter(frame => !frame.method.owner.hidden);
 }
 
+/** A null that a native met is not the one that the place in the translated code describes. */
+const isInTranslatedCode = error => /eval|> Function/.test(/^(?:\s+at |.*@).*/m.exec(error.stack)?.[0]);
+
 function converted(error) {
+  if (error instanceof TypeError && /\bnull\b/.test(error.message)) {
+    return exception('NullPointerException', isInTranslatedCode(error) ? frames(error)[0]?.place?.ifNull : null);
+  }
   if (/call stack|too much recursion/i.test(error.message)) return exception('StackOverflowError');
   if (/alloc|out of memory|Invalid (string|typed array) length/i.test(error.message ?? error)) {
     return exception('OutOfMemoryError', 'Java heap space');
   }
-  if (error instanceof TypeError && /\bnull\b/.test(error.message)) return exception('NullPointerException', frames(error)[0]?.place?.ifNull);
   return exception('InternalError', `the JVM in this tab failed: ${error}\n${error.stack}`);
 }
 

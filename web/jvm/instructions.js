@@ -5,6 +5,7 @@ import { INITIALIZING, READY, allocator, arrayOf, findField, identifier, instanc
 import { BOXES, FINAL, OBJECT, STATIC, dotted, isWide, nameOf, s2, s4, signature, u2 } from './classfile.js';
 import { callSite } from './dynamic.js';
 import { switchAt } from './flow.js';
+import { multiply, shiftLeft, shiftRightUnsigned } from './longs.js';
 import { staysPlain } from './methods.js';
 import { intern } from './strings.js';
 import { FIXED, LOCAL } from './translate.js';
@@ -76,7 +77,7 @@ each(46, ELEMENTS, (t, kind) => {
 });
 each(79, ELEMENTS, (t, kind) => {
   const rest = t.takeAll(2), array = t.pop();
-  t.statement(`${t.place(() => `store to ${ELEMENT_WORDS[kind]} array`, array)}$store${kind}(${array.source},${rest})`);
+  t.statement(`${t.place(() => `store to ${ELEMENT_WORDS[kind]} array`, array)}$store${kind === 'A' && t.isLearners ? 'Checked' : kind}(${array.source},${rest})`);
 });
 one(188, t => {
   const Typed = typedArray('ZCFDBSIJ'[byte(t) - 4]);
@@ -125,6 +126,7 @@ const divisor = (t, source) => isNonZero(source) ? source : `${t.place()}$diviso
 [...'+-*/%'].forEach((operator, i) => each(96 + 4 * i, 'IJFD', (t, kind) => binary(t, isWide(kind), (a, b) => {
   const exact = `${a}${operator}${i >= 3 && 'IJ'.includes(kind) ? divisor(t, b) : b}`;
   if (kind === 'I') return operator === '*' ? `$imul(${a},${b})` : `(${exact}|0)`;
+  if (kind === 'J' && operator === '*') return multiply(a, b);
   return kind === 'J' ? `$signed(64,${exact})` : kind === 'F' ? `$float(${exact})` : `(${exact})`;
 })));
 each(116, [a => `(-${a}|0)`, a => `$signed(64,-${a})`, a => `(-${a})`, a => `(-${a})`], (t, make) => {
@@ -132,8 +134,8 @@ each(116, [a => `(-${a}|0)`, a => `$signed(64,-${a})`, a => `(-${a})`, a => `(-$
   t.push(make(source), wide);
 });
 each(120, [
-  (a, b) => `(${a}<<${b})`, (a, b) => `$signed(64,${a}<<${distance(b)})`, (a, b) => `(${a}>>${b})`, (a, b) => `(${a}>>${distance(b)})`,
-  (a, b) => `(${a}>>>${b}|0)`, (a, b) => `$signed(64,$unsigned(64,${a})>>${distance(b)})`,
+  (a, b) => `(${a}<<${b})`, (a, b) => shiftLeft(a, distance(b)), (a, b) => `(${a}>>${b})`, (a, b) => `(${a}>>${distance(b)})`,
+  (a, b) => `(${a}>>>${b}|0)`, (a, b) => shiftRightUnsigned(a, distance(b)),
   ...[...'&&||^^'].map(operator => (a, b) => `(${a}${operator}${b})`),
 ], (t, make) => binary(t, t.stack.at(-2).wide, make));
 each(133, [
@@ -231,7 +233,10 @@ function inWords({ owner, name, type }) {
 }
 
 function call(t, make) {
-  const member = t.pool.member(index(t)), { parameters, result } = signature(member.type), args = t.takeAll(parameters.length);
+  const member = t.pool.member(index(t)), { parameters, result } = signature(member.type);
+  // JavaScript looks a method up before it evaluates the arguments. Only a null or a static initializer can tell the difference.
+  if (t.isLearners && parameters.length) t.settle();
+  const args = t.takeAll(parameters.length);
   const resumes = t.resumes && !(staysPlain(member.owner) && member.owner.startsWith('java/'));
   const source = make(member, member.name + member.type, args, resumes);
   const entry = source && t.result(source.resumes ? `(yield*${source.text})` : source.text, result);
@@ -248,6 +253,7 @@ function withoutDispatch(t, owner, key, resumes) {
 const invokeVirtual = t => call(t, (member, key, args, resumes) => {
   const receiver = t.pop(), access = member.owner === 'java/lang/invoke/VarHandle' && handleAccess(member);
   if (access) return { text: `${t.constant(access)}(${[receiver.source, ...args]})`, resumes: false };
+  if (t.isLearners && /^(wait\(J?I?|notify(All)?\()\)V$/.test(key)) receiver.source = `${t.place()}$owned(${receiver.source})`;
   const name = selector(t.type(OBJECT_METHODS.has(key) ? OBJECT : member.owner), key, resumes);
   return { text: `${receiver.source}${t.place(() => `invoke ${inWords(member)}`, receiver)}.${name}(${args})`, resumes };
 });

@@ -3,13 +3,15 @@
 import { prepareArrays, signed, unsigned } from './arrays.js';
 import { allocator, call, callStatic, construct, initialize, named, staticsOf, world } from './classes.js';
 import { valueOf } from './dynamic.js';
-import { caught, frames } from './errors.js';
+import { caught, exception, frames } from './errors.js';
 import { Packs } from './packs.js';
 import { prepareStrings, string } from './strings.js';
 import { installSupport } from './support.js';
 import { anyReady, attachMain, runReady, whenStopped } from './threads.js';
 import { strings } from './natives/page.js';
+import './natives/jshell.js';
 import './natives/lang.js';
+import './natives/numbers.js';
 import './natives/text.js';
 import './natives/threads.js';
 import './natives/zip.js';
@@ -32,6 +34,7 @@ function boot() {
   main.holder.threadStatus = 5;
   callStatic('java/lang/System', 'initPhase1()V');
   staticsOf('jdk/internal/misc/VM').initLevel = 4;
+  globalThis.$overflow = exception('StackOverflowError');
 }
 
 /** Turns an exception that the kernel let through into a JavaScript error that can be read. */
@@ -77,6 +80,7 @@ export function startKernel(host, { folder, environment, files = {} }) {
   };
   whenStopped(() => callStatic(KERNEL, 'interrupt()V'));
   kernel('start()V');
+  world.starting = false;
   return {
     receive,
     warmUp: () => kernel('warmUp()V'),

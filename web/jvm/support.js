@@ -3,8 +3,9 @@ import { checkedLength, newArray, newReferences, outOfBounds } from './arrays.js
 import { isInstance } from './classes.js';
 import { dotted } from './classfile.js';
 import { caught, raise } from './errors.js';
+import { longHelpers } from './longs.js';
 import { withBuffer, withBytes } from './strings.js';
-import { enter, exit, runToEnd } from './threads.js';
+import { enter, exit, holds, runToEnd, tryEnter, turnIsOver } from './threads.js';
 import { mirror } from './natives/classes.js';
 
 export function cast(object, type) {
@@ -19,7 +20,7 @@ export function longToFloat(value) {
 }
 
 export function installSupport() {
-  Object.assign(globalThis, {
+  Object.assign(globalThis, longHelpers(), {
     $imul: Math.imul, $float: Math.fround, $signed: BigInt.asIntN, $unsigned: BigInt.asUintN, $longToFloat: longToFloat,
     $divisor: value => value ? value : raise('ArithmeticException', '/ by zero'),
     $compare: (a, b, unordered) => a < b ? -1 : a > b ? 1 : a === b ? 0 : unordered,
@@ -27,8 +28,13 @@ export function installSupport() {
     $toLong: value => value >= 2 ** 63 ? 2n ** 63n - 1n : value <= -(2 ** 63) ? -(2n ** 63n) : value ? BigInt(Math.trunc(value)) : 0n,
     $nonNull: object => object ?? raise('NullPointerException'),
     $length: checkedLength, $references: newReferences, $array: newArray, $outOfBounds: outOfBounds,
+    $storeChecked(array, index, value) {
+      const fits = value === null || index >>> 0 >= array.length || isInstance(value, array.$class.component);
+      return fits ? globalThis.$storeA(array, index, value) : raise('ArrayStoreException', dotted(value.$class.name));
+    },
     $cast: cast, $isInstance: isInstance, $mirror: mirror, $caught: caught, $withBytes: withBytes, $withBuffer: withBuffer,
-    $enter: object => runToEnd(enter(object)), $enterResumably: enter, $exit: exit,
+    $enter: object => tryEnter(object) || runToEnd(enter(object)), $enterResumably: enter, $exit: exit, $turnIsOver: turnIsOver,
+    $owned: object => holds(object) ? object : raise('IllegalMonitorStateException', 'current thread is not owner'),
   });
   // Each kind of array gets functions with a source of their own. Shared ones would see all kinds, and be optimized for none.
   for (const kind of 'IJFDABCS') {

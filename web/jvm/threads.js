@@ -1,4 +1,4 @@
-// Java's threads on JavaScript's one. A thread runs until it blocks; nothing preempts it.
+// Java's threads on JavaScript's one. A thread runs until it blocks, or until a learner's loop in it has had its turn.
 //
 // A started thread runs as generators, so it can be suspended and resumed. Plain functions (the main thread, and whatever `staysPlain`
 // in methods.js) cannot be suspended. When they block, the other threads run on top of their stack until they can go on. The price: a
@@ -13,10 +13,13 @@ const RUNNABLE = 0x5, TERMINATED = 0x2, WAITING = 0x191, TIMED_WAITING = 0x1A1;
 const GLANCE = 100;
 /** A thread that waits this long while it keeps a buried thread from running is probably waiting for that very thread. */
 const STUCK = 3_000;
+const LOOPS_PER_TURN = 16_384;
 
 export let current = null;
-const ready = [], buried = [], timed = new Set(), monitors = new WeakMap();
-let nextGlance = 0, glancing = false, onStop = () => {};
+const ready = [], buried = [], timed = new Set();
+/** The monitors that are held, and the threads in Object.wait, by object. */
+const monitors = new Map(), waiting = new WeakMap();
+let loops = 0, nextGlance = 0, glancing = false, onStop = () => {};
 
 class Thread {
   steps = null;       // its generator
@@ -84,18 +87,26 @@ export function runReady() {
 
 export const anyReady = () => ready.length > 0;
 
-/** Called often by long computations. */
+/** Looks at the stop button if that is due, and says whether it was. */
+function lookAtStop() {
+  if (performance.now() < nextGlance) return false;
+  nextGlance = performance.now() + GLANCE;
+  if (world.host.isStopped()) onStop();
+  return true;
+}
+
+/** Called often by long computations. Other threads must not see a class while it is being initialized. */
 export function glance() {
-  if (glancing || performance.now() < nextGlance) return;
+  if (!lookAtStop() || glancing || world.initializing) return;
   glancing = true;
   try {
-    if (world.host.isStopped()) onStop();
     runReady();
   } finally {
     glancing = false;
-    nextGlance = performance.now() + GLANCE;
   }
 }
+
+export const turnIsOver = () => ++loops % LOOPS_PER_TURN === 0;
 
 function idle(since) {
   if (current.deadline === Infinity && performance.now() > since + STUCK && buried.some(thread => !thread.blocked)) {
@@ -103,8 +114,6 @@ function idle(since) {
     throw construct('distsys/tab/NeedsInstallation', '(Ljava/lang/String;)V', string('This way of waiting for another thread'));
   }
   world.host.pause(Math.min(GLANCE, ...[...timed].map(thread => thread.deadline - performance.now())));
-  wakeDue();
-  if (world.host.isStopped()) onStop();
 }
 
 /** Runs a blocking operation for plain code. */
@@ -115,6 +124,8 @@ export function runToEnd(steps) {
     for (let idleSince = null; current.blocked;) {
       if (ready.length) resume(ready.shift());
       else idle(idleSince ??= performance.now());
+      if (timed.size) wakeDue();
+      lookAtStop();
     }
   }
 }
@@ -166,41 +177,42 @@ export function* sleep(deadline) {
   } while (performance.now() < deadline);
 }
 
-function monitorOf(object) {
-  let monitor = monitors.get(object ?? raise('NullPointerException'));
-  if (!monitor) monitors.set(object, monitor = { owner: null, depth: 0, entering: [], waiting: [] });
-  return monitor;
+export const holds = object => monitors.get(object ?? raise('NullPointerException'))?.owner === current;
+
+export function tryEnter(object, depth = 1) {
+  const monitor = monitors.get(object ?? raise('NullPointerException'));
+  if (!monitor) monitors.set(object, { owner: current, depth, entering: null });
+  else if (monitor.owner === current) monitor.depth += depth;
+  else return false;
+  return true;
 }
 
 export function* enter(object, depth = 1) {
-  const monitor = monitorOf(object);
-  while (monitor.owner && monitor.owner !== current) {
-    monitor.entering.push(current);
+  while (!tryEnter(object, depth)) {
+    (monitors.get(object).entering ??= []).push(current);
     yield* block(Infinity);
   }
-  monitor.owner = current;
-  monitor.depth += depth;
 }
 
 export function exit(object, depth = 1) {
-  const monitor = monitorOf(object);
+  const monitor = monitors.get(object);
   if ((monitor.depth -= depth) > 0) return;
-  monitor.owner = null;
-  monitor.entering.splice(0).forEach(wake);
+  monitors.delete(object);
+  monitor.entering?.forEach(wake);
 }
 
-/** Object.wait. The caller need not own the monitor, since only learners' classes take monitors at all. */
+/** Object.wait. The caller need not own the monitor, since most of the JDK takes none here (see `locks` in translate.js). */
 export function* wait(object, deadline) {
   checkInterrupt();
-  const monitor = monitorOf(object), thread = current, depth = monitor.owner === thread ? monitor.depth : 0;
-  monitor.waiting.push(thread);
+  const thread = current, depth = holds(object) ? monitors.get(object).depth : 0;
+  waiting.set(object, [...waiting.get(object) ?? [], thread]);
   if (depth) exit(object, depth);
   yield* block(deadline);
-  monitor.waiting = monitor.waiting.filter(other => other !== thread);
+  waiting.set(object, waiting.get(object).filter(other => other !== thread));
   if (depth) yield* enter(object, depth);
   checkInterrupt();
 }
 
 export function notify(object, count) {
-  monitors.get(object)?.waiting.splice(0, count).forEach(wake);
+  waiting.get(object)?.splice(0, count).forEach(wake);
 }

@@ -3,7 +3,7 @@
 // The operand stack exists only during translation: it holds the source of expressions that have not been evaluated yet. Before a
 // statement is written, those that could be affected by it are stored in temporaries (t0, t1, …), in order. Between blocks, the stack is
 // in s0, s1, …; local variables are l0, l1, …; and objects that the code refers to are c0, c1, ….
-import { instanceTest, named } from './classes.js';
+import { identifier, instanceTest, named } from './classes.js';
 import { STATIC, SYNCHRONIZED, isWide, signature } from './classfile.js';
 import { translated } from './errors.js';
 import { Flow, next } from './flow.js';
@@ -12,6 +12,7 @@ import { INSTRUCTIONS } from './instructions.js';
 /** What can change the value of an expression: nothing, a store into the local variable that it is, or any statement. */
 export const FIXED = 0, LOCAL = 1, PENDING = 2;
 const PLACE = /\x01(\d+)\x02/g;
+const LOCKING = /^java\/util\/(concurrent\/ConcurrentHashMap$|Collections\$Synchronized|Hashtable$|Vector$)/;
 const names = (prefix, count) => Array.from({ length: count }, (_, i) => prefix + i);
 
 class Translation {
@@ -104,7 +105,9 @@ class Translation {
   /** The statement that jumps there. Call `handOver` first. */
   jump(target, stack = this.stack) {
     this.reach(target, stack);
-    return this.flow.jump(this.block, target);
+    const jump = this.flow.jump(this.block, target);
+    // A learner's thread may spin until another one sets a flag.
+    return this.resumes && this.isLearners && target <= this.block.start ? `{if($turnIsOver())yield;${jump}}` : jump;
   }
 
   translateBlock(block) {
@@ -119,11 +122,15 @@ class Translation {
     }
     const handlers = block.handlers.map(({ type, target }) =>
       (type ? `if(s0.${instanceTest(this.type(type))})` : '') + this.jump(target, [{ wide: false }]));
-    block.source = handlers.length ? `try{${this.out}}catch(e){s0=$caught(e);${handlers.join('')}throw s0}` : this.out;
+    // At the very end of the stack there is no room to make a StackOverflowError, but a `finally` must still run.
+    const convert = this.isLearners ? 'try{s0=$caught(e)}catch{s0=$overflow}' : 's0=$caught(e);';
+    block.source = handlers.length ? `try{${this.out}}catch(e){${convert}${handlers.join('')}throw s0}` : this.out;
   }
 
-  /** Threads lose their turn only when they block, and only learners' code blocks while it holds a monitor. */
-  get locks() { return this.owner.loader !== null; }
+  get isLearners() { return this.owner.loader !== null; }
+
+  /** A monitor matters only if its owner can lose its turn: in learners' code, and in collections that call it under a lock. */
+  get locks() { return this.isLearners || LOCKING.test(this.owner.name); }
 
   enter(object) { return this.resumes ? `yield*$enterResumably(${object})` : `$enter(${object})`; }
 
@@ -145,7 +152,8 @@ class Translation {
     if (places) body = body.replace(PLACE, (_, index) => { places.push(this.places[index]); return '\n'; });
     const variables = [isStatic ? 'u' : 'l0=this,u', ...names('l', this.code.locals).slice(slot), ...names('s', this.deepest),
       ...names('t', this.mostTemporaries)];
-    const name = `J${translated.push({ method: this.method, places }) - 1}`;
+    const readable = identifier(`${this.owner.name.slice(this.owner.name.lastIndexOf('/') + 1)}_${this.method.name}`);  // for profilers
+    const name = `J${translated.push({ method: this.method, places }) - 1}_${readable}`;
     // The parentheses tell engines to compile the function at once, instead of parsing it twice.
     const source = `"use strict";(function(${[...this.constants.values()]}){return(function${this.resumes ? '*' : ''} ${name}(${parameters})`
       + `{var ${variables};${body}})})`;

@@ -2,8 +2,11 @@
 // has started, which on a first visit is too late; so the page tells it what else to keep.
 
 const SITE = new URL("../", import.meta.url);
+/** A notebook takes a few seconds to start, and copying its files at the same time would make that longer. */
+const DELAY = 12_000;
 // Service workers need HTTPS or localhost, and private windows may refuse them. The site then simply needs its server.
-const worker = navigator.serviceWorker?.register(new URL("service-worker.js", SITE)).then(() => navigator.serviceWorker.ready, () => null);
+const worker = new Promise((resolve) => setTimeout(resolve, DELAY))
+  .then(() => navigator.serviceWorker.register(new URL("service-worker.js", SITE))).then(() => navigator.serviceWorker.ready, () => null);
 
 export async function keep(addresses) {
   (await worker)?.active.postMessage(addresses.filter((address) => address.startsWith(SITE.href)));

@@ -40,3 +40,11 @@ dark.onchange();
 
 const current = document.querySelector(".lessons [aria-current]");
 if (current) current.closest("nav").scrollTop = current.offsetTop - 120;
+
+// The link leads to the notebook. That is where it goes if the cell cannot run here; the notebook can say why (web/notebook/head.html).
+addEventListener("click", (event) => {
+  const link = event.target.closest(".run-cell");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !globalThis.Iterator?.prototype.forEach) return;
+  event.preventDefault();
+  import("../run/inline.js").then(({open}) => open(link)).catch(() => location.assign(link));
+});

@@ -1,5 +1,5 @@
 // Conversions between primitives and objects, for reflection and variable handles.
-import { callStatic, isInstance } from '../classes.js';
+import { isInstance, staticMethod } from '../classes.js';
 import { BOXES, isPrimitive, unboxedType } from '../classfile.js';
 import { raise } from '../errors.js';
 import { longToFloat } from '../support.js';
@@ -7,9 +7,11 @@ import { longToFloat } from '../support.js';
 /** The widening conversions: The Java Language Specification, section 5.1.2. */
 const WIDER = { Z: 'Z', B: 'BSIJFD', S: 'SIJFD', C: 'CIJFD', I: 'IJFD', J: 'JFD', F: 'FD', D: 'D' };
 
+const boxers = {};
+
 export function box(type, value) {
   if (!isPrimitive(type)) return value;
-  return type === 'V' ? null : callStatic(BOXES[type][0], `valueOf(${type})L${BOXES[type][0]};`, value);
+  return type === 'V' ? null : (boxers[type] ??= staticMethod(BOXES[type][0], `valueOf(${type})L${BOXES[type][0]};`))(value);
 }
 
 export function widen(value, from, to) {

@@ -1,4 +1,4 @@
-// Object, System, Throwable, numbers and references.
+// Object, System, Throwable and references.
 import { arrayWith, cloneArray, copy, newArray, newReferences } from '../arrays.js';
 import { allocator, arrayOf, construct, isInstance, isSubtype, named, staticsOf } from '../classes.js';
 import { dotted } from '../classfile.js';
@@ -54,6 +54,7 @@ implement('java/lang/Runtime', {
 });
 implement('jdk/internal/misc/VM', {
   initialize: nothing, initializeOSEnvironment: nothing,
+  latestUserDefinedLoader0: () => frames(new Error()).find(({ method }) => method.owner.loader)?.method.owner.loader ?? null,
   getNanoTimeAdjustment: seconds => BigInt(Date.now()) * 1_000_000n - seconds * 1_000_000_000n,
 });
 implement('jdk/internal/misc/CDS', { getCDSConfigStatus: () => 0, initializeFromArchive: nothing, getRandomSeedForDumping: () => 0n });
@@ -97,35 +98,6 @@ implement('java/lang/StackTraceElement', {
   },
 });
 implement('java/lang/NullPointerException', { getExtendedNPEMessage: () => null });
-
-// Numbers. Logarithms, powers and the like are not JavaScript's, which differ between browsers: the JDK has them in Java (FdLibm).
-
-const doubles = new Float64Array(1), longs = new BigInt64Array(doubles.buffer);
-const floats = new Float32Array(doubles.buffer), ints = new Int32Array(doubles.buffer);
-const through = (from, to, at = 0) => value => {
-  from[0] = value;
-  return to[at];
-};
-const withWord = at => (value, word) => {
-  doubles[0] = value;
-  ints[at] = word;
-  return doubles[0];
-};
-
-implement('java/lang/Double', { doubleToRawLongBits: through(doubles, longs), longBitsToDouble: through(longs, doubles) });
-implement('java/lang/Float', { floatToRawIntBits: through(floats, ints), intBitsToFloat: through(ints, floats) });
-implement('java/lang/FdLibm', {
-  '__LO(D)': through(doubles, ints, 0), '__HI(D)': through(doubles, ints, 1), '__LO(DI)': withWord(0), '__HI(DI)': withWord(1),
-});
-// IEEE 754 leaves no choice in these.
-for (const name of ['java/lang/Math', 'java/lang/StrictMath']) {
-  implement(name, { sqrt: Math.sqrt, floor: Math.floor, ceil: Math.ceil, 'abs(D)': Math.abs });
-}
-implement('java/lang/Math', {
-  multiplyHigh: (a, b) => a * b >> 64n,
-  unsignedMultiplyHigh: (a, b) => BigInt.asIntN(64, BigInt.asUintN(64, a) * BigInt.asUintN(64, b) >> 64n),
-});
-implement('java/lang/Integer', { numberOfLeadingZeros: Math.clz32 });
 
 // Weak and soft references are never cleared, so nothing needs a thread that handles them.
 const reference = {

@@ -208,5 +208,7 @@ implement(`${REFLECT}Proxy`, {
     const { type, methods } = proxyClasses.get(key);
     return Object.assign(new (allocator(type))(), { h: handler, methods });
   },
+  invokeDefault: (proxy, reflected, args) =>
+    box(reflected.returnType.$of.descriptor, compiled(memberOf(reflected)).apply(proxy, accepted(reflected, args))),
   isProxyClass: type => +(type.$of.parent?.name === `${REFLECT}Proxy`),
 });

@@ -1,6 +1,6 @@
 // java.lang.Thread and what blocks one. A virtual thread is a thread like any other, as in a JVM without continuations.
 import { arrayWith } from '../arrays.js';
-import { current, glance, notify, park, sleep, start, unpark, wait, wake } from '../threads.js';
+import { current, glance, holds, notify, park, sleep, start, unpark, wait, wake } from '../threads.js';
 import { around, implement, nothing } from './registry.js';
 
 const after = nanos => performance.now() + Number(nanos) / 1e6;
@@ -18,7 +18,7 @@ implement('java/lang/Thread', {
     glance();
     return this.interrupted;
   },
-  holdsLock: () => 1,
+  holdsLock: object => +holds(object),
   getStackTrace0: () => null,
   getThreads: () => arrayWith('java/lang/Thread', [current.object]),
   setPriority0: nothing, setNativeName: nothing, clearInterruptEvent: nothing, ensureMaterializedForStackWalk: nothing,

@@ -70,6 +70,11 @@ implement(UNSAFE, {
   ensureClassInitialized0(type) { initialize(type.$of); },
   shouldBeInitialized0: () => 0,
   copyMemory0(from, start, to, at, count) { range(to, at, count).set(range(from, start, count)); },
+  copySwapMemory0(from, start, to, at, count, size) {
+    const bytes = range(from, start, count).slice();
+    for (let i = 0; i < bytes.length; i += Number(size)) bytes.subarray(i, i + Number(size)).reverse();
+    range(to, at, count).set(bytes);
+  },
   setMemory0(array, at, count, value) { range(array, at, count).fill(value); },
   throwException(thrown) { throw thrown; },
   fullFence: nothing, loadFence: nothing, storeFence: nothing, storeStoreFence: nothing,
@@ -90,6 +95,16 @@ implement('java/util/concurrent/ConcurrentHashMap', {
   },
 });
 implement('jdk/internal/util/ArraysSupport', {
-  // "All elements remain to be compared": the callers then do it one by one.
-  vectorizedMismatch: (a, aOffset, b, bOffset, length) => ~length,
+  /** The index of the first element that differs, or -1 for "none, and none remain to be compared". */
+  vectorizedMismatch(a, aOffset, b, bOffset, length, log2Size) {
+    const from = Number(aOffset) - BASE, to = Number(bOffset) - BASE;
+    // Floating-point numbers are compared by their bits, and a buffer's bytes may stand for larger elements.
+    if (a.BYTES_PER_ELEMENT !== 1 << log2Size || a.$class !== b.$class || a instanceof Float64Array || a instanceof Float32Array) {
+      const [x, y] = [bytesOf(a), bytesOf(b)];
+      for (let i = 0; i < length << log2Size; i++) if (x[from + i] !== y[to + i]) return i >> log2Size;
+      return -1;
+    }
+    for (let i = 0, j = from >> log2Size, k = to >> log2Size; i < length; i++) if (a[j + i] !== b[k + i]) return i;
+    return -1;
+  },
 });

@@ -71,4 +71,14 @@ implement('java/util/zip/CRC32', {
   'update(II)': crc,
   updateBytes0: (sum, bytes, from, length) => unsigned(bytes, from, length).reduce(crc, sum),
 });
+
+function adler(sum, byte) {  // RFC 1950, section 8.2
+  const low = ((sum & 0xFFFF) + (byte & 255)) % 65521;
+  return ((sum >>> 16) + low) % 65521 << 16 | low;
+}
+
+implement('java/util/zip/Adler32', {
+  'update(II)': adler,
+  updateBytes: (sum, bytes, from, length) => unsigned(bytes, from, length).reduce(adler, sum),
+});
 implement('java/util/zip/ZipUtils', { loadLibrary() {} });

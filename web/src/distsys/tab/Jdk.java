@@ -66,12 +66,15 @@ final class Jdk {
         return Drive.INSTANCE.provider();
     }
 
-    /** JShell would index every class of the JDK in the background, to suggest imports; the kernel never asks for them. */
-    @Replaces({"sun/nio/fs/DefaultFileSystemProvider.<clinit>", "jdk/jshell/SourceCodeAnalysisImpl.refreshIndexes",
-        "sun/security/provider/SeedGenerator.<clinit>", "java/awt/Toolkit.<clinit>", "java/awt/Toolkit.loadLibraries",
-        "java/awt/font/TextLayout.<init>"})
+    @Replaces({
+        "jdk/jshell/SourceCodeAnalysisImpl.refreshIndexes", // indexes every class to suggest imports, which the kernel never asks for
+        "javax/crypto/JceSecurity.setupJurisdictionPolicies", // limits the key sizes of ciphers; the course uses none
+        "java/awt/font/TextLayout.<init>", // see noText
+        // These load native code or open devices.
+        "sun/nio/fs/DefaultFileSystemProvider.<clinit>", "sun/security/provider/SeedGenerator.<clinit>", "java/awt/Toolkit.<clinit>",
+        "java/awt/Toolkit.loadLibraries"})
     static void skip() {
-        // see above
+        // each reason is given above
     }
 
     @Replaces("sun/security/provider/SeedGenerator.generateSeed")
@@ -108,6 +111,19 @@ final class Jdk {
         "java/net/InetAddress.getAllByName(Ljava/lang/String;)", "java/net/InetAddress.getLocalHost"})
     static Object network() {
         throw new NeedsInstallation("Using the network");
+    }
+
+    @Replaces({"java/lang/invoke/MethodHandles$Lookup.findVirtual", "java/lang/invoke/MethodHandles$Lookup.findStatic",
+        "java/lang/invoke/MethodHandles$Lookup.findConstructor", "java/lang/invoke/MethodHandles$Lookup.findGetter",
+        "java/lang/invoke/MethodHandles$Lookup.unreflect", "java/lang/invoke/MethodHandles$Lookup.unreflectConstructor"})
+    static Object methodHandle() {
+        throw new NeedsInstallation("Using a method handle");
+    }
+
+    /** There is no memory outside the heap. */
+    @Replaces("java/nio/ByteBuffer.allocateDirect")
+    static ByteBuffer directBuffer(int capacity) {
+        return ByteBuffer.allocate(capacity);
     }
 
     @Replaces("java/awt/image/BufferedImage.<init>")

@@ -90,6 +90,12 @@ final class OldFiles {
         return Files.isDirectory(file.toPath()) ? EXISTS | DIRECTORY : Files.exists(file.toPath()) ? EXISTS | REGULAR : 0;
     }
 
+    /** Files have no permissions. */
+    @Replaces("java/io/UnixFileSystem.checkAccess0")
+    static boolean isAccessible(Object system, File file) {
+        return file.exists();
+    }
+
     @Replaces("java/io/UnixFileSystem.getLength0")
     static long length(Object system, File file) throws IOException {
         return file.isFile() ? Files.size(file.toPath()) : 0;

@@ -60,8 +60,7 @@ public final class Contents {
             }
         }
         Path home = Path.of(System.getProperty("java.home"));
-        for (String file : List.of("lib/tzdb.dat", "conf/security/java.security", "conf/security/policy/unlimited/default_local.policy",
-                "conf/security/policy/unlimited/default_US_export.policy")) {
+        for (String file : List.of("lib/tzdb.dat", "conf/security/java.security")) {
             files.put("jdk-home/" + file, Files.readAllBytes(home.resolve(file)));
         }
         select();

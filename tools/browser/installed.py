@@ -1,0 +1,16 @@
+"""Runs cells in the installed kernel, for comparison with the tab: a JSON list of sources comes in, a list of their outputs goes out."""
+
+import json
+import sys
+import tempfile
+from pathlib import Path
+
+from nbformat.v4 import new_code_cell, new_notebook
+
+from course.execute import execute
+
+if __name__ == "__main__":
+    notebook = new_notebook(cells=[new_code_cell(source, metadata={"tags": ["raises-exception"]}) for source in json.load(sys.stdin)])
+    with tempfile.TemporaryDirectory() as folder:
+        execute(notebook, Path(folder))
+    json.dump([cell.outputs for cell in notebook.cells], sys.stdout)

@@ -1,0 +1,146 @@
+// Uses the site's notebook as a learner does. Prints one line "ok NAME" or "not ok NAME: why" a check.
+import { once } from 'node:events';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
+import { codeCells, difference } from './outputs.mjs';
+import { folder, root, server, site } from './served.mjs';
+
+const LESSON = '0-start-here/00-start-here.ipynb', MOST_BYTES = 6_000_000;
+mkdirSync(screens, { recursive: true });
+const browser = await launch(), context = await browser.newContext({ viewport: { width: 1200, height: 900 } });
+context.setDefaultTimeout(180_000);
+const page = await context.newPage(), asked = new Set(), errors = [];
+context.on('request', (request) => { if (!/^(data|blob):/.test(request.url())) asked.add(request.url().replace(/[?#].*/, '')); });
+context.on('response', (response) => { if (response.status() >= 400) errors.push(`${response.url()} is missing`); });
+page.on('pageerror', (error) => errors.push(String(error)));
+
+let downloaded = [];
+const command = (name) => page.evaluate((id) => window.jupyterapp.commands.execute(id).then(() => {}), name);
+const saved = () => page.evaluate(() => window.jupyterapp.shell.currentWidget.model.toJSON().cells);
+const output = (words) => page.locator('.jp-OutputArea').getByText(words).first().waitFor({ state: 'attached' });
+
+/** Types into a new cell below the first code cell, and presses `key`. */
+async function type(source, key = 'Control+Enter') {
+  await page.evaluate(() => { window.jupyterapp.shell.currentWidget.content.activeCellIndex = 1; });
+  await command('notebook:insert-cell-below');
+  await page.locator('.jp-mod-active .cm-content').click();
+  await page.keyboard.insertText(source);
+  await page.keyboard.press(key);
+}
+
+await check('the front page leads to the first lesson, running', async () => {
+  await page.goto(site);
+  demand((await page.getAttribute('article a', 'href')).endsWith(`run/notebooks/index.html?path=${LESSON}`), 'its first link leads elsewhere');
+});
+
+await check('one click runs a cell on the page, and a changed cell draws a new picture', async () => {
+  await page.goto(`${site}notebooks/${LESSON.replace('.ipynb', '.html')}`);
+  await page.locator('.guess').first().getByLabel('11').check();
+  await page.click('#cell-4 .run-cell');
+  await page.locator('#cell-4 [role=status]:has-text("Done")').waitFor();
+  const editor = page.locator('#cell-4 textarea');
+  await editor.fill((await editor.inputValue()).replace('1, 1_000', '1, 50').replace('No run ends at 20', 'Only fifty runs'));
+  await editor.press('Shift+Enter');
+  await page.locator('#cell-4 .ds-chart img[alt*="Only fifty runs"]').first().waitFor({ state: 'attached' });
+  await page.screenshot({ path: join(screens, 'tab-page.png') });
+  await page.evaluate(axe);
+  const { violations } = await page.evaluate(() => window.axe.run('#cell-4'));
+  demand(violations.length === 0, violations.map((one) => one.id).join(', '));
+});
+
+await check('on the page, a diagram goes live and an error is shown', async () => {
+  const editor = page.locator('#cell-4 textarea');
+  await editor.fill('cluster(1, Store::new).with(1, () -> new Adder(1)).run().spaceTime()');
+  await editor.press('Shift+Enter');
+  await page.locator('#cell-4 .ds-trace input[type=range]').waitFor();
+  await page.locator('#cell-4 [role=status]:has-text("Done")').waitFor();
+  await editor.fill('1 / 0');
+  await page.click('#cell-4 button');
+  await page.locator('#cell-4 .error:has-text("ArithmeticException")').waitFor();
+});
+
+await check('its link leads to the same cell in the notebook, running', async () => {
+  asked.clear();
+  await page.click('#cell-4 a:text("Open the notebook")');
+  await page.locator('.jp-mod-active .ds-chart img').first().waitFor();
+  await page.screenshot({ path: join(screens, 'tab-first.png') });
+});
+
+await check('Run All shows what the committed notebook shows', async () => {
+  await command('notebook:run-all-cells');
+  const ran = new Map((await saved()).map((cell) => [cell.id, cell.outputs]));
+  // progress() has something to show by now.
+  const faults = codeCells(join(root, 'notebooks', LESSON)).filter((cell) => cell.source !== 'progress()')
+    .map((cell) => difference(cell.outputs, ran.get(cell.id))).filter(Boolean);
+  demand(faults.length === 0, faults.join('; ').replaceAll('\n', ' '));
+});
+
+await check('the whole first lesson downloads at most 6 MB, all of it from the site', () => {
+  const foreign = [...asked].filter((address) => !address.startsWith(site));
+  demand(foreign.length === 0, foreign.join(', '));
+  downloaded = [...asked];
+  const bytes = downloaded.reduce((sum, address) => sum + gzipSync(readFileSync(join(folder, address.slice(site.length)))).length, 0);
+  console.log(`# the first lesson in a tab downloads ${(bytes / 1e6).toFixed(2)} MB, compressed`);
+  demand(bytes <= MOST_BYTES, `${bytes} bytes`);
+});
+
+await check('the stop button ends a cell, and the page answers meanwhile', async () => {
+  await type('System.out.println("looping"); while (true) Thread.sleep(1);');
+  await output('looping');
+  await page.click('[data-command="notebook:interrupt-kernel"]');
+  await output('stopped');
+});
+
+await check('Tab completes, and Shift-Tab explains', async () => {
+  await type('pairs.val', 'Tab');
+  await page.locator('.jp-mod-active .cm-content:has-text("pairs.values"), .jp-Completer:has-text("values")').first().waitFor();
+  await page.keyboard.press('Escape');
+  await type('cluster(', 'Shift+Tab');
+  await page.locator('.jp-Tooltip:has-text("Cluster")').waitFor();
+  await page.keyboard.press('Escape');
+});
+
+await check('a link to the manual opens its page', async () => {
+  const link = page.locator('.jp-Notebook a[data-commandlinker-args*="docs/"]').first();
+  const [opened] = await Promise.all([context.waitForEvent('page'), link.dispatchEvent('click')]);
+  await opened.locator('article h1').waitFor();
+  await opened.close();
+});
+
+await check('a guess is in progress.json, in the format of the desk', async () => {
+  await type('predict("Two clients add one, ten times each. The smallest possible number?", "11", "20", "11"); "guess" + "ed"');
+  await output('guessed');
+  await type('progress()');
+  await output(/1 of \d+ guessed/);
+  const file = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('progress.json', { content: true, format: 'text' }));
+  const { version, lessons } = JSON.parse(file.content);
+  demand(version === 1 && Object.values(lessons['00-start-here'].guesses).join() === '11', file.content);
+  await command('docmanager:save');
+});
+
+await check('no script fails, and no file is missing', () => demand(errors.length === 0, errors.join('; ')));
+
+await check('without the server, the notebook opens again with its changes, and runs', async () => {
+  // Playwright does not wait for a promise in waitForFunction, so the page keeps asking by itself.
+  await page.evaluate(async (wanted) => {
+    while (!(await Promise.all(wanted.map((address) => caches.match(address)))).every(Boolean)) await new Promise(requestAnimationFrame);
+  }, downloaded.filter((address) => address.includes('/run/')));
+  server.kill();
+  await once(server, 'exit');
+  await page.reload();
+  await page.locator('.jp-Cell:has-text("progress()")').first().waitFor();
+  await type('import distsys.algo.counter.*;\n"offline: " + cluster(1, Store::new).with(2, Adder::new).run().nodes().size()');
+  await output('offline: 3');
+  demand((await saved()).some((cell) => cell.source.includes('"guess" + "ed"')), 'the saved cell is gone');
+});
+
+await check('a browser that is too old is told so', async () => {
+  await page.addInitScript(() => { delete Iterator.prototype.forEach; });
+  await page.reload();
+  await page.getByText('This browser is too old').waitFor();
+});
+
+await browser.close();
+process.exit(exitCode());

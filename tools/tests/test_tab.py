@@ -1,0 +1,64 @@
+"""What the site's notebook gets from Python. tools/browser/tab.mjs, jvm.mjs and lessons.mjs run it in a browser."""
+
+import json
+import random
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from dataclasses import asdict
+from pathlib import Path
+
+from course import contents, progress, tab
+from course.paths import ROOT
+
+OVERVIEW = """
+import { readFileSync } from 'node:fs';
+const { overview } = await import(process.argv[1]), { files, lessons } = JSON.parse(readFileSync(0, 'utf8'));
+console.log(JSON.stringify(files.map(file => overview(file, lessons))));
+"""
+
+
+def some_progress(lessons, draw):
+    begun = draw.sample(lessons, draw.choice([0, 1, 5, len(lessons)]))
+    return {"version": 1,
+            "lessons": {one.name: {"guesses": {str(i): "x" for i in range(draw.randint(0, one.predictions + 1))},
+                                   "cell": draw.choice([one.last, "other"]), "at": f"2026-01-01T00:00:{i:02}Z"}
+                        for i, one in enumerate(begun)},
+            "exercises": {name: draw.choice([{"points": 3, "of": 3}, {"points": 3, "of": 3}, {"points": 1, "of": 3}, "edited"])
+                          for one in begun for name in one.exercises}}
+
+
+def without(value, *names):
+    if isinstance(value, dict):
+        return {name: without(part, *names) for name, part in value.items() if name not in names}
+    return [without(part, *names) for part in value] if isinstance(value, list) else value
+
+
+class Tab(unittest.TestCase):
+    @unittest.skipUnless(shutil.which("node"), "needs Node")
+    def test_progress_in_a_tab_is_what_the_command_says(self):
+        lessons, draw = contents.lessons(), random.Random(1)
+        files = [some_progress(lessons, draw) for _ in range(40)]
+        said = subprocess.run(["node", "--input-type=module", "-e", OVERVIEW, (tab.WEB / "notebook" / "progress.js").as_uri()], check=True,
+                              input=json.dumps({"files": files, "lessons": [asdict(one) for one in lessons]}), capture_output=True, text=True)
+        for file, in_tab in zip(files, json.loads(said.stdout), strict=True):
+            self.assertEqual(in_tab, without(progress.overview(file, lessons, Path("no desk")), "heading", "cell", "at", "hints"))
+
+    def test_every_lesson_is_listed_in_its_folder_and_gives_no_result_away(self):
+        files = dict(tab.notebooks())
+        listed = [entry["path"] for _, text in tab.listings(files) for entry in json.loads(text)["content"] if entry["type"] == "notebook"]
+        self.assertEqual(sorted(listed), [lesson.notebook for lesson in contents.lessons()])
+        self.assertEqual([path for path, text in files.items() if any(cell.get("outputs") for cell in json.loads(text)["cells"])], [])
+
+    @unittest.skipUnless(b"GNU" in subprocess.run(["sed", "--version"], capture_output=True).stdout, "the workflow runs on Linux")
+    def test_the_workflow_points_the_first_line_of_the_readme_at_the_first_lesson(self):
+        command = re.search(r"sed -i .*", (ROOT / ".github/workflows/site.yml").read_text(encoding="utf-8"))[0]
+        before = (ROOT / "README.md").read_text(encoding="utf-8").splitlines()
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copy(ROOT / "README.md", folder)
+            subprocess.run(["bash", "-c", f"SITE=https://example.org/copy/; {command}"], cwd=folder, check=True)
+            first, *rest = Path(folder, "README.md").read_text(encoding="utf-8").splitlines()
+        address = f"https://example.org/copy/run/notebooks/index.html?path={contents.lessons()[0].notebook}"
+        self.assertEqual((first, rest), (f"[Run the first lesson in your browser]({address})", before[1:]))

@@ -1,0 +1,125 @@
+// Runs cells on a lesson's page, where the reader already is. It starts sooner than the notebook and suits a phone, but saves nothing.
+import { Session } from './session.js';
+
+const COLORS = /\x1b\[[0-9;]*m/g;
+const NOTEBOOK = new URL(document.querySelector('.start').href), PATH = NOTEBOOK.searchParams.get('path');
+
+// Without a desk, no progress is kept.
+const session = new Session(PATH, { DISTSYS_DESK: '' });
+/** The page does not show every cell's code, so it comes from the notebook. A cell last ran as `ran`, in the worker `life`. */
+const cells = fetch(new URL(`files/${PATH}`, import.meta.url)).then(async response => (await response.json()).cells
+  .filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.includes('live'))
+  .map(({ id, source, metadata }) => ({ id, source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null })));
+/** The editor whose cell is running. */
+let running = null;
+
+const element = (tag, properties, ...children) => {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+};
+
+/** Adds a message of the kernel to a cell's outputs, in the form that site_cells.py gives them. */
+function show(outputs, type, content) {
+  if (content['text/html']) {
+    // Unlike innerHTML, this runs the scripts that make a picture live.
+    outputs.append(element('div', { className: 'shown' }, document.createRange().createContextualFragment(content['text/html'])));
+  } else if (type === 'stream' && outputs.lastChild?.classList.contains('stream')) {
+    outputs.lastChild.append(content.text);
+  } else if (type !== 'saved') {
+    outputs.append(element('pre', { className: `printed ${type}`, tabIndex: 0 }, (content.text ?? content['text/plain']).replace(COLORS, '')));
+  }
+}
+
+class Editor {
+  constructor(place, cell) {
+    this.cell = cell;
+    this.text = element('textarea', { className: 'code', value: cell.source, ariaLabel: 'Java code', spellcheck: false, wrap: 'off' });
+    this.text.setAttribute('autocapitalize', 'off');
+    this.button = element('button', { onclick: () => running === this ? this.stop() : this.run() }, 'Run');
+    this.status = element('span', { role: 'status' });
+    this.outputs = element('div', { className: 'outputs' }, ...place.querySelectorAll(':scope > .shown, :scope > .printed'));
+    this.text.oninput = () => this.changed();
+    this.text.onkeydown = event => {
+      if (event.key !== 'Enter' || !(event.shiftKey || event.ctrlKey || event.metaKey)) return;
+      event.preventDefault();
+      this.run();
+    };
+    const link = Object.assign(place.querySelector('.run-cell'), { className: '', textContent: 'Open the notebook' });
+    place.querySelector('.code').replaceWith(this.text, element('p', { className: 'controls' }, this.button, this.status, link), this.outputs);
+    this.changed();
+    this.text.focus({ preventScroll: true });
+  }
+
+  changed() {
+    this.cell.source = this.text.value;
+    this.text.rows = this.text.value.split('\n').length;
+  }
+
+  stop() {
+    this.isStopped = true;
+    session.interrupt();
+  }
+
+  async run() {
+    if (running && running !== this) this.status.textContent = 'Another cell is still running.';
+    if (running) return;
+    running = this;
+    this.isStopped = false;
+    this.button.textContent = 'Stop';
+    this.outputs.classList.add('old');
+    this.status.textContent = 'Starting Java…';
+    await session.ready;
+    if (await this.runAbove()) await this.runOwn();
+    this.button.textContent = 'Run';
+    this.status.textContent = this.isStopped ? 'Stopped.' : 'Done. Shift-Enter runs it again. Changes on this page are not saved.';
+    running = null;
+  }
+
+  /** From the first cell that has not run as it now reads. Returns whether they all worked. */
+  async runAbove() {
+    const all = await cells, above = all.slice(0, all.indexOf(this.cell));
+    const first = above.findIndex(cell => cell.ran !== cell.source || cell.life !== session.worker);
+    for (let i = first; first >= 0 && i < above.length && !this.isStopped; i++) {
+      this.status.textContent = `Running the cells above: ${i + 1} of ${above.length}…`;
+      const error = await execute(above[i], () => {});
+      if (!error || above[i].mayFail || this.isStopped) continue;
+      this.clear();
+      show(this.outputs, 'error', { text: `A cell above this one failed:\n${error}` });
+      return false;
+    }
+    return !this.isStopped;
+  }
+
+  async runOwn() {
+    this.status.textContent = 'Running…';
+    await execute(this.cell, (type, content) => {
+      if (this.outputs.classList.contains('old')) this.clear();
+      show(this.outputs, type, content);
+    });
+    if (this.outputs.classList.contains('old')) this.clear();
+  }
+
+  clear() {
+    this.outputs.classList.remove('old');
+    this.outputs.replaceChildren();
+  }
+}
+
+/** Returns the text of the cell's error, if it has one. */
+async function execute(cell, hear) {
+  const { source } = cell, life = session.worker;
+  let error = null;
+  await session.execute(source, [], (type, content) => {
+    if (type === 'error') error = content.text;
+    hear(type, content);
+  });
+  Object.assign(cell, { life, ran: error && !cell.mayFail ? null : source });
+  return error;
+}
+
+/** Turns the cell with this link into an editor, and runs it. */
+export async function open(link) {
+  const id = new URL(link.href).searchParams.get('run'), cell = (await cells).find(one => one.id === id);
+  if (link.matches('.run-cell')) new Editor(link.closest('.cell'), cell).run();  // not twice for a double click
+}
