@@ -32,7 +32,7 @@ async function run(lesson, environment) {
   return { faults, read: [...read] };
 }
 
-const todo = [...lessons];
+const todo = lessons.toReversed();  // the long ones are mostly late, and two tabs should end together
 await Promise.all(Array.from({ length: Number(process.env.COURSE_TABS ?? 1) }, async () => {
   for (let lesson; (lesson = todo.shift());) {
     await check(`${basename(lesson)} shows in a tab what it shows in the notebook`, async () => {

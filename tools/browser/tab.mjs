@@ -10,7 +10,7 @@ import { folder, root, server, site } from './served.mjs';
 const LESSON = '0-start-here/00-start-here.ipynb', MOST_BYTES = 6_000_000;
 mkdirSync(screens, { recursive: true });
 const browser = await launch(), context = await browser.newContext({ viewport: { width: 1200, height: 900 } });
-context.setDefaultTimeout(180_000);
+context.setDefaultTimeout(120_000);
 const page = await context.newPage(), asked = new Set(), errors = [];
 context.on('request', (request) => { if (!/^(data|blob):/.test(request.url())) asked.add(request.url().replace(/[?#].*/, '')); });
 context.on('response', (response) => { if (response.status() >= 400) errors.push(`${response.url()} is missing`); });
@@ -32,7 +32,8 @@ async function type(source, key = 'Control+Enter') {
 
 await check('the front page leads to the first lesson, running', async () => {
   await page.goto(site);
-  demand((await page.getAttribute('article a', 'href')).endsWith(`run/notebooks/index.html?path=${LESSON}`), 'its first link leads elsewhere');
+  demand((await page.getAttribute('article a', 'href')).endsWith(`run/notebooks/index.html?path=${LESSON}`),
+    'its first link leads elsewhere');
 });
 
 await check('one click runs a cell on the page, and a changed cell draws a new picture', async () => {
@@ -103,7 +104,7 @@ await check('Tab completes, and Shift-Tab explains', async () => {
 });
 
 await check('a link to the manual opens its page', async () => {
-  const link = page.locator('.jp-Notebook a[data-commandlinker-args*="docs/"]').first();
+  const link = page.locator('.jp-Notebook a[href*="docs/"]').first();
   const [opened] = await Promise.all([context.waitForEvent('page'), link.dispatchEvent('click')]);
   await opened.locator('article h1').waitFor();
   await opened.close();
@@ -117,6 +118,37 @@ await check('a guess is in progress.json, in the format of the desk', async () =
   const file = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('progress.json', { content: true, format: 'text' }));
   const { version, lessons } = JSON.parse(file.content);
   demand(version === 1 && Object.values(lessons['00-start-here'].guesses).join() === '11', file.content);
+});
+
+await check('a cell reads a text file and writes into a new folder', async () => {
+  await page.evaluate(() => window.jupyterapp.serviceManager.contents
+    .save('0-start-here/notes.md', { type: 'file', format: 'text', content: 'a → b' }));
+  await type('import java.nio.file.*; Files.createDirectories(Path.of("out"));\n'
+    + 'Files.writeString(Path.of("out/copy.txt"), Files.readString(Path.of("notes.md")) + " → c"); "cop" + "ied"');
+  await output('copied');
+  await type('"after " + Files.readString(Path.of("out/copy.txt"))');
+  await output('after a → b → c');
+  const copy = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('0-start-here/out/copy.txt', { content: true }));
+  demand(Buffer.from(copy.content, copy.format === 'base64' ? 'base64' : 'utf8').toString() === 'a → b → c', JSON.stringify(copy));
+});
+
+await check('progress that another tab saves while a cell runs is kept', async () => {
+  const progress = () => page.evaluate(async () => {
+    const { content } = await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true, format: 'text' });
+    return JSON.parse(content);
+  });
+  await type('System.out.println("wait" + "ing"); while (true) Thread.sleep(1);');
+  await output('waiting');
+  const other = { ...await progress(), exercises: { '15-lamport-clock': { points: 10, of: 10 } } };
+  await page.evaluate((content) => window.jupyterapp.serviceManager.contents
+    .save('progress.json', { type: 'file', format: 'text', content }),
+    JSON.stringify(other));
+  await page.click('[data-command="notebook:interrupt-kernel"]');
+  await page.locator('.jp-mod-active .jp-OutputArea:has-text("stopped")').waitFor();
+  await type('"next" + " cell"');
+  await output('next cell');
+  const { lessons, exercises } = await progress();
+  demand(exercises['15-lamport-clock'].points === 10 && lessons['00-start-here'].guesses, 'something was overwritten');
   await command('docmanager:save');
 });
 
@@ -129,7 +161,7 @@ await check('without the server, the notebook opens again with its changes, and 
   }, downloaded.filter((address) => address.includes('/run/')));
   server.kill();
   await once(server, 'exit');
-  await page.reload();
+  await page.goto(`${site}run/notebooks?path=${LESSON}`);  // as the file browser opens it
   await page.locator('.jp-Cell:has-text("progress()")').first().waitFor();
   await type('import distsys.algo.counter.*;\n"offline: " + cluster(1, Store::new).with(2, Adder::new).run().nodes().size()');
   await output('offline: 3');

@@ -90,7 +90,7 @@ def run() -> Outcome:
     def site_checks() -> None:
         must([ROOT / "course", "site", SITE], "browser-site-build", "the site could not be built", environment=environment,
              telling=("course:",))
-        in_turn("site.mjs", "tab.mjs")
+        in_turn("lint.mjs", "site.mjs", "tab.mjs")
 
     # JupyterLab's checks mostly wait, for the kernel or the page.
     side_by_side(site_checks, lambda: in_turn("drive.mjs", "trace.mjs", "protocols.mjs", "beliefs.mjs"))

@@ -24,7 +24,7 @@ VERBS = {
     "review": ("review", "ask some questions of lessons that you have read: docs/progress.md", False),
     "run": ("run", "execute notebooks without a browser and say what failed, where", True),
     "build": ("build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
-    "site": ("site", "write the lessons and the manual as a read-only website: docs/site.md", True),
+    "site": ("site", "write a website on which the lessons can be read and run: docs/site.md", True),
     "test": ("test", "test what a change can reach (--all: what CI runs)", True),
     "lint": ("lint", "check new files for likely mistakes (a part of test): docs/checks.md", True),
     "check": ("check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),

@@ -12,6 +12,7 @@ SOLUTIONS = ROOT / "solutions"
 EXERCISES = ROOT / "exercises"
 LIBRARY = ROOT / "lib"
 WILD = ROOT / "wild"  # real systems beside ours
+WEB = ROOT / "web"
 WELCOME = NOTEBOOKS / "0-start-here" / "00-start-here.ipynb"
 
 # The learner's own: working copies of the lessons, answers, progress. Kernels hear of it by the same variable.

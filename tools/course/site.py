@@ -9,7 +9,7 @@ from pathlib import Path
 from . import packages, tab
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
-from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS
+from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS, WEB
 from .process import must
 from .say import counted, progress, result
 from .steps import Step, digest, ensure
@@ -59,8 +59,9 @@ def pages() -> Iterator[tuple[Path, bytes]]:
 def write(folder: Path) -> int:
     """Writes the site into an empty folder, and returns how many pages it has."""
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
-    # A service worker serves only the folder that it is in.
-    assets.append((Path("service-worker.js"), (TEMPLATES / "service-worker.js").read_bytes()))
+    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"))
+    worker = (TEMPLATES / "service-worker.js").read_text(encoding="utf-8").replace("{{ version }}", version)
+    assets.append((Path("service-worker.js"), worker.encode()))  # at the top, because it serves only the folder that it is in
     for place, content in [*pages(), *assets]:
         (folder / place).parent.mkdir(parents=True, exist_ok=True)
         (folder / place).write_bytes(content)

@@ -65,7 +65,8 @@ class Site:
         prose = Prose()
         body = self.linked(self.body(file, prose), file, page.links)
         if file == Path("README.md") and self.lessons:  # its first link says how to get this site; here it can lead into it
-            body = LINK.sub(lambda link: f'<a class="start" href="{self.running(next(iter(self.lessons)), "")}">{link["words"]}</a>', body, 1)
+            start = self.running(next(iter(self.lessons)), "")
+            body = LINK.sub(lambda link: f'<a class="start" href="{start}">{link["words"]}</a>', body, count=1)
         title = next((heading.text for heading in prose.headings if heading.level == 1), file.name)
         order = list(self.lessons)
         at = order.index(file) if file in self.lessons else None

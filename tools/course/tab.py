@@ -13,12 +13,11 @@ from pathlib import Path
 
 from . import contents, copies, jdk, kernel, library, maven
 from .failure import Failure
-from .paths import NOTEBOOKS, ROOT, STATE
+from .paths import NOTEBOOKS, STATE, WEB
 from .process import must, without_java_options
 from .say import progress
 from .steps import Step, digest
 
-WEB = ROOT / "web"
 BUILT = STATE / "tab"  # the JVM and its packs, as the site serves them
 PLACE = "run"  # in the site
 # A port of zlib, so saved runs are compressed as the JDK compresses them. Browsers' own streams are asynchronous, which the JVM cannot be.
@@ -48,7 +47,7 @@ def class_path() -> list[Path]:
 
 def pako(scratch: Path) -> bytes:
     maven.run(["--non-recursive", "dependency:copy", f"-Dartifact={PAKO}", f"-DoutputDirectory={scratch}"], "tab-pako",
-              "pako could not be downloaded (is the network there?)")
+              "pako could not be downloaded (check your network connection)")
     jar = next(scratch.glob("pako*.jar"))
     if hashlib.sha256(jar.read_bytes()).hexdigest() != PAKO_SHA256:
         raise Failure(f"the download of {PAKO} is not the expected file; delete it from ~/.m2/repository and run this again.")
@@ -138,7 +137,10 @@ def settings() -> str:
 def licenses(folder: Path) -> None:
     """The packs hold classes of the JDK and of libraries. The JDK's license, GPL 2, wants their source offered in the same place."""
     home = jdk.find().home
-    shutil.copytree(home / "legal", folder / "jdk", copy_function=shutil.copyfile, ignore_dangling_symlinks=True)
+    (folder / "jdk").mkdir(parents=True)
+    for file in home.glob("legal/java.base/*"):
+        if file.is_file():
+            shutil.copyfile(file, folder / "jdk" / file.name)
     if (home / "lib" / "src.zip").exists():
         shutil.copyfile(home / "lib" / "src.zip", folder / "jdk" / "src.zip")
     else:

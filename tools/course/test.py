@@ -15,7 +15,7 @@ from . import browser, environment, fingerprints, jdk, lessons, library, library
 from .build import build_all, report_parts
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
-from .paths import SOLUTIONS, TOOLS, WILD, shown
+from .paths import SOLUTIONS, TOOLS, WEB, WILD, shown
 from .process import logged, without_java_options
 from .say import fault, progress, result, wrong
 from .steps import digest, ensure, stamp, stamped
@@ -64,7 +64,7 @@ def run_library_tests(tally: Tally, plan: library_tests.Plan) -> None:
 
 def tool_tests(tally: Tally, everything: bool) -> None:
     sources = digest([f for f in TOOLS.rglob("*") if f.is_file() and not GENERATED.intersection(f.relative_to(TOOLS).parts)],
-                     library.sources())
+                     library.sources(), WEB.rglob("*.js"))
     proof = fingerprints.Proof(sources, sources)
     if not everything and fingerprints.load(fingerprints.TOOLS_PART) == proof:
         tally.add("tools", 0, 0, 0, ", unchanged")

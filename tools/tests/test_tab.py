@@ -11,13 +11,19 @@ from dataclasses import asdict
 from pathlib import Path
 
 from course import contents, progress, tab
-from course.paths import ROOT
+from course.paths import ROOT, WEB
 
-OVERVIEW = """
+CALLS = """
 import { readFileSync } from 'node:fs';
-const { overview } = await import(process.argv[1]), { files, lessons } = JSON.parse(readFileSync(0, 'utf8'));
-console.log(JSON.stringify(files.map(file => overview(file, lessons))));
+const called = (await import(process.argv[1]))[process.argv[2]];
+console.log(JSON.stringify(JSON.parse(readFileSync(0, 'utf8')).map(args => called(...args))));
 """
+
+
+def in_node(module, function, calls):
+    """The result of a function of web/notebook/ for each list of arguments."""
+    command = ["node", "--input-type=module", "-e", CALLS, (WEB / "notebook" / module).as_uri(), function]
+    return json.loads(subprocess.run(command, input=json.dumps(calls), capture_output=True, text=True, check=True).stdout)
 
 
 def some_progress(lessons, draw):
@@ -41,10 +47,21 @@ class Tab(unittest.TestCase):
     def test_progress_in_a_tab_is_what_the_command_says(self):
         lessons, draw = contents.lessons(), random.Random(1)
         files = [some_progress(lessons, draw) for _ in range(40)]
-        said = subprocess.run(["node", "--input-type=module", "-e", OVERVIEW, (tab.WEB / "notebook" / "progress.js").as_uri()], check=True,
-                              input=json.dumps({"files": files, "lessons": [asdict(one) for one in lessons]}), capture_output=True, text=True)
-        for file, in_tab in zip(files, json.loads(said.stdout), strict=True):
+        said = in_node("progress.js", "overview", [[file, [asdict(one) for one in lessons]] for file in files])
+        for file, in_tab in zip(files, said, strict=True):
             self.assertEqual(in_tab, without(progress.overview(file, lessons, Path("no desk")), "heading", "cell", "at", "hints"))
+
+    @unittest.skipUnless(shutil.which("node"), "needs Node")
+    def test_what_two_tabs_do_in_different_lessons_is_merged_without_loss(self):
+        lessons, draw = contents.lessons(), random.Random(2)
+
+        def joined(first, second):
+            return first | {part: first[part] | second[part] for part in ("lessons", "exercises")}
+
+        # Each tab changes, adds and deletes entries, in its own half of the course.
+        halves = [[some_progress(half, draw) for half in (lessons[::2], lessons[1::2]) for _ in range(2)] for _ in range(40)]
+        merged = in_node("merge.js", "merge", [[joined(a, b), joined(mine, b), joined(a, theirs)] for a, mine, b, theirs in halves])
+        self.assertEqual(merged, [joined(mine, theirs) for _, mine, _, theirs in halves])
 
     def test_every_lesson_is_listed_in_its_folder_and_gives_no_result_away(self):
         files = dict(tab.notebooks())

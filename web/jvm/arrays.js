@@ -63,12 +63,14 @@ export function arrayWith(name, elements) {
 export const unsigned = (bytes, from = 0, length = bytes.length) => new Uint8Array(bytes.buffer, bytes.byteOffset + from, length);
 export const signed = bytes => new Int8Array(bytes);
 
-export const outOfBounds = (array, index) => raise('ArrayIndexOutOfBoundsException', `Index ${index} out of bounds for length ${array.length}`);
+export const outOfBounds = (array, index) =>
+  raise('ArrayIndexOutOfBoundsException', `Index ${index} out of bounds for length ${array.length}`);
 
 /** System.arraycopy */
 export function copy(from, start, to, at, length) {
   if ((start | at | length) < 0 || start + length > from.length || at + length > to.length) {
-    raise('ArrayIndexOutOfBoundsException', `arraycopy: ${length} elements from index ${start} of ${from.length} to index ${at} of ${to.length}`);
+    raise('ArrayIndexOutOfBoundsException',
+      `arraycopy: ${length} elements from index ${start} of ${from.length} to index ${at} of ${to.length}`);
   }
   if (Array.isArray(from) && Array.isArray(to)) {
     if (from === to && start < at) for (let i = length - 1; i >= 0; i--) to[at + i] = from[start + i];

@@ -211,7 +211,8 @@ export function allocator(type) {
   if (type.allocator) return type.allocator;
   const fields = [['$hash', 0]];
   for (let one = load(type); one; one = one.parent) {
-    const own = one.fields.filter(field => !(field.flags & STATIC)).map(field => [field.property, field.type === 'J' ? '0n' : zero(field.type)]);
+    const own = one.fields.filter(field => !(field.flags & STATIC))
+      .map(field => [field.property, field.type === 'J' ? '0n' : zero(field.type)]);
     fields.splice(1, 0, ...own, ...(HIDDEN_FIELDS[one.name] ?? []).map(name => [name, null]));
   }
   // Class fields, because an assignment would search the prototype chain as far as the Proxy, which takes Firefox thirty times as long.
@@ -226,7 +227,9 @@ function supertypes(type) {
   if (type.supertypes) return type.supertypes;
   const all = new Set();
   for (let one = load(type).parent; one; one = one.parent) all.add(one);
-  for (const direct of type.parent ? [...type.interfaces, type.parent] : []) for (const one of [direct, ...supertypes(direct)]) all.add(one);
+  for (const direct of type.parent ? [...type.interfaces, type.parent] : []) {
+    for (const one of [direct, ...supertypes(direct)]) all.add(one);
+  }
   return type.supertypes = all;
 }
 
@@ -277,7 +280,8 @@ export function select(type, { owner, key }) {
   if (resolved.flags & PRIVATE) return resolved;
   const visible = (one, method) => method && (method.flags & (PUBLIC | PROTECTED) ? true : packageOf(one.name) === home);
   // A method that is visible in its package only can be overridden from outside once a subclass in the package has widened it.
-  const widened = from => from && (packageOf(from.name) === home && from.methods.get(key)?.flags & (PUBLIC | PROTECTED) || widened(from.parent));
+  const widened = from =>
+    from && (packageOf(from.name) === home && from.methods.get(key)?.flags & (PUBLIC | PROTECTED) || widened(from.parent));
   for (let one = type; one; one = one.parent) {
     const method = one.methods.get(key);
     if (!visible(one, method) || method.flags & (PRIVATE | STATIC)) continue;

@@ -141,7 +141,8 @@ export class ClassFile {
   code(method) {
     const at = this.attribute('Code', method.at);
     if (!at) return null;
-    const end = at + 8 + s4(this.bytes, at + 4), numbers = (entry, count) => Array.from({ length: count }, (_, i) => this.u2(entry + 2 * i));
+    const end = at + 8 + s4(this.bytes, at + 4);
+    const numbers = (entry, count) => Array.from({ length: count }, (_, i) => this.u2(entry + 2 * i));
     const handlers = this.table(end, 8, entry => {
       const [start, stop, target, type] = numbers(entry, 4);
       return { start, end: stop, target, type: this.className(type) };

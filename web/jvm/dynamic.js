@@ -1,4 +1,4 @@
-// invokedynamic. The four bootstrap classes that javac uses are implemented here: the JDK's own would generate and load hundreds of classes.
+// invokedynamic. The four bootstrap classes that javac uses are implemented here: the JDK's own would load hundreds of classes.
 import { Assembler, generateClass } from './assembler.js';
 import { allocator, callStatic, described, findField, isInstance, named, selector } from './classes.js';
 import { OBJECT, dotted, isPrimitive, nameOf, signature } from './classfile.js';
@@ -32,7 +32,8 @@ function lambda(caller, { name, type, args: [erased, target, instantiated, flags
       if (isPrimitive(needed) || isPrimitive(exact.parameters[i])) code.convert(exact.parameters[i], needed);
     });
     code.invoke(INVOCATIONS[target.kind], target.owner, target.name, target.type);
-    return [name, descriptor, code.convert(target.kind === CONSTRUCTOR ? owner : called.result, own.result).finish(own.result, [0, ...own.parameters])];
+    code.convert(target.kind === CONSTRUCTOR ? owner : called.result, own.result);
+    return [name, descriptor, code.finish(own.result, [owner, ...own.parameters])];
   });
   const generated = generateClass(className, caller.loader, OBJECT, [...interfaces], fields, methods), Lambda = allocator(generated);
   generated.host = caller;
@@ -40,8 +41,8 @@ function lambda(caller, { name, type, args: [erased, target, instantiated, flags
     const only = new Lambda();
     return () => only;
   }
-  const names = fields.map(([field]) => field);
-  return build({ Lambda }, `(${names})=>{/*${lambdas}*/const o=new Lambda();${names.map(field => `o.${field}=${field};`).join('')}return o}`);
+  const names = fields.map(([field]) => field), stores = names.map(field => `o.${field}=${field};`).join('');
+  return build({ Lambda }, `(${names})=>{/*${lambdas}*/const o=new Lambda();${stores}return o}`);
 }
 
 /** The source of what String.valueOf gives for a value of this type, as a JavaScript string. It uses the names in TEXTS. */

@@ -15,12 +15,16 @@ export function raise(name, message) {
   throw exception(name, message);
 }
 
-// V8 writes "at Object.J12_… (eval at …, <anonymous>:3:5)", SpiderMonkey "J12_…@… > eval:3:5". JavaScriptCore may leave out the position.
+// V8 writes "at Object.J12_… (eval at …, <anonymous>:3:5)", SpiderMonkey "J12_…@… > eval:3:5".
+// JavaScriptCore may leave out the position.
 const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)_[\w$]*(?![\w$.])(?:.*:(\d+):\d+\)?$)?/gm;
+
+/** Below the function `life` of threads.js are the frames of other threads. */
+const THREAD_START = /^(?:\s+at )?life\b/m;
 
 /** The Java frames of a JavaScript error, innermost first. A `place` has the line, and what it means if a reference is null there. */
 export function frames(error) {
-  return Array.from(error.stack.matchAll(FRAME), ([, number, line]) => {
+  return Array.from(error.stack.split(THREAD_START)[0].matchAll(FRAME), ([, number, line]) => {
     const { method, places } = translated[number];
     return { method, place: places?.[line - 1] };
   }).filter(frame => !frame.method.owner.hidden);

@@ -6,7 +6,8 @@ import { s2, s4 } from './classfile.js';
 const TABLESWITCH = 170, LOOKUPSWITCH = 171, WIDE = 196, IINC = 132, GOTO_W = 200;
 const LENGTHS = new Uint8Array(256).fill(1);
 for (const [length, ...ranges] of [
-  [2, [16], [18], [21, 25], [54, 58], [169], [188]], [3, [17], [19, 20], [132], [153, 168], [178, 184], [187], [189], [192, 193], [198, 199]],
+  [2, [16], [18], [21, 25], [54, 58], [169], [188]],
+  [3, [17], [19, 20], [132], [153, 168], [178, 184], [187], [189], [192, 193], [198, 199]],
   [4, [197]], [5, [185, 186], [200, 201]],
 ]) for (const [first, last = first] of ranges) LENGTHS.fill(length, first, last + 1);
 

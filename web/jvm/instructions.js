@@ -76,8 +76,8 @@ each(46, ELEMENTS, (t, kind) => {
   t.push(`${t.place(() => `load from ${ELEMENT_WORDS[kind]} array`, array)}$load${kind}(${array.source},${at})`, isWide(kind));
 });
 each(79, ELEMENTS, (t, kind) => {
-  const rest = t.takeAll(2), array = t.pop();
-  t.statement(`${t.place(() => `store to ${ELEMENT_WORDS[kind]} array`, array)}$store${kind === 'A' && t.isLearners ? 'Checked' : kind}(${array.source},${rest})`);
+  const rest = t.takeAll(2), array = t.pop(), helper = kind === 'A' && t.isLearners ? '$storeChecked' : `$store${kind}`;
+  t.statement(`${t.place(() => `store to ${ELEMENT_WORDS[kind]} array`, array)}${helper}(${array.source},${rest})`);
 });
 one(188, t => {
   const Typed = typedArray('ZCFDBSIJ'[byte(t) - 4]);
@@ -265,7 +265,8 @@ one(183, t => call(t, ({ owner, name }, key, args, resumes) => {
   if (name === '<init>' && (owner === OBJECT || owner === 'java/lang/Record')) return null;
   return { text: `${withoutDispatch(t, t.type(owner), key, resumes)}.call(${[receiver, ...args]})`, resumes };
 }));
-one(184, t => call(t, ({ owner }, key, args, resumes) => ({ text: `${withoutDispatch(t, t.type(owner), key, resumes)}(${args})`, resumes })));
+one(184, t => call(t, ({ owner }, key, args, resumes) =>
+  ({ text: `${withoutDispatch(t, t.type(owner), key, resumes)}(${args})`, resumes })));
 one(186, t => {
   const site = t.pool.dynamic(index(t)), { parameters, result } = signature(site.type);
   t.result(`${t.constant(callSite(t.owner, site))}${t.place()}.target(${t.takeAll(parameters.length)})`, result);

@@ -28,7 +28,9 @@ function boot() {
   prepareArrays();
   const main = new (allocator(named('java/lang/Thread')))();
   attachMain(main);
-  for (const name of ['String', 'System', 'Class', 'Thread', 'ref/Reference', 'reflect/AccessibleObject']) initialize(named(`java/lang/${name}`));
+  for (const name of ['String', 'System', 'Class', 'Thread', 'ref/Reference', 'reflect/AccessibleObject']) {
+    initialize(named(`java/lang/${name}`));
+  }
   const group = construct('java/lang/ThreadGroup', '()V');
   call(main, `<init>(Ljava/lang/ThreadGroup;${STRING})V`, group, string('main'));
   main.holder.threadStatus = 5;

@@ -33,7 +33,8 @@ export function decodeBytes(bytes, coder, length) {
   return fromUnits(units);
 }
 
-export const textOf = object => object.$text ?? (object.$text = decodeBytes(object.value, object.coder, object.value.length >> object.coder));
+export const textOf = object =>
+  object.$text ?? (object.$text = decodeBytes(object.value, object.coder, object.value.length >> object.coder));
 
 /** Little-endian, as natives/unsafe.js tells the JDK. */
 function encode(object, text, spare) {

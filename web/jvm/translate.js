@@ -155,8 +155,8 @@ class Translation {
     const readable = identifier(`${this.owner.name.slice(this.owner.name.lastIndexOf('/') + 1)}_${this.method.name}`);  // for profilers
     const name = `J${translated.push({ method: this.method, places }) - 1}_${readable}`;
     // The parentheses tell engines to compile the function at once, instead of parsing it twice.
-    const source = `"use strict";(function(${[...this.constants.values()]}){return(function${this.resumes ? '*' : ''} ${name}(${parameters})`
-      + `{var ${variables};${body}})})`;
+    const source = `"use strict";(function(${[...this.constants.values()]}){`
+      + `return(function${this.resumes ? '*' : ''} ${name}(${parameters}){var ${variables};${body}})})`;
     return (0, eval)(source)(...this.constants.keys());
   }
 }

@@ -27,7 +27,8 @@ function show(outputs, type, content) {
   } else if (type === 'stream' && outputs.lastChild?.classList.contains('stream')) {
     outputs.lastChild.append(content.text);
   } else if (type !== 'saved') {
-    outputs.append(element('pre', { className: `printed ${type}`, tabIndex: 0 }, (content.text ?? content['text/plain']).replace(COLORS, '')));
+    const text = content.text ?? content['text/plain'];
+    outputs.append(element('pre', { className: `printed ${type}`, tabIndex: 0 }, text.replace(COLORS, '')));
   }
 }
 
@@ -46,9 +47,11 @@ class Editor {
       this.run();
     };
     const link = Object.assign(place.querySelector('.run-cell'), { className: '', textContent: 'Open the notebook' });
-    place.querySelector('.code').replaceWith(this.text, element('p', { className: 'controls' }, this.button, this.status, link), this.outputs);
+    const controls = element('p', { className: 'controls' }, this.button, this.status, link);
+    place.querySelector('.code').replaceWith(this.text, controls, this.outputs);
     this.changed();
     this.text.focus({ preventScroll: true });
+    this.button.scrollIntoView({ block: 'nearest' });
   }
 
   changed() {
@@ -114,6 +117,7 @@ async function execute(cell, hear) {
     if (type === 'error') error = content.text;
     hear(type, content);
   });
+  for (const later of (await cells).slice((await cells).indexOf(cell) + 1)) later.ran = null;  // they used its old results
   Object.assign(cell, { life, ran: error && !cell.mayFail ? null : source });
   return error;
 }

@@ -1,5 +1,5 @@
 // The kernel as JupyterLite wants it. Messages: https://jupyter-client.readthedocs.io/en/stable/messaging.html
-import { changedFiles, saveFiles } from './files.js';
+import { Files } from './files.js';
 import { openSession } from './session.js';
 
 /** The name is that of the installed kernel (tools/course/kernel.py), so a notebook opens in both. */
@@ -8,6 +8,7 @@ const LANGUAGE = { name: 'java', version: '25', mimetype: 'text/x-java', file_ex
 
 const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
   session = openSession(this.location);
+  files = new Files(contents, this.session, sentence => this.stream({ name: 'stderr', text: `note: ${sentence}\n` }));
 
   async kernelInfoRequest() {
     await this.session.ready;
@@ -30,13 +31,8 @@ const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
         Object.assign(reply, error, { status: 'error' });
       },
     };
-    const warn = doing => problem => {
-      this.stream({ name: 'stderr', text: `note: the browser could not ${doing} (${problem.message})\n` });
-      return [];
-    };
-    const files = await changedFiles(contents, this.session).catch(warn('read your files'));
-    await this.session.execute(code, files, (type, content) => hearers[type](content));
-    await saveFiles(contents, written).catch(warn('save your progress and the files of this cell'));
+    await this.session.execute(code, await this.files.changed(), (type, content) => hearers[type](content));
+    await this.files.save(written);
     return reply;
   }
 

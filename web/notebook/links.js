@@ -1,6 +1,8 @@
 // Links into and out of the notebook.
 
 const SITE = new URL('../', import.meta.url);
+/** JupyterLab resolves a link that leaves the lessons as if the top of the file browser were the top of the course. */
+const OUTSIDE = /\/run\/files\/((?:docs|notebooks|exercises|lib)\/[^#]*|[A-Z]+\.md)(#.*)?$/;
 
 /** A page of the site links to `?path=…&run=ID`: this runs the cells up to that one, and shows it. */
 async function runUpTo(panel, id, actions) {
@@ -24,13 +26,12 @@ async function runUpTo(panel, id, actions) {
 
 /** The manual is not in the file browser, so a link that leaves the lessons leads to the site's page (place_of in site_pages.py). */
 function openOutside(event) {
-  const link = event.target.closest?.('a[data-commandlinker-args]');
-  const { path, id } = link ? JSON.parse(link.dataset.commandlinkerArgs) : {};
-  if (!path?.startsWith('../')) return;
+  const [, file, anchor] = OUTSIDE.exec(event.target.closest?.('a')?.href) ?? [];
+  if (!file) return;
   event.preventDefault();
   event.stopImmediatePropagation();
-  const page = path.slice(3).replace(/README\.md$/, 'index.md').replace(/\.(md|ipynb)$/, '');
-  open(new URL(`${page}.html${id ?? ''}`, SITE), '_blank');
+  const page = file.replace(/README\.md$/, 'index.md').replace(/\.(md|ipynb)$/, '');
+  open(new URL(`${page}.html${anchor ?? ''}`, SITE), '_blank');
 }
 
 /** `notebook` is the module @jupyterlab/notebook. */

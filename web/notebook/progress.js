@@ -18,8 +18,10 @@ function standing(progress, lesson) {
 
 /** `lessons` are those of tools/course/contents.py. Unlike the command, this does not name the section in which the learner was. */
 export function overview(progress, lessons) {
-  const all = lessons.map(lesson => standing(progress, lesson)), at = ({ lesson }) => String(part(part(progress, 'lessons'), lesson).at ?? '');
-  const where = all.reduce((latest, one) => at(one) > (latest ? at(latest) : '') ? one : latest, null), from = Math.max(0, all.indexOf(where));
+  const all = lessons.map(lesson => standing(progress, lesson));
+  const at = ({ lesson }) => String(part(part(progress, 'lessons'), lesson).at ?? '');
+  const where = all.reduce((latest, one) => at(one) > (latest ? at(latest) : '') ? one : latest, null);
+  const from = Math.max(0, all.indexOf(where));
   const next = [...all.slice(from), ...all.slice(0, from)].find(one => one.state !== 'done');
   const place = ({ lesson, title, notebook }) => ({ lesson, title, notebook });
   const exercise = next?.state === 'begun' ? next.exercises.find(one => !isSolved(one))?.exercise ?? null : null;

@@ -5,7 +5,7 @@ import { overview } from './progress.js';
 import settings from './settings.js';
 
 const PACKS = new URL('packs/', import.meta.url);
-const UNREACHABLE = 'A part of the course could not be downloaded. If you are offline, connect; then reload this page.';
+const UNREACHABLE = 'Part of the course could not be downloaded. Check your connection, then reload this page.';
 
 let kernel, stopAddress = null, unreachable = false;
 const fetched = new Map();
@@ -57,7 +57,7 @@ const host = {
 /** Before the JVM asks, the browser can do the inflating, which is several times as fast. If this fails, `download` tries again. */
 async function prefetch(name) {
   try {
-    const { body } = await fetch(new URL(name, PACKS));
+    const { body } = await fetch(new URL(name, PACKS), { cache: 'no-cache' });  // an old index would name packs that are gone
     fetched.set(name, new Uint8Array(await new Response(body.pipeThrough(new DecompressionStream('deflate'))).arrayBuffer()));
   } catch {
     // see above
@@ -76,6 +76,7 @@ const REQUESTS = {
   },
   execute({ source, files, stop }) {
     stopAddress = stop;
+    unreachable = false;
     for (const [path, content] of files) kernel.receive(path, content);
     kernel.execute(source);
     stopAddress = null;

@@ -149,7 +149,8 @@ implement('jdk/internal/reflect/Reflection', {
   areNestMates: (one, other) => +(nestHost(one.$of) === nestHost(other.$of)),
 });
 
-export const defineFrom = (loader, bytes, from, length, domain) => mirror(defineClass(loader, unsigned(bytes, from, length).slice(), domain));
+export const defineFrom = (loader, bytes, from, length, domain) =>
+  mirror(defineClass(loader, unsigned(bytes, from, length).slice(), domain));
 
 implement('java/lang/ClassLoader', {
   defineClass1: (loader, name, bytes, from, length, domain) => defineFrom(loader, bytes, from, length, domain),

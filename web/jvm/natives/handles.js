@@ -23,8 +23,8 @@ function convert(value, from, to) {
 
 /** The function that a call of an access mode becomes; null for VarHandle's ordinary methods. */
 export function handleAccess({ name, type }) {
-  const mode = /^(?:getAnd(Set|Add|Bitwise[A-Z][a-z]+)|(get)|(set)|(?:weakC|c)ompareAnd(Set|Exchange))(?:Volatile|Acquire|Release|Opaque|Plain)?$/
-    .exec(name);
+  const mode = /^(?:getAnd(Set|Add|Bitwise\w+)|(get)|(set)|(?:weakC|c)ompareAnd(Set|Exchange))$/
+    .exec(name.replace(/(Volatile|Acquire|Release|Opaque|Plain)$/, ''));
   if (!mode) return null;
   const [, update, gets, sets, compares] = mode, { parameters, result } = signature(type);
   const place = parameters.length - (gets ? 0 : compares ? 2 : 1);  // after the coordinates

@@ -31,7 +31,9 @@ function executable(kind, method) {
     parameterTypes: mirrors(parameters.map(type => described(type, owner))),
     exceptionTypes: mirrors(file.classNames(file.attribute('Exceptions', at)).map(name => named(name, owner))),
     parameterAnnotations: rawAttribute(file, 'RuntimeVisibleParameterAnnotations', at),
-    ...kind === 'Method' && { returnType: mirror(described(result, owner)), annotationDefault: rawAttribute(file, 'AnnotationDefault', at) },
+    ...kind === 'Method' && {
+      returnType: mirror(described(result, owner)), annotationDefault: rawAttribute(file, 'AnnotationDefault', at),
+    },
   });
 }
 
@@ -99,7 +101,8 @@ function invoke(method, object, values) {
 /** The method that runs, its receiver and its arguments. */
 function prepared(reflected, object, args) {
   const method = memberOf(reflected), { owner, name, type, flags } = method, self = receiver(method, object);
-  return [flags & STATIC || self.$class === owner ? method : select(self.$class, { owner, key: name + type }), self, accepted(reflected, args)];
+  const selected = flags & STATIC || self.$class === owner ? method : select(self.$class, { owner, key: name + type });
+  return [selected, self, accepted(reflected, args)];
 }
 
 implement(`${REFLECT}Method`, {

@@ -67,7 +67,8 @@ implement('java/lang/String', {
     return isUnit(character) ? textOf(this).lastIndexOf(String.fromCharCode(character)) : original.call(this, character);
   }),
   [`replace(${SEQUENCE}${SEQUENCE})`](part, replacement) {
-    const text = textOf(this), found = valueOf(part ?? raise('NullPointerException')), put = valueOf(replacement ?? raise('NullPointerException'));
+    if (part === null || replacement === null) raise('NullPointerException');
+    const text = textOf(this), found = valueOf(part), put = valueOf(replacement);
     return text.includes(found) ? string(text.replaceAll(found, () => put)) : this;
   },
   'replace(CC)'(character, replacement) {
@@ -114,7 +115,8 @@ implement('java/lang/StringBuilder', {
   'append(I)': append(String), 'append(J)': append(String), 'append(Z)': append(value => value ? 'true' : 'false'),
   'append(D)': append(value => valueOf(box('D', value))),
   [`append(${SEQUENCE}II)`]: around(original => function (text, from, to) {
-    if (this.$text === null || !text || !isString(text) || !isRange(from, to, textOf(text).length)) return original.call(this, text, from, to);
+    const isUsual = this.$text !== null && text !== null && isString(text) && isRange(from, to, textOf(text).length);
+    if (!isUsual) return original.call(this, text, from, to);
     this.$text += textOf(text).slice(from, to);
     return this;
   }),

@@ -26,6 +26,8 @@ implement('java/lang/Thread', {
   scopedValueCache: () => scopedValues?.thread === current ? scopedValues.cache : null,
   setScopedValueCache(cache) { scopedValues = { thread: current, cache }; },
 });
+// Otherwise a pool would work through its whole queue before the thread that filled it could see a result, or be stopped.
+implement('java/util/concurrent/ThreadPoolExecutor', { *beforeExecute() { yield; } });
 implement('java/lang/Thread$ThreadIdentifiers', { '<clinit>': nothing, next: () => ++lastId });
 implement('jdk/internal/vm/ContinuationSupport', { isSupported0: () => 0 });
 

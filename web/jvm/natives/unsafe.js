@@ -45,7 +45,8 @@ for (const [type, word] of [['L', 'reference'], ...Object.entries(BOXES).map(([p
   const name = word[0].toUpperCase() + word.slice(1), place = 'Ljava/lang/Object;J', value = type === 'L' ? 'Ljava/lang/Object;' : type;
   const getter = get.bind(null, type), setter = put.bind(null, type);
   implement(UNSAFE, {
-    [`get${name}(${place})`]: getter, [`get${name}Volatile`]: getter, [`put${name}(${place}${value})`]: setter, [`put${name}Volatile`]: setter,
+    [`get${name}(${place})`]: getter, [`get${name}Volatile`]: getter,
+    [`put${name}(${place}${value})`]: setter, [`put${name}Volatile`]: setter,
     [`compareAndExchange${name}`]: exchange.bind(null, type),
     [`compareAndSet${name}`]: (object, offset, expected, next) => +(exchange(type, object, offset, expected, next) === expected),
     ...'CSIJ'.includes(type) && { [`get${name}Unaligned`]: getter, [`put${name}Unaligned`]: setter },
@@ -79,8 +80,8 @@ implement(UNSAFE, {
   throwException(thrown) { throw thrown; },
   fullFence: nothing, loadFence: nothing, storeFence: nothing, storeStoreFence: nothing,
 });
-implement('jdk/internal/misc/UnsafeConstants', {
-  '<clinit>'() { Object.assign(staticsOf('jdk/internal/misc/UnsafeConstants'), { ADDRESS_SIZE0: 8, PAGE_SIZE: 4096, UNALIGNED_ACCESS: 1 }); },
+implement(`${UNSAFE}Constants`, {
+  '<clinit>'() { Object.assign(staticsOf(`${UNSAFE}Constants`), { ADDRESS_SIZE0: 8, PAGE_SIZE: 4096, UNALIGNED_ACCESS: 1 }); },
 });
 implement('java/util/concurrent/atomic/AtomicLong', { VMSupportsCS8: () => 1 });
 

@@ -9,7 +9,8 @@
     init(scope) { packages = scope; },
     async get() {
       const [{ kernelPlugin }, { linksPlugin }, services, notebook] = await Promise.all([
-        import(new URL('kernel.js', top)), import(new URL('links.js', top)), shared('@jupyterlite/services'), shared('@jupyterlab/notebook'),
+        import(new URL('kernel.js', top)), import(new URL('links.js', top)),
+        shared('@jupyterlite/services'), shared('@jupyterlab/notebook'),
       ]);
       return () => ({ default: [kernelPlugin(services), linksPlugin(notebook)], __esModule: true });
     },

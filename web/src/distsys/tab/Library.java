@@ -19,8 +19,8 @@ final class Library {
     private Library() {}
 
     /** A tab always shows a picture's HTML, so the forms for viewers that do not are left out. */
-    @Replaces("org/dflib/jjava/jupyter/kernel/display/RenderContext.renderIfRequested(Lorg/dflib/jjava/jupyter/kernel/display/mime/MIMEType;"
-            + "Ljava/util/function/BiConsumer;)")
+    @Replaces("org/dflib/jjava/jupyter/kernel/display/RenderContext.renderIfRequested("
+            + "Lorg/dflib/jjava/jupyter/kernel/display/mime/MIMEType;Ljava/util/function/BiConsumer;)")
     static boolean render(RenderContext context, MIMEType type, BiConsumer<MIMEType, DisplayData> renderer) {
         MIMEType requested = context.resolveRequestedType(type);
         DisplayData out = context.getOutputContainer();

@@ -19,6 +19,7 @@ public final class NeedsInstallation extends Error {
     /** For a native method that the JVM in the tab lacks. */
     static Error ofNative(String method) {
         if (method.matches("(java\\.awt|sun\\.(awt|font|java2d))\\..*")) return new NeedsInstallation("Painting pixels with AWT");
-        return new NeedsInstallation(method.matches("(java\\.net|sun\\.net|sun\\.nio\\.ch)\\..*") ? "Using the network" : method);
+        if (method.matches("(java\\.net|sun\\.net|sun\\.nio\\.ch)\\..*")) return new NeedsInstallation("Using the network");
+        return new NeedsInstallation("Calling " + method);
     }
 }

@@ -48,7 +48,8 @@ public final class Packer {
                         .merge(pack, name.substring(name.lastIndexOf('/') + 1), (before, next) -> before + "/" + next);
             }
         }
-        var index = new TreeMap<>(Map.of("packs", packs, "folders", folders, "jdk", contents.jdkFolders(), "replacements", replacements(files)));
+        var index = new TreeMap<>(Map.of("packs", packs, "folders", folders, "jdk", contents.jdkFolders(),
+                "replacements", replacements(files)));
         long listed = together.stream().filter(line -> line.startsWith("[")).count();
         Files.write(folder.resolve("together.txt"), packs.subList(0, (int) listed));
         Files.write(folder.resolve("index.bin"), PackFile.compressed(new ObjectMapper().writeValueAsBytes(index)));

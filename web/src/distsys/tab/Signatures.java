@@ -119,7 +119,7 @@ final class Signatures implements StandardJavaFileManager {
         @Override public boolean delete() { return false; }
         @Override public OutputStream openOutputStream() { throw noFiles(); }
         @Override public Writer openWriter() { throw noFiles(); }
-        @Override public Reader openReader(boolean lenient) { throw new UnsupportedOperationException("a class file is not text"); }
-        @Override public CharSequence getCharContent(boolean lenient) { throw new UnsupportedOperationException("a class file is not text"); }
+        @Override public Reader openReader(boolean lenient) { throw noFiles(); }
+        @Override public CharSequence getCharContent(boolean lenient) { throw noFiles(); }
     }
 }

@@ -82,6 +82,6 @@ final class OpenFile extends FileChannel {
     @Override public MappedByteBuffer map(MapMode mode, long at, long length) { throw advanced(); }
 
     private static Error advanced() {
-        return new NeedsInstallation("This way of using a FileChannel");
+        return new NeedsInstallation("This FileChannel operation");
     }
 }

@@ -107,7 +107,8 @@ final class Provider extends FileSystemProvider {
 
     @Override public void copy(Path from, Path to, CopyOption... options) throws IOException {
         byte[] content = content(from);
-        boolean replaces = Stream.of(options).anyMatch(Set.of(StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE)::contains);
+        boolean replaces = Stream.of(options)
+                .anyMatch(Set.of(StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE)::contains);
         if (!replaces || !drive.files.containsKey(key(to))) checkFree(to);
         drive.put(key(to), content);
     }

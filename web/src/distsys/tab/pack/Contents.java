@@ -33,8 +33,9 @@ public final class Contents {
             "java.datatransfer", "java.sql", "java.xml", "java.management", "jdk.compiler", "jdk.internal.opt", "jdk.jshell",
             "jdk.unsupported", "java.instrument");
     /** Packed whole, since cells may name their classes or they load them by name. Of the rest, only what these refer to is packed. */
-    private static final Pattern WHOLE = Pattern.compile("(distsys|META-INF/(services|sources|docs)|java/(?!awt/|beans/)|javax/(crypto|tools)"
-            + "|java/awt/geom|jdk/(internal|jshell)|com/sun/(tools/javac|source|crypto)|sun/(security|text|util|nio/cs|reflect|invoke)"
+    private static final Pattern WHOLE = Pattern.compile("(distsys|META-INF/(services|sources|docs)|java/(?!awt/|beans/)"
+            + "|javax/(crypto|tools)|java/awt/geom|jdk/(internal|jshell)|com/sun/(tools/javac|source|crypto)"
+            + "|sun/(security|text|util|nio/cs|reflect|invoke)"
             + "|com/fasterxml|org/junit|org/knowm|org/slf4j|tech/tablesaw|org/dflib/jjava/(jupyter|kernel|distro/Notebook)).*");
     /** Never packed, whatever refers to it: none of it could work in a tab. */
     private static final Pattern NEVER = Pattern.compile("(javax/(swing|sound|print)|sun/(swing|print|awt/X11)|com/sun/(java/swing|org)"
@@ -87,7 +88,8 @@ public final class Contents {
         read(root);
         ModuleDescriptor module = ModuleDescriptor.read(Files.newInputStream(root.resolve("module-info.class")));
         module.packages().forEach(folder -> jdkFolders.add(folder.replace('.', '/')));
-        module.exports().stream().filter(export -> !export.isQualified()).forEach(export -> exported.add(export.source().replace('.', '/')));
+        module.exports().stream().filter(export -> !export.isQualified())
+                .forEach(export -> exported.add(export.source().replace('.', '/')));
         // Only java.base has providers that work in a tab; its file system for the runtime image is not one of them.
         if (!name.equals("java.base")) return;
         module.provides().stream().filter(provides -> !provides.service().endsWith("FileSystemProvider")).forEach(provides ->

@@ -58,7 +58,7 @@ public final class PackFile {
         var pack = new PackFile();
         names.forEach(name -> pack.add(name, files.get(name)));
         var whole = new ByteArrayOutputStream();
-        for (ByteArrayOutputStream part : List.of(pack.texts, pack.table, pack.pools, pack.uses, pack.bodies)) sized(whole, part.toByteArray());
+        for (var part : List.of(pack.texts, pack.table, pack.pools, pack.uses, pack.bodies)) sized(whole, part.toByteArray());
         try {
             byte[] content = compressed(whole.toByteArray());
             String name = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 6) + ".bin";
