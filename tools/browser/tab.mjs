@@ -13,7 +13,11 @@ const browser = await launch(), context = await browser.newContext({ viewport: {
 context.setDefaultTimeout(120_000);
 const page = await context.newPage(), asked = new Set(), errors = [];
 context.on('request', (request) => { if (!/^(data|blob):/.test(request.url())) asked.add(request.url().replace(/[?#].*/, '')); });
-context.on('response', (response) => { if (response.status() >= 400) errors.push(`${response.url()} is missing`); });
+context.on('response', (response) => {
+  // JupyterLite also asks whether the site has a folder that a cell has just made.
+  const isProbe = /\/0-start-here\/[^/]+\/all\.json$/.test(response.url());
+  if (response.status() >= 400 && !isProbe) errors.push(`${response.url()} is missing`);
+});
 page.on('pageerror', (error) => errors.push(String(error)));
 
 let downloaded = [];

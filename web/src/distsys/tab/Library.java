@@ -59,6 +59,13 @@ final class Library {
         throw (Exception) missing.newInstance("it " + NeedsInstallation.ADVICE);
     }
 
+    /** The same, but without first serializing the sweep's lambdas, which the JVM in the tab cannot do. */
+    @Replaces("distsys/wild/SparkSweep.parts")
+    static List<?> withoutSpark() {
+        System.out.println("The seeds run in this tab, because Spark " + NeedsInstallation.ADVICE + ".");
+        return null;
+    }
+
     /** The fault that this repairs cannot occur: the JVM in the tab does not load a superclass when it defines a class. */
     @Replaces("distsys/kernel/Redefinition.repair")
     static void skip() {
