@@ -68,13 +68,19 @@ final class Jdk {
 
     @Replaces({
         "jdk/jshell/SourceCodeAnalysisImpl.refreshIndexes", // indexes every class to suggest imports, which the kernel never asks for
-        "javax/crypto/JceSecurity.setupJurisdictionPolicies", // limits the key sizes of ciphers; the course uses none
+        "javax/crypto/JceSecurity.<clinit>", // reads the limits on key sizes, which by default are none
         "java/awt/font/TextLayout.<init>", // see noText
         // These load native code or open devices.
         "sun/nio/fs/DefaultFileSystemProvider.<clinit>", "sun/security/provider/SeedGenerator.<clinit>", "java/awt/Toolkit.<clinit>",
         "java/awt/Toolkit.loadLibraries"})
     static void skip() {
         // each reason is given above
+    }
+
+    /** Null means that the provider may be used. OpenJDK does not require providers to be signed. */
+    @Replaces("javax/crypto/JceSecurity.getVerificationResult")
+    static Exception verify() {
+        return null;
     }
 
     @Replaces("sun/security/provider/SeedGenerator.generateSeed")
