@@ -25,6 +25,7 @@ async function run(lesson, environment) {
     // What a live cell shows is not committed. In a tab it must say that it needs an installation, or go on without the real system.
     const fault = !cell.isLive ? difference(cell.outputs, outputs) : text.includes('[error]') && !text.includes('installed course') && text;
     total[fault ? 'different' : cell.isLive ? 'live' : 'equal']++;
+    if (cell.isLive) console.log(`cell ${cell.number} is live, and says ${JSON.stringify(text.slice(0, 240))}`);
     if (fault) faults.push(`cell ${cell.number}: ${fault}`);
   }
   await kernel.close();

@@ -1,5 +1,5 @@
-// Java's exceptions are thrown as they are. JavaScript's own errors become Java's where they are caught, so translated code needs no
-// null checks and no stack checks.
+// Java's exceptions are thrown as they are. JavaScript's own errors become Java's where they are caught, so the JDK's code needs no
+// null checks, and no code needs stack checks.
 import { construct } from './classes.js';
 import { string } from './strings.js';
 
@@ -22,21 +22,16 @@ const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)_[\w$]*(?![\w$.])(?:.*:(\d+):\d+\)?$)
 /** Below the function `life` of threads.js are the frames of other threads. */
 const THREAD_START = /^(?:\s+at )?life\b/m;
 
-/** The Java frames of a JavaScript error, innermost first. A `place` has the line, and what it means if a reference is null there. */
+/** The Java frames of a JavaScript error, innermost first. `line` is -1 where it is not known. */
 export function frames(error) {
   return Array.from(error.stack.split(THREAD_START)[0].matchAll(FRAME), ([, number, line]) => {
-    const { method, places } = translated[number];
-    return { method, place: places?.[line - 1] };
+    const { method, lines } = translated[number];
+    return { method, line: lines?.[line - 1] ?? -1 };
   }).filter(frame => !frame.method.owner.hidden);
 }
 
-/** A null that a native met is not the one that the place in the translated code describes. */
-const isInTranslatedCode = error => /eval|> Function/.test(/^(?:\s+at |.*@).*/m.exec(error.stack)?.[0]);
-
 function converted(error) {
-  if (error instanceof TypeError && /\bnull\b/.test(error.message)) {
-    return exception('NullPointerException', isInTranslatedCode(error) ? frames(error)[0]?.place?.ifNull : null);
-  }
+  if (error instanceof TypeError && /\bnull\b/.test(error.message)) return exception('NullPointerException');
   if (/call stack|too much recursion/i.test(error.message)) return exception('StackOverflowError');
   if (/alloc|out of memory|Invalid (string|typed array) length/i.test(error.message ?? error)) {
     return exception('OutOfMemoryError', 'Java heap space');

@@ -72,12 +72,14 @@ one(196, t => {
 const ELEMENT_WORDS = { I: 'int', J: 'long', F: 'float', D: 'double', A: 'object', B: 'byte/boolean', C: 'char', S: 'short' };
 
 each(46, ELEMENTS, (t, kind) => {
+  t.settleOperands();
   const at = t.take(), array = t.pop();
-  t.push(`${t.place(() => `load from ${ELEMENT_WORDS[kind]} array`, array)}$load${kind}(${array.source},${at})`, isWide(kind));
+  t.push(`${t.place()}$load${kind}(${t.notNull(array, () => `load from ${ELEMENT_WORDS[kind]} array`)},${at})`, isWide(kind));
 });
 each(79, ELEMENTS, (t, kind) => {
+  t.settleOperands();
   const rest = t.takeAll(2), array = t.pop(), helper = kind === 'A' && t.isLearners ? '$storeChecked' : `$store${kind}`;
-  t.statement(`${t.place(() => `store to ${ELEMENT_WORDS[kind]} array`, array)}${helper}(${array.source},${rest})`);
+  t.statement(`${t.place()}${helper}(${t.notNull(array, () => `store to ${ELEMENT_WORDS[kind]} array`)},${rest})`);
 });
 one(188, t => {
   const Typed = typedArray('ZCFDBSIJ'[byte(t) - 4]);
@@ -85,10 +87,7 @@ one(188, t => {
 });
 one(189, t => t.push(`${t.place()}$references(${t.constant(arrayOf(t.type(t.pool.className(index(t)))))},${t.take()})`));
 one(197, t => t.push(`${t.place()}$array(${t.constant(t.type(t.pool.className(index(t))))},${t.takeAll(byte(t, 3))})`));
-one(190, t => {
-  const array = t.pop();
-  t.push(`${array.source}${t.place(() => 'read the array length', array)}.length`);
-});
+one(190, t => t.push(`${t.notNull(t.pop(), () => 'read the array length')}.length`));
 
 // The stack. Its instructions count words, and a long or a double is two.
 
@@ -199,8 +198,8 @@ function converter({ owner, name }, reads) {
 
 function instanceField(t, { owner, name }, reads) {
   const object = t.pop(), field = findField(t.type(owner), name), convert = converter(field, reads);
-  const source = convert ? `${convert}(${object.source})` : object.source;
-  return [`${source}${t.place(() => `${reads ? 'read' : 'assign'} field "${name}"`, object)}.${field.property}`, object];
+  const source = t.notNull(object, () => `${reads ? 'read' : 'assign'} field "${name}"`);
+  return [`${convert ? `${convert}(${source})` : source}.${field.property}`, object];
 }
 
 one(178, t => {
@@ -219,6 +218,7 @@ one(180, t => {
   t.push(source, isWide(member.type)).what = t.places && `${what?.[0] === '"' ? `${what.slice(0, -1)}.` : '"'}${member.name}"`;
 });
 one(181, t => {
+  t.settleOperands();
   const value = t.take();
   t.statement(`${instanceField(t, t.pool.member(index(t)), false)[0]}=${value}`);
 });
@@ -234,8 +234,7 @@ function inWords({ owner, name, type }) {
 
 function call(t, make) {
   const member = t.pool.member(index(t)), { parameters, result } = signature(member.type);
-  // JavaScript looks a method up before it evaluates the arguments. Only a null or a static initializer can tell the difference.
-  if (t.isLearners && parameters.length) t.settle();
+  if (parameters.length) t.settleOperands();
   const args = t.takeAll(parameters.length);
   const resumes = t.resumes && !(staysPlain(member.owner) && member.owner.startsWith('java/'));
   const source = make(member, member.name + member.type, args, resumes);
@@ -255,7 +254,7 @@ const invokeVirtual = t => call(t, (member, key, args, resumes) => {
   if (access) return { text: `${t.constant(access)}(${[receiver.source, ...args]})`, resumes: false };
   if (t.isLearners && /^(wait\(J?I?|notify(All)?\()\)V$/.test(key)) receiver.source = `${t.place()}$owned(${receiver.source})`;
   const name = selector(t.type(OBJECT_METHODS.has(key) ? OBJECT : member.owner), key, resumes);
-  return { text: `${receiver.source}${t.place(() => `invoke ${inWords(member)}`, receiver)}.${name}(${args})`, resumes };
+  return { text: `${t.notNull(receiver, () => `invoke ${inWords(member)}`)}${t.place()}.${name}(${args})`, resumes };
 });
 
 one(182, invokeVirtual);

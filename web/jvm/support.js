@@ -26,6 +26,7 @@ export function installSupport() {
     $compare: (a, b, unordered) => a < b ? -1 : a > b ? 1 : a === b ? 0 : unordered,
     $toInt: value => value >= 2147483647 ? 2147483647 : value <= -2147483648 ? -2147483648 : value | 0,
     $toLong: value => value >= 2 ** 63 ? 2n ** 63n - 1n : value <= -(2 ** 63) ? -(2n ** 63n) : value ? BigInt(Math.trunc(value)) : 0n,
+    $nullPointer: message => raise('NullPointerException', message),
     $nonNull: object => object ?? raise('NullPointerException'),
     $length: checkedLength, $references: newReferences, $array: newArray, $outOfBounds: outOfBounds,
     $storeChecked(array, index, value) {

@@ -42,14 +42,24 @@ class Translation {
     return this.constants.get(object);
   }
 
-  /** Starts a new line of JavaScript, so that a stack trace can tell this instruction from others. `failure` describes a null here. */
-  place(failure = null, reference = null) {
+  /** Starts a new line of JavaScript, so that a stack trace can tell this instruction from others. */
+  place() {
     if (!this.places) return '';
     let line = 0, nearest = -1;
     for (const [start, number] of this.code.lines) if (start <= this.pc && start > nearest) [nearest, line] = [start, number];
-    const ifNull = failure && `Cannot ${failure()}${reference.what ? ` because ${reference.what} is null` : ''}`;
-    return `\x01${this.places.push({ line, ifNull }) - 1}\x02`;
+    return `\x01${this.places.push(line) - 1}\x02`;
   }
+
+  /** The source of a reference that must not be null. A learner is told what HotSpot would tell them (JEP 358), with this `action`. */
+  notNull({ source, what }, action) {
+    if (!this.places || what === '"this"') return source;
+    return `(${source}??${this.place()}$nullPointer(${this.constant(`Cannot ${action()}${what ? ` because ${what} is null` : ''}`)}))`;
+  }
+
+  /**
+   * JavaScript would check a reference, or initialize a class, before the operands are evaluated. Only learners' code could tell.
+   */
+  settleOperands() { if (this.isLearners) this.settle(); }
 
   /** Returns the entry. `test` is its source as a condition, `compared` the operands of a comparison, `what` its name in messages. */
   push(source, wide = false, kind = PENDING) {
@@ -143,17 +153,17 @@ class Translation {
   }
 
   finish() {
-    const isStatic = this.method.flags & STATIC, parameters = [], places = this.places && [null];
+    const isStatic = this.method.flags & STATIC, parameters = [], lines = this.places && [-1];
     let slot = isStatic ? 0 : 1, body = this.body();
     for (const type of signature(this.method.type).parameters) {
       parameters.push(`l${slot}`);
       slot += isWide(type) ? 2 : 1;
     }
-    if (places) body = body.replace(PLACE, (_, index) => { places.push(this.places[index]); return '\n'; });
+    if (lines) body = body.replace(PLACE, (_, index) => { lines.push(this.places[index]); return '\n'; });
     const variables = [isStatic ? 'u' : 'l0=this,u', ...names('l', this.code.locals).slice(slot), ...names('s', this.deepest),
       ...names('t', this.mostTemporaries)];
     const readable = identifier(`${this.owner.name.slice(this.owner.name.lastIndexOf('/') + 1)}_${this.method.name}`);  // for profilers
-    const name = `J${translated.push({ method: this.method, places }) - 1}_${readable}`;
+    const name = `J${translated.push({ method: this.method, lines }) - 1}_${readable}`;
     // The parentheses tell engines to compile the function at once, instead of parsing it twice.
     const source = `"use strict";(function(${[...this.constants.values()]}){`
       + `return(function${this.resumes ? '*' : ''} ${name}(${parameters}){var ${variables};${body}})})`;

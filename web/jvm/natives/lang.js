@@ -77,10 +77,10 @@ implement('java/util/Objects', { 'requireNonNull(Ljava/lang/Object;)': object =>
 
 // Stack traces
 
-function element({ method: { owner, name }, place }) {
+function element({ method: { owner, name }, line }) {
   const file = owner.file.attribute('SourceFile');
   return construct('java/lang/StackTraceElement', '(Ljava/lang/String;Ljava/lang/String;Ljava/lang/String;I)V',
-    string(dotted(owner.name)), string(name), stringOrNull(file ? owner.file.text(owner.file.u2(file)) : null), place?.line ?? -1);
+    string(dotted(owner.name)), string(name), stringOrNull(file ? owner.file.text(owner.file.u2(file)) : null), line);
 }
 
 implement('java/lang/Throwable', {
