@@ -591,6 +591,8 @@ cluster(1, Store::new).with(2, () -> new Careful(2)).names("store", "Ann", "Bob"
 // - **The `./course` command.** In a terminal, `./course lab` opens JupyterLab, and `./course progress` shows what you have done and what
 //   comes next. `./course run` executes notebooks without a browser, and `./course jshell` gives you the course library in a plain JShell.
 //   `./course doctor` looks for problems, and `./course help` lists the other commands. Once the course is set up, it works offline.
+// - **In a browser tab.** If you are running this lesson on the course's website, you have no terminal, and your work is saved only in this
+//   browser. [Download it](../../docs/tab.md#your-work) to keep it.
 // - **Something went wrong?** Read the first line of the error message: it says where the problem is and how to fix it. *"… is not
 //   defined"* means that a cell above has not been run, or that a name is misspelt. *"… is null"* means that a class was redefined; run the
 //   cells below it again. If *a cell does not finish*, press ■, fix the loop, and run it again. If nothing else helps, choose *Restart

@@ -21,15 +21,17 @@ for (const [i, { name, source }] of cells.entries()) {
   });
 }
 
-async function says(source, words, patience) {
-  const text = shown(await kernel.run(source, patience));
+async function says(source, words, stops) {
+  const text = shown(await kernel.run(source, stops));
   demand(words.test(text), `it says ${JSON.stringify(text)}`);
 }
 
+const saysWhenStopped = (statement, words) => says(`{ System.out.println(); ${statement} }`, words, true);
+
 await check('stop ends a sweep and a sleep, and the variables stay', async () => {
   await says('int kept = 42;', /^$/);
-  await says('Thread.sleep(1_000_000);', /stopped/, 1_000);
-  await says('cluster(1, Store::new).with(2, Adder::new).seeds(1, 1_000_000).count("never", run -> false)', /stopped/, 3_000);
+  await saysWhenStopped('Thread.sleep(1_000_000);', /stopped/);
+  await saysWhenStopped('cluster(1, Store::new).with(2, Adder::new).seeds(1, 100_000).count("never", run -> false);', /stopped/);
   await says('kept', /42/);
 });
 
@@ -41,7 +43,7 @@ await check('what a browser cannot do is said in one sentence', async () => {
 });
 
 await check('a loop that never looks at the stop button ends the worker, and the next cell runs', async () => {
-  await says('LongStream.range(0, Long.MAX_VALUE).sum()', /did not stop, so the kernel was restarted/, 2_000);
+  await saysWhenStopped('LongStream.range(0, Long.MAX_VALUE).sum();', /did not stop, so the kernel was restarted/);
   await says('6 * 7', /42/);
 });
 

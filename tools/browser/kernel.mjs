@@ -18,14 +18,17 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
     await window.session.ready;
   }, [`${site}run/session.js`, path, environment]);
   return {
-    /** The cell's outputs. The stop button is pressed after `patience` milliseconds. */
-    async run(source, patience = PATIENCE) {
-      const heard = await page.evaluate(async ([code, limit]) => {
+    /** The cell's outputs. With `stops`, the stop button is pressed as soon as it prints something. */
+    async run(source, stops = false) {
+      const heard = await page.evaluate(async ([code, limit, atOnce]) => {
         const all = [], timer = setTimeout(() => window.session.interrupt(), limit);
-        await window.session.execute(code, [], (...message) => { if (message[0] !== 'saved') all.push(message); });
+        await window.session.execute(code, [], (type, content) => {
+          if (type === 'stream' && atOnce) window.session.interrupt();
+          else if (type !== 'saved') all.push([type, content]);
+        });
         clearTimeout(timer);
         return all;
-      }, [source, patience]);
+      }, [source, PATIENCE, stops]);
       return heard.map((message) => asOutput(...message));
     },
     /** The names of the files that it has read from the packs. */

@@ -92,10 +92,10 @@ await check('the whole first lesson downloads at most 6 MB, all of it from the s
 });
 
 await check('the stop button ends a cell, and the page answers meanwhile', async () => {
-  await type('System.out.println("looping"); while (true) Thread.sleep(1);');
-  await output('looping');
+  await type('System.out.println("first" + " loop"); while (true) Thread.sleep(1);');
+  await output('first loop');
   await page.click('[data-command="notebook:interrupt-kernel"]');
-  await output('stopped');
+  await page.locator('.jp-mod-active .jp-OutputArea:has-text("stopped")').waitFor();
 });
 
 await check('Tab completes, and Shift-Tab explains', async () => {
@@ -132,6 +132,9 @@ await check('a cell reads a text file and writes into a new folder', async () =>
   await output('copied');
   await type('"after " + Files.readString(Path.of("out/copy.txt"))');
   await output('after a → b → c');
+  await type('Files.writeString(Path.of("seed.json"), "[9007199254740993]");');
+  await type('"read " + Files.readString(Path.of("seed.json"))');
+  await output('read [9007199254740993]');
   const copy = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('0-start-here/out/copy.txt', { content: true }));
   demand(Buffer.from(copy.content, copy.format === 'base64' ? 'base64' : 'utf8').toString() === 'a → b → c', JSON.stringify(copy));
 });
@@ -141,8 +144,8 @@ await check('progress that another tab saves while a cell runs is kept', async (
     const { content } = await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true, format: 'text' });
     return JSON.parse(content);
   });
-  await type('System.out.println("wait" + "ing"); while (true) Thread.sleep(1);');
-  await output('waiting');
+  await type('System.out.println("second" + " loop"); while (true) Thread.sleep(1);');
+  await output('second loop');
   const other = { ...await progress(), exercises: { '15-lamport-clock': { points: 10, of: 10 } } };
   await page.evaluate((content) => window.jupyterapp.serviceManager.contents
     .save('progress.json', { type: 'file', format: 'text', content }),
@@ -160,9 +163,13 @@ await check('no script fails, and no file is missing', () => demand(errors.lengt
 
 await check('without the server, the notebook opens again with its changes, and runs', async () => {
   // Playwright does not wait for a promise in waitForFunction, so the page keeps asking by itself.
-  await page.evaluate(async (wanted) => {
-    while (!(await Promise.all(wanted.map((address) => caches.match(address)))).every(Boolean)) await new Promise(requestAnimationFrame);
+  const missing = await page.evaluate(async (wanted) => {
+    for (const end = Date.now() + 120_000; wanted.length && Date.now() < end; await new Promise(requestAnimationFrame)) {
+      if (await caches.match(wanted.at(-1))) wanted.pop();
+    }
+    return wanted.at(-1);
   }, downloaded.filter((address) => address.includes('/run/')));
+  demand(!missing, `${missing} is not cached`);
   server.kill();
   await once(server, 'exit');
   await page.goto(`${site}run/notebooks?path=${LESSON}`);  // as the file browser opens it

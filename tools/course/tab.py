@@ -36,7 +36,9 @@ UNFIT = ["@jupyterlite/application-extension:service-worker-manager",
 LITE = {"appName": "Distributed Systems, Live", "appUrl": "./tree", "defaultKernelName": kernel.NAME, "exposeAppInBrowser": True,
         "faviconUrl": "../assets/site.svg", "contentsAllJsonFile": "all.json",
         "disabledExtensions": UNUSED + UNFIT,
-        "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5}}}
+        "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5},
+                              # The first completion can take longer than the default, one second.
+                              "@jupyterlab/completer-extension:manager": {"providerTimeout": 30_000}}}
 LEGAL = re.compile(r"(META-INF/|licenses/)?[^/]*(LICEN[SC]E|NOTICE)[^/]*", re.I)
 NO_TIME = "2025-01-01T00:00:00Z"  # equal courses make equal sites
 

@@ -6,6 +6,15 @@ const PROGRESS = 'progress.json';
 const folderOf = path => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const encoded = text => new TextEncoder().encode(text), decoded = bytes => new TextDecoder().decode(bytes);
 
+/** Text is saved as text. Given a .json file as base64, JupyterLite would parse it, and round its long numbers. */
+function stored(bytes) {
+  try {
+    return { format: 'text', content: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
+  } catch {
+    return { format: 'base64', content: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) };
+  }
+}
+
 export class Files {
   /** progress.json as the kernel last had it from here; null if there was none. */
   base = null;
@@ -59,6 +68,8 @@ export class Files {
         if (!bytes) await this.contents.delete(path).catch(() => {});  // the same cell may have created it
         else if (path === PROGRESS) await this.exclusively(() => this.saveProgress(decoded(bytes)));
         else await this.write(path, bytes);
+        // So the next cell gets the file as it is then, or hears that the learner has deleted it.
+        if (path === PROGRESS || path.startsWith(folderOf(this.session.path))) this.session.known.set(path, 'written');
       } catch (problem) {
         this.warn(`${path} could not be saved (${problem.message})`);
       }
@@ -76,8 +87,7 @@ export class Files {
 
   async write(path, bytes) {
     await this.createFolder(folderOf(path));
-    const content = btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''));
-    await this.contents.save(path, { type: 'file', format: 'base64', content });
+    await this.contents.save(path, { type: 'file', ...stored(bytes) });
   }
 
   async createFolder(path) {

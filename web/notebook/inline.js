@@ -73,9 +73,11 @@ class Editor {
     this.outputs.classList.add('old');
     this.status.textContent = 'Starting Java…';
     await session.ready;
-    if (await this.runAbove()) await this.runOwn();
+    const isReached = await this.runAbove();
+    if (isReached) await this.runOwn();
     this.button.textContent = 'Run';
-    this.status.textContent = this.isStopped ? 'Stopped.' : 'Done. Shift-Enter runs it again. Changes on this page are not saved.';
+    this.status.textContent = this.isStopped ? 'Stopped.' : !isReached ? 'Not run.'
+      : 'Done. Shift-Enter runs it again. Changes on this page are not saved.';
     running = null;
   }
 

@@ -31,7 +31,7 @@ const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
         Object.assign(reply, error, { status: 'error' });
       },
     };
-    await this.session.execute(code, await this.files.changed(), (type, content) => hearers[type](content));
+    await this.session.execute(code, this.files.changed(), (type, content) => hearers[type](content));
     await this.files.save(written);
     return reply;
   }

@@ -45,10 +45,10 @@ export class Session {
     }));
   }
 
-  /** `files` are pairs of a path and its bytes, or null for a file that is gone. */
+  /** `files` are pairs of a path and its bytes, or null for a file that is gone. They may be a promise; stop works meanwhile. */
   async execute(source, files, hear) {
     const stop = this.stop = URL.createObjectURL(new Blob(['go on']));
-    await this.ask('execute', { source, files, stop }, hear);
+    await this.ask('execute', { source, files: await files, stop }, hear);
     URL.revokeObjectURL(stop);
     if (this.stop === stop) this.stop = null;
   }
