@@ -33,7 +33,7 @@ async function violations(page) {
 await check('the front page leads to the first lesson, and that to the second', async () => {
   const page = await open('');
   await page.screenshot({ path: join(screens, 'site-front.png') });
-  await page.click('article a:text("the first lesson")');
+  await page.click('article a:text-is("the first lesson")');
   await page.waitForURL(site + FIRST);
   await page.click('a[rel=next]');
   await page.waitForURL(/\/01-/);
