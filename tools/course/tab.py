@@ -76,7 +76,6 @@ def copy_machine() -> None:
     shutil.rmtree(BUILT / "jvm", ignore_errors=True)
     shutil.copytree(WEB / "jvm", BUILT / "jvm")
     (BUILT / "jvm" / "pako.js").write_bytes(zlib)
-    shutil.copyfile(WEB / "package.json", BUILT / "package.json")
 
 
 STEPS = [
