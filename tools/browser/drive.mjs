@@ -1,32 +1,16 @@
 // Drives JupyterLab as a learner does: Run All, scrub by keyboard, click an event; then looks at the same notebook
 // untrusted and as a page of nbconvert. Prints one line "ok NAME" or "not ok NAME: why" a check.
-import { spawn, execFileSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { axe, check, demand, exitCode, fail, launch, screens } from './checks.mjs';
+import { openNotebook, startLab } from './lab.mjs';
 
 const root = process.env.COURSE_ROOT;
 const source = join(root, process.env.COURSE_NOTEBOOK ?? 'notebooks/1-the-problem/15-time-and-clocks.ipynb');
 const work = join(root, 'target', 'browser'); // copies: the committed notebook is never saved over
-const desk = 'target/browser-desk'; // one of its own: whoever runs this may have worked on theirs
+const desk = 'target/browser-desk';
 const runAllMillis = 120_000;
-
-// --- the server ---
-
-function startLab() {
-  const lab = spawn(join(root, 'course'), ['lab', '--no-browser', '--json'], {
-    stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_DESK: join(root, desk) },
-  });
-  const address = new Promise((resolve, reject) => {
-    let text = '';
-    lab.stdout.on('data', (part) => {
-      text += part;
-      if (text.includes('\n')) resolve(JSON.parse(text.split('\n')[0]));
-    });
-    lab.on('exit', (code) => reject(new Error(`./course lab ended with ${code}`)));
-  });
-  return { lab, address };
-}
 
 // --- notebooks ---
 
@@ -48,12 +32,6 @@ function pictures(file) {
     const data = output.data ?? {};
     return Object.keys(data).some((type) => type.startsWith('image/')) || [data['text/html']].flat().join('').includes('<img');
   }).length;
-}
-
-async function openNotebook(page, { port, token }, path, workspace) {
-  await page.goto(`http://127.0.0.1:${port}/lab/workspaces/${workspace}/tree/${path}?reset&token=${token}`);
-  await page.waitForSelector('.jp-Notebook .jp-Cell', { timeout: 60_000 });
-  await page.waitForFunction(() => !document.querySelector('#jupyterlab-splash'), null, { timeout: 30_000 });
 }
 
 const kernels = async ({ port, token }) =>
@@ -280,7 +258,7 @@ async function walked(page) {
 for (const folder of [work, join(root, desk)]) rmSync(folder, { recursive: true, force: true });
 mkdirSync(screens, { recursive: true });
 console.log(`# ${basename(source)} in ${basename(dirname(source))}`);
-const { lab, address } = startLab();
+const { lab, address } = startLab(desk);
 let browser;
 try {
   const server = await address;

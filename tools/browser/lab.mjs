@@ -1,0 +1,27 @@
+// Starts JupyterLab as a learner does, and opens notebooks in it.
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+
+const root = process.env.COURSE_ROOT;
+
+/** `desk` is relative to the project. A script has its own, because whoever runs it may have worked on theirs. */
+export function startLab(desk) {
+  const lab = spawn(join(root, 'course'), ['lab', '--no-browser', '--json'], {
+    stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_DESK: join(root, desk) },
+  });
+  const address = new Promise((resolve, reject) => {
+    let text = '';
+    lab.stdout.on('data', (part) => {
+      text += part;
+      if (text.includes('\n')) resolve(JSON.parse(text.split('\n')[0]));
+    });
+    lab.on('exit', (code) => reject(new Error(`./course lab ended with ${code}`)));
+  });
+  return { lab, address };
+}
+
+export async function openNotebook(page, { port, token }, path, workspace) {
+  await page.goto(`http://127.0.0.1:${port}/lab/workspaces/${workspace}/tree/${path}?reset&token=${token}`);
+  await page.waitForSelector('.jp-Notebook .jp-Cell', { timeout: 60_000 });
+  await page.waitForFunction(() => !document.querySelector('#jupyterlab-splash'), null, { timeout: 30_000 });
+}
