@@ -45,3 +45,9 @@ cluster(3, Chatter::new).seeds(1, 20).measure("sent", r -> r.sent()).histogram("
 // %%
 class Guess {}
 grade("15-lamport-clock", Guess.class)
+
+// %%
+var touched = cluster(3, Chatter::new).run(ms(300)).touch();
+String touchedName = touched.html().split("\"")[1];
+distsys.kernel.Pictures.answer("{\"name\": \"" + touchedName + "\", \"hello\": true}").length()
+        + distsys.kernel.Pictures.answer("{\"name\": \"" + touchedName + "\", \"changes\": [{\"kind\": \"crash\", \"at\": 1}]}").length()

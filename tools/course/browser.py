@@ -94,7 +94,7 @@ def run() -> Outcome:
 
     # JupyterLab's checks mostly wait, for the kernel or the page.
     side_by_side(site_checks, lambda: in_turn("drive.mjs", "trace.mjs", "protocols.mjs", "beliefs.mjs"))
-    side_by_side(lambda: in_turn("jvm.mjs"), lambda: in_turn(f"lessons.mjs {' '.join(TAB_LESSONS)}"))
+    side_by_side(lambda: in_turn("jvm.mjs", "touch.mjs"), lambda: in_turn(f"lessons.mjs {' '.join(TAB_LESSONS)}"))
     return Outcome(sum(good for good, _ in counts), sum(bad for _, bad in counts), 0)
 
 

@@ -6,7 +6,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import packages, tab
+from . import kernel, packages, tab
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
 from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS, WEB
@@ -59,7 +59,7 @@ def pages() -> Iterator[tuple[Path, bytes]]:
 def write(folder: Path) -> int:
     """Writes the site into an empty folder, and returns how many pages it has."""
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
-    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"))
+    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), kernel.EXTENSION.rglob("*.js"))
     worker = (TEMPLATES / "service-worker.js").read_text(encoding="utf-8").replace("{{ version }}", version)
     assets.append((Path("service-worker.js"), worker.encode()))  # at the top, because it serves only the folder that it is in
     for place, content in [*pages(), *assets]:

@@ -60,7 +60,7 @@ const kernel = (key, ...args) => reporting(() => callStatic(KERNEL, key, ...args
  * Starts the JVM and the kernel, and returns what can be asked of it. All of it is synchronous, and answers go to `host.send`.
  *
  * - `host.download(name)`: the inflated bytes of a file in the folder of the packs
- * - `host.send(type, content)`: stream, display, result, error, completions, help or saved
+ * - `host.send(type, content)`: stream, display, result, error, answer, completions, help or saved
  * - `host.isStopped()`: whether the stop button was pressed since the last call
  * - `host.overview(progress)`: see distsys.tab.Page.overview
  * - `host.pause(milliseconds)`: returns after about that time
@@ -83,13 +83,15 @@ export function startKernel(host, { folder, environment, files = {} }) {
   whenStopped(() => callStatic(KERNEL, 'interrupt()V'));
   kernel('start()V');
   world.starting = false;
+  const running = method => text => {
+    kernel(`${method}(${STRING})V`, string(text));
+    for (let turn = 0; turn < LAST_TURNS && anyReady(); turn++) reporting(runReady);
+  };
   return {
     receive,
     warmUp: () => kernel('warmUp()V'),
-    execute(source) {
-      kernel(`execute(${STRING})V`, string(source));
-      for (let turn = 0; turn < LAST_TURNS && anyReady(); turn++) reporting(runReady);
-    },
+    execute: running('execute'),
+    ask: running('ask'),
     complete: (source, cursor) => kernel(`complete(${STRING}I)V`, string(source), cursor),
     inspect: (source, cursor, whole) => kernel(`inspect(${STRING}IZ)V`, string(source), cursor, +whole),
   };

@@ -1,4 +1,6 @@
 // Runs cells on a lesson's page, where the reader already is. It starts sooner than the notebook and suits a phone, but saves nothing.
+import { connect } from './extensions/distsys-course/static/live.js';
+import { needed } from './needs.js';
 import { Session } from './session.js';
 
 const COLORS = /\x1b\[[0-9;]*m/g;
@@ -10,7 +12,7 @@ const session = new Session(PATH, { DISTSYS_DESK: '' });
 const cells = fetch(new URL(`files/${PATH}`, import.meta.url)).then(async response => (await response.json()).cells
   .filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.includes('live'))
   .map(({ id, source, metadata }) => ({ id, source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null })));
-/** The editor whose cell is running. */
+/** The editor whose cell is running, or the output that is being woken. */
 let running = null;
 
 const element = (tag, properties, ...children) => {
@@ -124,8 +126,46 @@ async function execute(cell, hear) {
   return error;
 }
 
+/** Connects an output to the kernel, if its cell has run there; promises whether it has. */
+export const join = output => connect(output, question => session.answer(question), output.closest('.cell'));
+
+/**
+ * Brings an output of the page to life. That takes its cell and the cells which declare what it uses; if those are not enough, all above.
+ * `say(text)` tells the reader how far it is.
+ */
+export async function wake(output, say) {
+  if (running) throw new Error('Another cell is still running.');
+  running = output;
+  try {
+    const all = await cells, id = idOf(output.closest('.cell')), upTo = all.slice(0, all.findIndex(cell => cell.id === id) + 1);
+    say('Starting Java…');
+    await session.ready;
+    if (await join(output)) return;
+    await runAll(needed(upTo), say, cell => cell.ran !== cell.source || cell.life !== session.worker);
+    if (await join(output)) return;
+    const error = await runAll(upTo, say, () => true);
+    if (await join(output)) return;
+    throw new Error(error ? `A cell that this picture needs has failed: ${error.replace(COLORS, '').split('\n')[0]}`
+      : 'This picture is not what its cell makes now. Click “Change and run” above it, or reload the page.');
+  } finally {
+    running = null;
+  }
+}
+
+/** Stops at the first error, and returns it. `isDue` is asked as late as possible, because a cell that runs makes later ones due. */
+async function runAll(some, say, isDue) {
+  for (const [i, cell] of some.entries()) {
+    say(`Running what this picture needs: cell ${i + 1} of ${some.length}…`);
+    const error = isDue(cell) && await execute(cell, () => {});
+    if (error && !cell.mayFail) return error;
+  }
+  return null;
+}
+
+const idOf = place => new URL(place.querySelector('a[href*="run="]').href).searchParams.get('run');
+
 /** Turns the cell with this link into an editor, and runs it. */
 export async function open(link) {
-  const id = new URL(link.href).searchParams.get('run'), cell = (await cells).find(one => one.id === id);
+  const id = idOf(link.closest('.cell')), cell = (await cells).find(one => one.id === id);
   if (link.matches('.run-cell')) new Editor(link.closest('.cell'), cell).run();  // not twice for a double click
 }

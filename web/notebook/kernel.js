@@ -55,6 +55,19 @@ const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
     return reply;
   }
 
+  /** The only comm is that of tools/labextension. A guess changes progress.json; a touch or a knob is quicker without the files. */
+  async commMsg({ content: { comm_id: id, data: { number, question } } }) {
+    if (!question) return;
+    const written = new Map(), needsFiles = JSON.parse(question).name?.startsWith('poll');
+    const answer = await this.session.answer(question, needsFiles ? this.files.changed() : [], (type, content) => {
+      if (type === 'saved') written.set(content.path, content.content);
+    });
+    await this.files.save(written);
+    this.handleComm('comm_msg', { comm_id: id, data: { number, answer } }, {}, []);
+  }
+
+  async commOpen() {}
+  async commClose() {}
   async isCompleteRequest() { return { status: 'unknown' }; }
   async commInfoRequest() { return { status: 'ok', comms: {} }; }
 

@@ -10,7 +10,8 @@ const ENDED = 'The cell did not stop, so the kernel was restarted. Run the cells
 export class Session {
   queue = Promise.resolve();
   listener = null;
-  stop = null;
+  /** For each request that is running or waiting, the address whose revocation stops it. */
+  stops = new Set();
 
   /** `path` is that of the notebook in the file browser. `environment` adds to the kernel's environment variables. */
   constructor(path, environment = {}) {
@@ -46,20 +47,34 @@ export class Session {
   }
 
   /** `files` are pairs of a path and its bytes, or null for a file that is gone. They may be a promise; stop works meanwhile. */
-  async execute(source, files, hear) {
-    const stop = this.stop = URL.createObjectURL(new Blob(['go on']));
-    await this.ask('execute', { source, files: await files, stop }, hear);
+  execute(source, files, hear) { return this.run('execute', source, files, hear); }
+
+  /** A question of an output (docs/touch.md). Promises the answer, as JSON. */
+  async answer(question, files = [], hear = () => {}) {
+    let answer = null;
+    await this.run('ask', question, files, (type, content) => {
+      if (type === 'answer') answer = content.text;
+      else if (type === 'error') answer = JSON.stringify({ problem: content.text });
+      else hear(type, content);
+    });
+    return answer;
+  }
+
+  async run(what, source, files, hear) {
+    const stop = URL.createObjectURL(new Blob(['go on']));
+    this.stops.add(stop);
+    await this.ask('run', { what, source, files: await files, stop }, hear);
     URL.revokeObjectURL(stop);
-    if (this.stop === stop) this.stop = null;
+    this.stops.delete(stop);
   }
 
   async interrupt() {
-    const { stop } = this;
+    const [stop] = this.stops;
     if (!stop) return;
-    URL.revokeObjectURL(stop);
+    for (const one of this.stops) URL.revokeObjectURL(one);
     await this.ready;
     setTimeout(() => {
-      if (this.stop !== stop) return;
+      if (!this.stops.has(stop)) return;
       this.worker.terminate();
       this.fail(ENDED);
       this.start();
@@ -67,7 +82,7 @@ export class Session {
   }
 
   close() {
-    this.stop = null;
+    this.stops.clear();
     this.worker.terminate();
   }
 }

@@ -74,11 +74,12 @@ const REQUESTS = {
     kernel.warmUp();
     postMessage({ type: 'used', content: [`packs/${third}`, ...settings.scripts].map(name => new URL(name, import.meta.url).href) });
   },
-  execute({ source, files, stop }) {
+  /** `what` is "execute" for a cell, and "ask" for a question of an output. */
+  run({ what, source, files, stop }) {
     stopAddress = stop;
     unreachable = false;
     for (const [path, content] of files) kernel.receive(path, content);
-    kernel.execute(source);
+    kernel[what](source);
     stopAddress = null;
   },
   complete: ({ source, cursor }) => kernel.complete(source, cursor),

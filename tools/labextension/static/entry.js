@@ -1,7 +1,7 @@
 // A prebuilt extension of JupyterLab, as small as its loader allows: https://jupyterlab.readthedocs.io/en/stable/extension/extension_dev.html,
 // "Prebuilt Extensions". JupyterLab calls init with the packages that it shares, and get for the plugin. So nothing has to be bundled.
 (() => {
-  const name = 'distsys-course';
+  const name = 'distsys-course', here = document.currentScript.src;
   let packages;
 
   async function shared(wanted) {
@@ -57,12 +57,14 @@
       packages = scope;
     },
     get: async () => {
-      const { INotebookTracker, NotebookActions } = await shared('@jupyterlab/notebook');
+      const [{ INotebookTracker, NotebookActions }, { connectOutputs }] = await Promise.all([
+        shared('@jupyterlab/notebook'), import(new URL('outputs.js', here))]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
         activate: (_, tracker) => {
           openFolds(tracker, NotebookActions);
           keepInView(NotebookActions);
+          connectOutputs(tracker, NotebookActions);
         },
       };
       return () => ({ default: plugin, __esModule: true });

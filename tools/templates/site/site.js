@@ -1,6 +1,7 @@
 // Remembers a reader's guesses in this browser, and opens the result once the guess is made. The pages can be read without it.
 
 import "./offline.js";
+import {watch} from "../run/extensions/distsys-course/static/live.js";
 
 /** Browsers may refuse storage, for example when cookies are blocked; a guess then lasts as long as the page. */
 function stored(use) {
@@ -41,10 +42,41 @@ dark.onchange();
 const current = document.querySelector(".lessons [aria-current]");
 if (current) current.closest("nav").scrollTop = current.offsetTop - 120;
 
+/** Java, which is started only when a reader asks for something that needs it. */
+let java = null;
+const startJava = () => java ??= import("../run/inline.js");
+const canRunJava = Boolean(globalThis.Iterator?.prototype.forEach);
+
+// A run to touch or a knob gets a button. One that a changed cell has just made needs none.
+watch(async (output) => {
+  const action = output.getAttribute("action");
+  if (!canRunJava || !output.closest(".cell")?.querySelector("a[href*='run=']")) return;
+  if (java && await (await java).join(output).catch(() => false) || !action || output.querySelector(":scope > .controls")) return;
+  const [bar, button, status] = ["p", "button", "span"].map((tag) => document.createElement(tag));
+  bar.className = "controls";
+  status.role = "status";
+  button.textContent = action[0].toUpperCase() + action.slice(1);
+  button.onclick = async () => {
+    if (button.ariaDisabled === "true") return;
+    button.ariaDisabled = "true";
+    try {
+      await (await startJava()).wake(output, (text) => { status.textContent = text; });
+      const hadFocus = [button, document.body].includes(document.activeElement);
+      bar.remove();
+      if (hadFocus) output.querySelector("select, input")?.focus({preventScroll: true});
+    } catch (problem) {
+      status.textContent = problem.message;
+      button.ariaDisabled = "false";
+    }
+  };
+  bar.append(button, status);
+  output.prepend(bar);
+});
+
 // The link leads to the notebook. That is where it goes if the cell cannot run here; the notebook can say why (web/notebook/head.html).
 addEventListener("click", (event) => {
   const link = event.target.closest(".run-cell");
-  if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !globalThis.Iterator?.prototype.forEach) return;
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !canRunJava) return;
   event.preventDefault();
-  import("../run/inline.js").then(({open}) => open(link)).catch(() => location.assign(link));
+  startJava().then(({open}) => open(link)).catch(() => location.assign(link));
 });

@@ -1,6 +1,7 @@
 package distsys.tab;
 
 import distsys.kernel.Evaluation;
+import distsys.kernel.Pictures;
 import distsys.tab.files.Drive;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -70,6 +71,11 @@ final class Kernel {
                     : List.of(NeedsInstallation.latest.getMessage());
             Page.send("error", "text", String.join("\n", lines));
         }
+    }
+
+    /** A question of an output, which the installed kernel gets over a comm. */
+    static void ask(String question) {
+        Page.send("answer", "text", Pictures.answer(question));
     }
 
     static void interrupt() {

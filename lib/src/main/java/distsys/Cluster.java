@@ -318,9 +318,7 @@ public final class Cluster<N extends Node<?>> {
 
     /** Adds a whole plan of faults. */
     public Cluster<N> faults(List<? extends Fault> more) {
-        var faults = new ArrayList<>(settings.faults());
-        faults.addAll(more);
-        return set(settings.withFaults(faults));
+        return set(settings.withMore(more));
     }
 
     /** The run ends after {@code budget} events, if it has not ended before; {@value Settings#EVENTS} if not set. */
@@ -473,7 +471,19 @@ public final class Cluster<N extends Node<?>> {
         var simulation = new Simulation<N>(s, ids(), factories, wanted);
         Outcome<N> outcome = scripted ? onVirtualThread(simulation::run) : simulation.run();
         Settings whole = told.withFaults(simulation.faults());
-        return Run.of(outcome, whole, fault -> new Cluster<>(factories, names, whole, wanted.withoutAimed(), null, scripted).fault(fault).run());
+        return Run.of(outcome, whole, new Again());
+    }
+
+    /** Repeats a run of this cluster. Faults that were drawn or chosen in that run are in its settings by now. */
+    private final class Again implements Run.Source<N> {
+
+        @Override public Run<N> run(Settings changed) {
+            return new Cluster<>(factories, names, changed, wanted.withoutAimed(), null, scripted).run();
+        }
+
+        @Override public List<String> claims() {
+            return wanted.always().stream().map(Supervision.Always::name).toList();
+        }
     }
 
     /** The probes, for an engine that offers no more. */
@@ -485,7 +495,7 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /** Handing the turn from one virtual thread to another costs a tenth of what it costs between platform threads. */
-    private static <T> T onVirtualThread(Supplier<T> work) {
+    static <T> T onVirtualThread(Supplier<T> work) {
         var task = new FutureTask<T>(work::get);
         Thread thread = Thread.ofVirtual().start(task);
         try {

@@ -395,7 +395,23 @@ public final class Exploration<N extends Node<?>> implements Shown {
             });
         }
         Node<?> last = run.nodes().getLast();
-        return last instanceof Asker ? run.first(run.nodes().size() - 1) : run;
+        return run.first(run.nodes().size() - (last instanceof Asker ? 1 : 0), new Counterexample<>(program, claim, found));
+    }
+
+    /**
+     * The run of {@link #spaceTime}, to be touched: which one change would have saved it? Messages and timers take as long as in the
+     * explorer's run, one millisecond for each step; where a change leads beyond that run, the simulator goes on. A claim made with
+     * {@code always} is judged again, unless there is a monitor.
+     *
+     * @throws IllegalStateException if there is no such run, or if the simulator cannot follow it
+     */
+    public Touch<N> touch(String claim) {
+        Run<N> run = replay(claim);
+        if (run.with().claims().containsValue(true)) {
+            throw new IllegalStateException("“" + claim + "” does not fail when the simulator follows this run, so it cannot be touched;"
+                    + " spaceTime(…) shows it");
+        }
+        return new Touch<>(run, spaceTime(claim), ".replay(" + Canon.text(claim) + ")");
     }
 
     /** Of a node that is down there are none. */

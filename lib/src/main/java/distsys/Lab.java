@@ -18,6 +18,7 @@ import distsys.see.Shown;
 import distsys.see.Showpiece;
 import distsys.see.SideBySide;
 import distsys.see.SpaceTime;
+import distsys.see.touch.Knob;
 import distsys.trace.History;
 import distsys.trace.Trace;
 import distsys.trace.type.Counter;
@@ -32,6 +33,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -140,11 +142,26 @@ public final class Lab {
     }
 
     /**
-     * A guess, committed before the experiment: {@code predict("How many?", "", "one", "two")}; put one of the options in place of
+     * A guess, committed before the experiment: {@code predict("How many?", "", "one", "two")}. Click an option, or put it in place of
      * the empty string. The first guess counts.
      */
     public static Shown predict(String question, String guess, String... options) {
         return Predictions.lock(Progress.here(), question, guess, List.of(options));
+    }
+
+    /**
+     * A slider from {@code from} to {@code to}, and below it the result for its value, made again whenever it moves:
+     * {@code knob("latency (ms)", 1, 60, x -> chart(…))}. It starts at {@code from}, or where {@code .at(20)} says.
+     *
+     * @throws IllegalArgumentException if that makes fewer than 2 values or more than 10,001
+     */
+    public static Knob<Integer> knob(String name, int from, int to, IntFunction<?> result) {
+        return Knob.of(name, from, to, result);
+    }
+
+    /** The same for these values: {@code knob("loss", List.of(0.0, 0.01, 0.1), p -> …)}. */
+    public static <T> Knob<T> knob(String name, List<T> values, Function<T, ?> result) {
+        return Knob.of(name, values, result);
     }
 
     /** What was measured, beside what was guessed. */

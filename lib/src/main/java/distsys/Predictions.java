@@ -2,6 +2,7 @@ package distsys;
 
 import distsys.judge.progress.Progress;
 import distsys.see.Shown;
+import distsys.see.touch.Poll;
 import java.util.List;
 
 /** The reader's guesses: committed before the experiment runs, locked, and told afterwards, also by another kernel on another day. */
@@ -10,22 +11,31 @@ final class Predictions {
     private Predictions() {}
 
     /** A question about to be answered by an experiment. @param isSecond whether another guess came later, and does not count */
-    record Prediction(String question, List<String> options, String guess, boolean isSecond) implements Shown {
+    record Prediction(String question, List<String> options, String guess, boolean isSecond, Progress progress) implements Shown {
 
         @Override public String text() {
             if (!options.contains(guess) && !guess.isEmpty()) return "\"" + guess + "\" is none of the answers: " + String.join("  ·  ", options);
             if (guess.isEmpty()) return question + "\n  " + String.join("  ·  ", options) + "\nPut your guess between the quotes and run this cell again.";
             return question + "\nLocked: " + guess + "." + (isSecond ? " The first guess counts." : "") + " Now run the next cell.";
         }
+
+        /** Null for a guess that is not among the options: the text says so. */
+        @Override public String html() {
+            if (!options.contains(guess) && !guess.isEmpty()) return null;
+            String text = text();
+            return Poll.html(question, options, guess, text.substring(text.lastIndexOf('\n') + 1),
+                    clicked -> lock(progress, question, clicked, options).guess());
+        }
     }
 
     /** The first guess counts, unless the lesson has new answers since and it is none of them. */
-    static Shown lock(Progress progress, String question, String guess, List<String> options) {
+    static Prediction lock(Progress progress, String question, String guess, List<String> options) {
         Reworded kept = Reworded.of(question);
         String earlier = kept.present(progress.guess(kept.question()));
-        if (options.contains(earlier)) return new Prediction(question, options, earlier, !guess.isEmpty() && !guess.equals(earlier));
+        boolean isSecond = !guess.isEmpty() && !guess.equals(earlier);
+        if (options.contains(earlier)) return new Prediction(question, options, earlier, isSecond, progress);
         if (options.contains(guess)) progress.guessed(kept.question(), kept.first(guess));
-        return new Prediction(question, options, guess, false);
+        return new Prediction(question, options, guess, false, progress);
     }
 
     static String tell(Progress progress, String question, String answer) {

@@ -3,6 +3,7 @@ package distsys;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
+import distsys.run.MessageName;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.run.Supervision;
@@ -26,35 +27,45 @@ import distsys.trace.Times;
 import distsys.trace.Trace;
 import distsys.trace.Why;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** One finished run: its trace, its nodes as they were at the end, and ways to look at it. */
 public final class Run<N extends Node<?>> implements Shown {
 
+    /** What can make a run again. */
+    interface Source<N extends Node<?>> {
+        Run<N> run(Settings settings);
+
+        /** The names of what must always hold. */
+        List<String> claims();
+    }
+
     private final Outcome<N> outcome;
     private final Settings settings;
-    /** Null if it was no simulation of a cluster. */
-    private final Function<Fault, Run<N>> again;
+    /** Null if the run cannot be repeated with other faults. */
+    private final Source<N> source;
     private Causality causality;
 
-    private Run(Outcome<N> outcome, Settings settings, Function<Fault, Run<N>> again) {
+    private Run(Outcome<N> outcome, Settings settings, Source<N> source) {
         this.outcome = outcome;
         this.settings = settings;
-        this.again = again;
+        this.source = source;
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings) {
         return new Run<>(outcome, settings, null);
     }
 
-    /** @param again the same run with one more fault */
-    static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Function<Fault, Run<N>> again) {
-        return new Run<>(outcome, settings, again);
+    static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source) {
+        return new Run<>(outcome, settings, source);
     }
 
     /** What happened. */
@@ -73,10 +84,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
-    Run<N> first(int n) {
-        var o = outcome;
-        return new Run<>(new Outcome<>(o.trace(), o.nodes().subList(0, n), o.ending(), o.failure(), o.handled(), o.sent(), o.delivered(), o.lost(), o.series(),
-                o.uses(), o.end()), settings, null);
+    Run<N> first(int n, Source<N> repeating) {
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating);
     }
 
     /** The node with this index. */
@@ -95,19 +104,124 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
+     * The diagram in which a click loses a message or crashes a node, and shows what comes of it. It prints each change as a call of one
+     * of the methods below.
+     *
+     * @throws IllegalStateException    if the run cannot be repeated, as for {@link #with}
+     * @throws IllegalArgumentException if it has more than 20,000 events or 100 nodes
+     */
+    public Touch<N> touch() {
+        requireSource();
+        return new Touch<>(this, spaceTime(), "");
+    }
+
+    /**
+     * The same program with the same seed, and these faults too. Whatever they do not reach happens exactly as before.
+     *
+     * @throws IllegalStateException if this run was live, shrunk, or replayed from a trace
+     */
+    public Run<N> with(Fault... faults) {
+        return with(List.of(faults), UnaryOperator.identity());
+    }
+
+    Run<N> with(List<Fault> faults, UnaryOperator<Settings> adjust) {
+        requireSource();
+        // A new fault may renumber the events, so messages that were lost by number are named instead.
+        var named = new ArrayList<Fault>();
+        for (Fault fault : settings.faults()) {
+            boolean isSent = fault instanceof Fault.LostMessage lost && trace().has(lost.event())
+                    && trace().event(lost.event()).kind() == Kind.SEND;
+            named.add(isSent ? new Fault.LoseOne(name(((Fault.LostMessage) fault).event())) : fault);
+        }
+        return source.run(adjust.apply(settings.withFaults(named).withMore(faults)));
+    }
+
+    private void requireSource() {
+        if (source != null) return;
+        throw new IllegalStateException("only a simulated run can be repeated with a change, such as one from cluster(…).run(…);"
+                + " this one was live, shrunk, or replayed from a trace");
+    }
+
+    /**
      * What if this message had been lost? The same run, but the message that event {@code number} sent, or brought, does not arrive. Look at both:
-     * {@code compare(run, run.losing(42))}.
+     * {@code compare(run, run.losing(42))}. Here and below, the number is that of the run on which the method is called.
      *
      * @throws IllegalArgumentException if that event is no message
      */
     public Run<N> losing(long number) {
-        if (again == null) throw new IllegalStateException("only a simulated run can be repeated with one message lost: cluster(…).run(…)");
+        requireSource();
+        Event sent = send(number);
+        // The explorer's run may be numbered differently when it is simulated.
+        return with(source instanceof Counterexample ? new Fault.LoseOne(name(number))
+                : new Fault.LostMessage(Duration.ofNanos(sent.time()), sent.seq()));
+    }
+
+    /** The same run, but this message arrives {@code by} later. Others may overtake it, even on a FIFO link. */
+    public Run<N> delaying(long number, Duration by) {
+        return with(new Fault.DelayOne(name(number), by));
+    }
+
+    /** The same run, but this message arrives once more, {@code after} its first arrival. */
+    public Run<N> duplicating(long number, Duration after) {
+        return with(new Fault.DuplicateOne(name(number), after));
+    }
+
+    /** The same run, but the sender crashes instead of sending this message. It restarts {@code downFor} later; null for never. */
+    public Run<N> crashingBefore(long number, Duration downFor) {
+        return with(new Fault.CrashAtSend(name(number), false, downFor));
+    }
+
+    /** The same, but it crashes once it has sent the message, before its next send or sync. */
+    public Run<N> crashingAfter(long number, Duration downFor) {
+        return with(new Fault.CrashAtSend(name(number), true, downFor));
+    }
+
+    /** The same run, but the node with this name crashes; {@code restart} is null if it stays down. */
+    public Run<N> crashing(String node, Duration at, Duration restart) {
+        return with(new Fault.Crash(at, restart, id(node).index()));
+    }
+
+    /** The same run, but this node does nothing from {@code at} until {@code until}. */
+    public Run<N> pausing(String node, Duration at, Duration until) {
+        return with(new Fault.Pause(at, until, id(node).index()));
+    }
+
+    /** The same run, but a partition isolates this node; {@code until} is null if it never heals. */
+    public Run<N> isolating(String node, Duration at, Duration until) {
+        return with(new Fault.Partition(at, until, List.of(id(node).index())));
+    }
+
+    private Event send(long number) {
         Event e = trace().event(number);
         if (e.kind() != Kind.SEND && e.kind() != Kind.DELIVER && e.kind() != Kind.DROP) {
             throw new IllegalArgumentException("#" + number + " is no message: " + e.kind().name().toLowerCase(Locale.ROOT));
         }
-        Event sent = e.kind() == Kind.SEND ? e : trace().event(e.cause());
-        return again.apply(new Fault.LostMessage(Duration.ofNanos(sent.time()), sent.seq()));
+        return e.kind() == Kind.SEND ? e : trace().event(e.cause());
+    }
+
+    private MessageName name(long number) {
+        return MessageName.allOf(trace()).get(send(number).seq());
+    }
+
+    private NodeId id(String node) {
+        for (NodeId id : trace().nodes()) if (id.name().equals(node)) return id;
+        throw new IllegalArgumentException("there is no node \"" + node + "\"; there is " + trace().nodes());
+    }
+
+    /** Whether each of the cluster's claims held to the end. If the run failed, only the claim that ended it is known. */
+    Map<String, Boolean> claims() {
+        var claims = new LinkedHashMap<String, Boolean>();
+        if (!failed()) source.claims().forEach(claim -> claims.put(claim, true));
+        else if (outcome.failure().cause() instanceof Supervision.Violated violated) claims.put(violated.claim(), false);
+        return claims;
+    }
+
+    long handled() {
+        return outcome.handled();
+    }
+
+    boolean isCutShort() {
+        return outcome.ending() == Outcome.Ending.BUDGET;
     }
 
     /** 16 hexadecimal digits that tell two runs apart. */
@@ -251,10 +365,7 @@ public final class Run<N extends Node<?>> implements Shown {
      * @throws IllegalArgumentException if there is no such node or field, naming those there are
      */
     public SpaceTime why(String node, String field, long seq) {
-        NodeId id = null;
-        for (NodeId n : trace().nodes()) if (n.name().equals(node)) id = n;
-        if (id == null) throw new IllegalArgumentException("there is no node \"" + node + "\"; there is " + trace().nodes());
-        return spaceTime().why(Why.of(trace(), id, field, seq));
+        return spaceTime().why(Why.of(trace(), id(node), field, seq));
     }
 
     /**

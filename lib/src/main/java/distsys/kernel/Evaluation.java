@@ -5,6 +5,7 @@ import distsys.judge.progress.Progress;
 import distsys.model.Steps;
 import distsys.run.CellSources;
 import distsys.run.world.Blame;
+import distsys.see.touch.Responders;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -102,6 +103,7 @@ public final class Evaluation {
         depth++;
         try {
             Progress.here().runs(source);
+            Responders.within(source);
             Steps.beginCell();
             Object value = invoke(evaluator, jshell, source);
             return DISPLAY_LAST.matcher(source).find() ? null : rendered(value);

@@ -23,6 +23,7 @@ public final class Requests {
     public static void connected(JupyterConnection connection) {
         connection.setHandler(MessageType.EXECUTE_REQUEST, new StopOnError(connection, connection.getHandler(MessageType.EXECUTE_REQUEST)));
         connection.setHandler(MessageType.INSPECT_REQUEST, Requests::inspect);
+        Comms.listen(connection);
     }
 
     /** Shift-Tab. That nothing was found is an answer, too. */

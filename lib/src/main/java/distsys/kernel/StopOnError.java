@@ -87,7 +87,7 @@ final class StopOnError implements ShellHandler<ExecuteRequest> {
 
     /** An aborted request's answer has none of the fields that the kernel's own class for answers always writes. */
     @SuppressWarnings("unchecked")
-    private static MessageType<Object> anything(MessageType<?> type) {
+    static MessageType<Object> anything(MessageType<?> type) {
         return (MessageType<Object>) type;
     }
 

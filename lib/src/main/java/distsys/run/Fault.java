@@ -31,7 +31,8 @@ public sealed interface Fault {
 
     /** Why this engine cannot carry it out, and what to do instead; null if it can. */
     default String refusal(Engine engine) {
-        return null;
+        return this instanceof OfMessage && engine != Engine.SIMULATOR
+                ? "in real time each run sends other messages, so no single one can be picked; run in the simulator" : null;
     }
 
     /**
@@ -56,6 +57,12 @@ public sealed interface Fault {
     interface SlowsWork {
         /** How many times as long work takes that begins at {@code nanos}; 1 if it is not affected. */
         double timesSlower(int node, long nanos);
+    }
+
+    /** A fault that picks out a single message, whenever that is sent. If it never is, nothing happens. */
+    interface OfMessage {
+        /** Which one. */
+        MessageName message();
     }
 
     /** Nothing passes between the nodes of {@code side} and the others. A message is lost if the link is cut when it is sent or when it would arrive. */
@@ -201,6 +208,58 @@ public sealed interface Fault {
         }
     }
 
+    /** This message does not arrive, and neither does a duplicate of it. Unlike {@link LostMessage}, it survives earlier changes. */
+    record LoseOne(MessageName message) implements Fault, OfMessage {
+        public LoseOne {
+            Objects.requireNonNull(message, "message");
+        }
+
+        @Override public Duration at() {
+            return Duration.ZERO;
+        }
+    }
+
+    /** This message arrives {@code by} later. Others may overtake it, even on a FIFO link. */
+    record DelayOne(MessageName message, Duration by) implements Fault, OfMessage {
+        public DelayOne {
+            Objects.requireNonNull(message, "message");
+            by = notNegative(by);
+        }
+
+        @Override public Duration at() {
+            return Duration.ZERO;
+        }
+    }
+
+    /** This message arrives once more, {@code after} its first arrival. */
+    record DuplicateOne(MessageName message, Duration after) implements Fault, OfMessage {
+        public DuplicateOne {
+            Objects.requireNonNull(message, "message");
+            after = notNegative(after);
+        }
+
+        @Override public Duration at() {
+            return Duration.ZERO;
+        }
+    }
+
+    /**
+     * The sender of this message crashes in the middle of its handler: instead of sending it, or, if {@code sent}, before its next send
+     * or sync. It restarts {@code downFor} later; never, if that is null.
+     */
+    record CrashAtSend(MessageName message, boolean sent, Duration downFor) implements Fault, OfMessage {
+        public CrashAtSend {
+            Objects.requireNonNull(message, "message");
+            if (downFor != null && !downFor.isPositive()) {
+                throw new IllegalArgumentException("a crash lasts longer than 0 ms, not " + Times.text(downFor));
+            }
+        }
+
+        @Override public Duration at() {
+            return Duration.ZERO;
+        }
+    }
+
     /** One durable value rots: a number changes by a bit, a string by a letter, a record in one component. */
     record BitRot(Duration at, int node) implements Fault {
         public BitRot {
@@ -309,6 +368,7 @@ public sealed interface Fault {
     /** The indices of the nodes it names. */
     default List<Integer> nodes() {
         return switch (this) {
+            case OfMessage f -> List.of(f.message().from(), f.message().to());
             case Partition f -> f.side();
             case Cut f -> both(f.from(), f.to());
             case Clog f -> both(f.from(), f.to());

@@ -37,6 +37,11 @@ public record Outcome<N>(Trace trace, List<N> nodes, Ending ending, Failure fail
         /** A handler broke a rule or threw. */ FAILURE
     }
 
+    /** The same outcome, told with another trace and other nodes. */
+    public Outcome<N> with(Trace other, List<N> others) {
+        return new Outcome<>(other, others, ending, failure, handled, sent, delivered, lost, series, uses, end);
+    }
+
     /**
      * A handler that failed.
      *

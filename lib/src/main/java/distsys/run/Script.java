@@ -156,6 +156,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
     @Override public void close() {
         if (thread == null) return;
         abandoned = true;
+        if (Thread.currentThread() == thread) return;       // it crashes in its own send, which then throws
         LockSupport.unpark(thread);
         boolean interrupted = false;
         while (thread.isAlive()) {

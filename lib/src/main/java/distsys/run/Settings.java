@@ -4,6 +4,7 @@ import distsys.model.Machine;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -207,6 +208,13 @@ public final class Settings implements Cloneable {
         Settings copy = copy();
         copy.faults = List.copyOf(faults);
         return copy.checked();
+    }
+
+    /** With these faults after those it has. */
+    public Settings withMore(List<? extends Fault> more) {
+        var all = new ArrayList<Fault>(faults);
+        all.addAll(more);
+        return withFaults(all);
     }
 
     /** The run ends at this time; null: when nothing is left to happen. */

@@ -27,8 +27,16 @@ public record Supervision<N extends Node<?>>(List<Probe<N>> probes, List<Always<
     public static final class Violated extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
+        private final String claim;
+
         public Violated(String claim) {
             super("“" + claim + "” no longer holds");
+            this.claim = claim;
+        }
+
+        /** Its name. */
+        public String claim() {
+            return claim;
         }
 
         /** No code threw it. */

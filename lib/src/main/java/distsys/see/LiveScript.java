@@ -6,10 +6,11 @@ import java.util.List;
 /**
  * The script that makes diagrams live, as it stands in every output: packed, since a notebook holds many, with the few lines that
  * unpack and start it. Its parts are the files of {@code resources/distsys/see/live}; they share one function, and no name leaves it.
+ * Public only for {@link distsys.see.touch}, whose scripts are not in the output but come with the engine's first answer.
  */
-final class LiveScript {
+public final class LiveScript {
 
-    static final List<String> PARTS = List.of("reading", "routes", "labels", "captions", "drawing", "viewer", "start");
+    static final List<String> PARTS = List.of("reading", "routes", "labels", "captions", "drawing", "elements", "viewer", "start");
 
     private static final String PACKED = Packed.word("dsv1:", source());
 
@@ -51,6 +52,25 @@ final class LiveScript {
         var css = new StringBuilder();
         Escape.json(css, rules.toString().replace("\n", ""));
         return function(css, parts.toString());
+    }
+
+    /** The script of a run to touch: a function of the element, a way to ask, the first answer, and the cell's memory. */
+    public static String ofTouch() {
+        return ofControls(Sheet.DIAGRAM.css(), "reading", "routes", "labels", "captions", "drawing", "elements", "asking", "touch-picture",
+                "touch-actions", "touch-results", "touch");
+    }
+
+    /** The same for "knob" or "poll". */
+    public static String ofControl(String name) {
+        return ofControls("", "elements", "asking", name);
+    }
+
+    private static String ofControls(String sheet, String... parts) {
+        var out = new StringBuilder("(function(host,engine,hello,memory){\"use strict\";const CSS=");
+        Escape.json(out, sheet + Sheet.resource("live/touch.css"));
+        out.append(";\n");
+        for (String part : parts) out.append(Sheet.resource("live/" + part + ".js"));
+        return out.append("})").toString();
     }
 
     private static String function(CharSequence css, String parts) {

@@ -21,6 +21,11 @@ public record Event(long seq, long time, NodeId node, Kind kind, long cause, Nod
 
     /** The message's type: {@code Hello} of {@code Hello(clock=3)}. */
     public String type() {
+        return typeOf(payload);
+    }
+
+    /** The type of the message with this canonical text. */
+    public static String typeOf(String payload) {
         int end = payload.indexOf('(');
         return end < 0 ? payload : payload.substring(0, end);
     }

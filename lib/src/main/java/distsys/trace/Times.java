@@ -55,7 +55,8 @@ public final class Times {
 
     /** Exact milliseconds, as trace files write them: {@code 12.000001}. */
     static String exactMillis(long nanos) {
-        return new BigDecimal(nanos).movePointLeft(6).toPlainString();
+        String digits = Long.toString(MILLI + Math.abs(nanos % MILLI)).substring(1);
+        return (nanos < 0 ? "-" : "") + Math.abs(nanos / MILLI) + "." + digits;
     }
 
     private static String in(long nanos, long unit) {

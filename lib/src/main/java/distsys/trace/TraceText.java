@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The text form of a trace: a head of {@code # name: value} lines, then one line an event.
@@ -29,6 +30,7 @@ final class TraceText {
 
     private static final Set<String> OURS = Set.of("nodes", "digest", "total");
     private static final String CLOCK = "clock ";
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.-]+");
 
     private TraceText() {}
 
@@ -93,8 +95,17 @@ final class TraceText {
     /** Names stand between blanks, commas and arrows; those that the course gives have letters, digits and -_. only. */
     static String name(NodeId id) {
         String name = id.name();
-        return name.matches("[\\p{L}\\p{N}_.-]+") && !name.equals("-") ? name
+        return isPlain(name) && !name.equals("-") ? name
                 : quoted(name).replace(" ", "\\u0020").replace(">", "\\u003e").replace(":", "\\u003a");
+    }
+
+    /** Asked three times for each event, so the usual names are recognized without a regular expression. */
+    private static boolean isPlain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if ((c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (c < '0' || c > '9')) return PLAIN.matcher(name).matches();
+        }
+        return !name.isEmpty();
     }
 
     /** True if it could not be told from what stands around it. */
@@ -109,7 +120,12 @@ final class TraceText {
 
     /** True if a surrogate in it stands alone: no file of text can hold that. */
     static boolean hasHalf(String s) {
-        return s.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE);
+        for (int i = 0; i < s.length(); i++) {
+            if (!Character.isSurrogate(s.charAt(i))) continue;
+            if (Character.isBmpCodePoint(s.codePointAt(i))) return true;
+            i++;
+        }
+        return false;
     }
 
     static String plain(String s) {

@@ -71,6 +71,8 @@ class EveryFaultTest {
     private static final Predicate<Trace> WRONG_CLOCK = t -> logs(t)
             .anyMatch(e -> e.payload().matches("LogLine\\(clock=\\d{2,}(\\.\\d+)? s.*"));
 
+    private static final MessageName FIRST_PING = new MessageName("Ping", 0, 1, 1);
+
     /** A plan whose first fault is to be seen in the trace. */
     private record Case(Predicate<Trace> seen, Fault... plan) {}
 
@@ -94,6 +96,10 @@ class EveryFaultTest {
                 new Case(t -> logs(t).anyMatch(e -> e.payload().matches(".*kept [A-P]{1,15}\"?\\)")),
                         new Fault.TornWrites(NOW, null, 0), new Fault.Crash(SOON, LATER, 0)),
                 new Case(DROPS, new Fault.LostMessage(NOW, sent())),
+                new Case(DROPS, new Fault.LoseOne(FIRST_PING)),
+                new Case(t -> t.ofKind(Kind.DELIVER).getFirst().payload().equals("Ping(n=1)"), new Fault.DelayOne(FIRST_PING, LONG)),
+                new Case(t -> t.ofKind(Kind.DELIVER).get(1).payload().equals("Ping(n=0)"), new Fault.DuplicateOne(FIRST_PING, ms(1))),
+                new Case(CRASHES, new Fault.CrashAtSend(FIRST_PING, true, null)),
                 new Case(t -> wrongWord(t), new Fault.BitRot(SOON, 0)),
                 new Case(t -> wrongWord(t), new Fault.MisdirectedWrites(SOON, null, 0)),
                 new Case(t -> logs(t).anyMatch(e -> e.payload().contains("full")), new Fault.DiskFull(SOON, null, 0)),
@@ -142,7 +148,7 @@ class EveryFaultTest {
         });
     }
 
-    @Test @DisplayName("in live runs, which refuse one")
+    @Test @DisplayName("in live runs, which refuse those that pick out a message")
     void live() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {                  // they mostly wait
             var runs = cases().values().stream().map(each -> (Callable<String>) () -> {
@@ -156,14 +162,15 @@ class EveryFaultTest {
             }).toList();
             var refused = new StringBuilder();
             for (var run : threads.invokeAll(runs)) refused.append(run.get());
-            assertEquals("LostMessage", refused.toString());
+            assertEquals("LostMessageLoseOneDelayOneDuplicateOneCrashAtSend", refused.toString());
         }
     }
 
     @Test @DisplayName("in processes, which refuse those of clocks and work as well")
     void processes() {
         var refused = cases().values().stream().map(each -> each.plan[0]).filter(f -> f.refusal(Fault.Engine.PROCESSES) != null).toList();
-        assertEquals(List.of("Straggler", "LostMessage", "ClockJump", "ClockDrift", "ClockStrobe"),
+        assertEquals(List.of("Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne", "CrashAtSend", "ClockJump", "ClockDrift",
+                "ClockStrobe"),
                 refused.stream().map(f -> f.getClass().getSimpleName()).toList());
         for (Fault fault : refused) {
             var why = assertThrows(IllegalArgumentException.class, () -> witnesses().fault(fault).liveInProcesses(ms(1)));

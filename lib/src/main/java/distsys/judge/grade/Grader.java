@@ -32,7 +32,9 @@ public final class Grader {
     static Report visible(String exercise, Class<?> answer, Progress progress) {
         String draft = Drafts.problem(answer);
         if (!draft.isEmpty()) return unjudged(exercise, draft);
-        return noted(grade(exercise, answer, Exercise::visible).withHints(progress), progress);
+        Report report = grade(exercise, answer, Exercise::visible).withHints(progress);
+        FailingRun.offer(report, answer);
+        return noted(report, progress);
     }
 
     /** The same for a class that is still to be made from its source; why it cannot be made is in the report. */

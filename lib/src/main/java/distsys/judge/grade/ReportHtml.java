@@ -32,7 +32,7 @@ final class ReportHtml {
         if (report.verdict() == Verdict.PASS) box("#eef7f3", "#009E73", "", ReportText.success(report).replace("\n", " "));
         out.append("</div>");
         SpaceTime run = report.spaceTime();
-        if (run != null && !run.isBlank()) out.append(picture(run).html());
+        if (run != null && !run.isBlank()) out.append(picture(run).html()).append(FailingRun.opener(report));
         return out.toString();
     }
 

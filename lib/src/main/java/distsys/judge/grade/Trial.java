@@ -39,6 +39,8 @@ public final class Trial<T> {
     private final Set<String> seen = new HashSet<>();
     private boolean acted;
     private long digest, events;
+    /** Null unless a learner is touching this run. */
+    private FailingRun.Tap tap;
 
     Trial(Subject<T> subject, Map<Object, Object> shared, Map<String, Integer> coverage, long seed, int size, int length, boolean shown) {
         this.subject = subject;
@@ -49,6 +51,11 @@ public final class Trial<T> {
         this.length = length;
         this.shown = shown;
         subject.begin();
+    }
+
+    Trial<T> through(FailingRun.Tap changing) {
+        tap = changing;
+        return this;
     }
 
     /** Of every draw in this run. */
@@ -130,7 +137,10 @@ public final class Trial<T> {
         for (int i = 0; i < factories.size(); i++) {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
-        return judged(Simulation.<N>among(members, ids.size(), settings, ids, factories, () -> false).run());
+        Settings changed = tap == null ? settings : tap.before(settings);
+        Outcome<N> outcome = Simulation.<N>among(members, ids.size(), changed, ids, factories, () -> false).run();
+        if (tap != null) tap.after(subject.readable(outcome.trace()));
+        return judged(outcome);
     }
 
     /** What came of a run that somebody else made, of {@link #nodes}: as {@link #run(Settings, List)} would give it. */

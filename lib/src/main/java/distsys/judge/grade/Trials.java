@@ -38,6 +38,8 @@ public final class Trials<T> {
     private Consumer<Trial<T>> once;
     private String idle = "";
     private boolean acted;
+    /** Null unless a learner is touching the only run. */
+    private FailingRun.Tap tap;
 
     /**
      * @param steps  that the learner's code may take in all
@@ -52,6 +54,11 @@ public final class Trials<T> {
         this.subject = subject;
         this.shared = shared;
         this.scope = scope;
+    }
+
+    Trials<T> through(FailingRun.Tap changing) {
+        tap = changing;
+        return this;
     }
 
     /**
@@ -81,7 +88,8 @@ public final class Trials<T> {
         try {
             if (only != null) {
                 runs++;
-                attempt(only.seed() == 0 && once != null ? once : property, coverage, only, false);
+                Error found = attempt(only.seed() == 0 && once != null ? once : property, coverage, only, tap != null);
+                if (tap != null) tap.judged(found);
                 return;
             }
             for (int i = 0; i < scope.runs() && !isHopeless(worst) && !isEnough(scope.brief() ? -1 : ENOUGH); i++) {
@@ -156,7 +164,7 @@ public final class Trials<T> {
 
     private Error attempt(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, boolean shown) {
         Steps.poll();
-        var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown);
+        var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap);
         try {
             property.accept(trial);
             return subject.isNode() ? shared(null) : null;

@@ -2,6 +2,7 @@ package distsys.run.explore;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.Glimpse;
 import distsys.run.world.Deletion;
 import distsys.trace.Canon;
 import java.util.AbstractList;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param <N> the class of the nodes
  */
-public final class State<N extends Node<?>> {
+public sealed class State<N extends Node<?>> permits Simulated {
 
     private final Model model;
     private final int[] vector;
@@ -38,6 +39,18 @@ public final class State<N extends Node<?>> {
         this.model = model;
         vector = new int[model.ids.size() + 1];
         places = new Place[model.ids.size()];
+    }
+
+    /** For {@link Simulated}, which has none of this. */
+    State() {
+        model = null;
+        vector = null;
+        places = null;
+    }
+
+    /** The state that a simulated run is in, so that a claim can be asked about it. Its {@link #monitor()} throws. */
+    public static <N extends Node<?>> State<N> of(Glimpse simulated) {
+        return new Simulated<>(simulated);
     }
 
     /** Looks at another state. */

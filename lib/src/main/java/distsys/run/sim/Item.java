@@ -1,5 +1,7 @@
 package distsys.run.sim;
 
+import distsys.trace.Event;
+
 /**
  * Something that will happen. One mutable class for all kinds: it is made for every message, and nothing is allocated beside it. Its
  * fields fill 64 bytes, which is as much as a processor fetches at once.
@@ -46,5 +48,18 @@ final class Item {
         this.cause = cause;
         this.said = said;
         this.key = key;
+    }
+
+    /** Something that a fault does. */
+    static Item action(long time, long key, Runnable action) {
+        return new Item(FAULT, time, Simulation.NOBODY, Simulation.NOBODY, Simulation.NOBODY, action, Event.NONE, Said.NOTHING, key);
+    }
+
+    /** A duplicate of this message. */
+    Item copy(long arrival, long ownKey) {
+        var copy = new Item(kind, arrival, node, from, sender, what, cause, said, ownKey);
+        copy.way = way;
+        copy.open = open;
+        return copy;
     }
 }

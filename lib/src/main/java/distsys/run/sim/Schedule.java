@@ -1,6 +1,7 @@
 package distsys.run.sim;
 
 import distsys.model.NodeId;
+import distsys.run.Fault;
 import distsys.run.Halt;
 import distsys.run.Spared;
 import distsys.run.world.Purpose;
@@ -21,7 +22,7 @@ import java.util.Set;
  * among those its sender sent to its receiver, a timer by its node and value, so a trace found elsewhere, by the explorer or in
  * real time, can be followed as long as the program does what it did there.
  */
-final class Schedule implements EventQueue {
+final class Schedule implements EventQueue, Choices {
 
     private final Trace trace;
     /** By event, what its handler draws. */
@@ -29,7 +30,6 @@ final class Schedule implements EventQueue {
     private final List<Event> steps;
     private int next;
     private Simulation<?> simulation;
-    private SimNode[] nodes;
 
     /** By link, the messages sent so far; by node and value, the timer that is set. */
     private final Map<String, List<Item>> sent = new HashMap<>();
@@ -39,6 +39,8 @@ final class Schedule implements EventQueue {
     /** For every send of the trace, when its message arrived: twice, if the network doubled it. */
     private final Map<Long, List<Long>> arrivals = new HashMap<>();
     private final Set<Long> arrived = new HashSet<>();
+    /** By send, how many duplicates of its message have arrived. */
+    private final Map<Long, Integer> twins = new HashMap<>();
     /** By event whose handler ends in a crash: how many sends and syncs it completes before that. */
     private final Map<Long, Integer> halts = new HashMap<>();
     /** For every send of the trace, which of its link it is. */
@@ -78,9 +80,23 @@ final class Schedule implements EventQueue {
         }
     }
 
-    void attach(Simulation<?> simulation, SimNode[] nodes) {
+    void attach(Simulation<?> simulation) {
         this.simulation = simulation;
-        this.nodes = nodes;
+        for (Event start : trace.ofKind(Kind.START)) if (start.time() == 0) halt(start);
+    }
+
+    /** The events that do not happen by themselves, in order. */
+    List<Event> steps() {
+        return steps;
+    }
+
+    /** If the handler of this event ends in a crash, sees to that. */
+    void halt(Event e) {
+        if (halts.containsKey(e.seq())) node(e).crashAfter(halts.get(e.seq()));
+    }
+
+    private SimNode node(Event e) {
+        return simulation.node(e.node().index());
     }
 
     @Override public int size() {
@@ -92,9 +108,10 @@ final class Schedule implements EventQueue {
     }
 
     @Override public void add(Item item) {
+        List<NodeId> ids = simulation.ids;
         switch (item.kind) {
-            case Item.DELIVER -> sent.computeIfAbsent(nodes[item.sender].id + ">" + nodes[item.node].id, k -> new ArrayList<>()).add(item);
-            case Item.FIRE -> timers.put(nodes[item.node].id + " " + Canon.text(item.what), item);
+            case Item.DELIVER -> sent.computeIfAbsent(ids.get(item.sender) + ">" + ids.get(item.node), k -> new ArrayList<>()).add(item);
+            case Item.FIRE -> timers.put(ids.get(item.node) + " " + Canon.text(item.what), item);
             default -> planned.computeIfAbsent(item.time, t -> new ArrayDeque<>()).add(item);
         }
     }
@@ -107,7 +124,7 @@ final class Schedule implements EventQueue {
             default -> fault(e);
         };
         item.time = e.time();
-        if (halts.containsKey(e.seq())) nodes[e.node().index()].crashAfter(halts.get(e.seq()));
+        halt(e);
         return item;
     }
 
@@ -117,8 +134,10 @@ final class Schedule implements EventQueue {
         if (nth == null || nth >= ofLink.size()) throw cannot(e, e.from() + " has sent only " + ofLink.size() + " messages to " + e.to());
         Item was = ofLink.get(nth);
         if (!Canon.text(was.what).equals(e.payload())) throw cannot(e, "here it is " + Canon.text(was.what));
-        boolean twin = isTwin(e, was.time);
-        var item = new Item(Item.DELIVER, e.time(), was.node, was.from, was.sender, was.what, was.cause, was.said, twin ? Purpose.TWIN.draw(was.key) : was.key);
+        long key = was.key;
+        int twin = isTwin(e, was.time) ? twins.merge(e.cause(), 1, Integer::sum) : 0;
+        for (int i = 0; i < twin; i++) key = Purpose.TWIN.draw(key);
+        var item = new Item(Item.DELIVER, e.time(), was.node, was.from, was.sender, was.what, was.cause, was.said, key);
         if (e.kind() == Kind.DROP) item.way = Item.LOST;
         return item;
     }
@@ -141,12 +160,14 @@ final class Schedule implements EventQueue {
     }
 
     /** As planned; a crash that nobody planned, such as the explorer's, has no draws to keep. */
-    private Item fault(Event e) {
+    Item fault(Event e) {
         ArrayDeque<Item> due = planned.get(e.time());
         if (due != null && !due.isEmpty()) return due.remove();
+        boolean isPicked = e.node() != null && simulation.settings.faults().stream().anyMatch(Fault.CrashAtSend.class::isInstance);
+        long key = isPicked ? Picks.key(simulation.settings.seed(), e.node().index(), e.time()) : e.seq();
         return switch (e.kind()) {
-            case CRASH -> new Item(Item.FAULT, e.time(), Simulation.NOBODY, Simulation.NOBODY, Simulation.NOBODY, (Runnable) () -> crash(nodes[e.node().index()], e.payload()), Event.NONE, Said.NOTHING, e.seq());
-            case RESTART, START -> new Item(Item.FAULT, e.time(), Simulation.NOBODY, Simulation.NOBODY, Simulation.NOBODY, (Runnable) () -> simulation.restart(nodes[e.node().index()]), Event.NONE, Said.NOTHING, e.seq());
+            case CRASH -> Item.action(e.time(), key, () -> crash(node(e), e.payload()));
+            case RESTART, START -> Item.action(e.time(), key, () -> simulation.restart(node(e)));
             default -> throw cannot(e, "the cluster's settings have no such fault");
         };
     }
@@ -168,13 +189,17 @@ final class Schedule implements EventQueue {
         return draws;
     }
 
-    /** Whether the trace says what the handler of this event draws: the explorer's do, in which each draw is a branch. */
-    boolean prescribes(long seq) {
+    /** How many draws the trace prescribes for the handler of this event. */
+    int drawsIn(long seq) {
+        return draws.containsKey(seq) ? draws.get(seq).length : 0;
+    }
+
+    /** All draws of a handler, or none: one too many is an error. */
+    @Override public boolean prescribes(long seq, int nth) {
         return !draws.isEmpty() && draws.containsKey(seq);
     }
 
-    /** A random word of which {@code nextInt} and {@code chance} make the answer in the trace. */
-    long draw(long seq, int nth) {
+    @Override public long draw(long seq, int nth) {
         String[] answers = draws.get(seq);
         if (nth >= answers.length) throw new IllegalArgumentException("this program cannot follow the trace: in event " + seq + " it draws more often than there");
         int slash = answers[nth].indexOf('/');

@@ -107,9 +107,12 @@ public final class Simulation<N extends Node<?>> {
     private long now, handled, sent, delivered, lost;
     /** The event being handled: its key, and how much its handler has caused and drawn so far. */
     private long key, caused, drawn;
-    /** The number of that event, and the schedule if one is followed. */
+    /** The number of that event, and the draws of the trace that is followed, if one is. */
     private long handling;
-    private final Schedule schedule;
+    private final Choices choices;
+    /** Null unless some fault picks out a single message. */
+    private final Picks picks;
+    private int crashes;
     private Failure failure;
     private long planned;
     private BooleanSupplier over = () -> false;
@@ -137,8 +140,7 @@ public final class Simulation<N extends Node<?>> {
     public static <N extends Node<?>> Simulation<N> among(int members, int clients, Settings settings, List<NodeId> ids,
                                                           List<? extends Supplier<? extends N>> factories, BooleanSupplier over) {
         var simulation = new Simulation<N>(settings, ids, factories, Supervision.none(), new CalendarQueue(), null, members, clients);
-        simulation.over = over;
-        simulation.watched = true;
+        simulation.endWhen(over);
         return simulation;
     }
 
@@ -167,7 +169,8 @@ public final class Simulation<N extends Node<?>> {
                        Set<Long> suppressed, int members, int clients) {
         this.settings = settings;
         this.suppressed = suppressed;
-        this.queue = queue;
+        picks = queue instanceof Schedule ? null : Picks.of(this, queue);      // a schedule has their effects in it
+        this.queue = picks == null ? queue : picks;
         this.ids = List.copyOf(ids);
         this.members = members == ids.size() ? this.ids : this.ids.subList(0, members);
         this.factories = factories;
@@ -187,15 +190,24 @@ public final class Simulation<N extends Node<?>> {
         nodes = new SimNode[ids.size()];
         ready = new Node<?>[nodes.length];
         for (int i = 0; i < nodes.length; i++) nodes[i] = new SimNode(this, this.ids.get(i));
-        schedule = queue instanceof Schedule given ? given : null;
-        if (schedule != null) schedule.attach(this, nodes);
+        choices = queue instanceof Choices given ? given : null;
+        if (queue instanceof Schedule schedule) schedule.attach(this);
         injector = new Injector<>(stage, nodes, links);
         settings.faults().forEach(injector::plan);
         for (int i = 0; i < wanted.aimed().size(); i++) {
             Supervision.Aimed<N> aimed = wanted.aimed().get(i);
-            queue.add(new Item(Item.FAULT, aimed.at().toNanos(), NOBODY, NOBODY, NOBODY, (Runnable) () -> strike(aimed), Event.NONE, Said.NOTHING,
-                    Purpose.FAULT.root(settings.seed(), -1L - i)));
+            queue.add(Item.action(aimed.at().toNanos(), Purpose.FAULT.root(settings.seed(), -1L - i), () -> strike(aimed)));
         }
+    }
+
+    /** @param isOver asked after every event */
+    void endWhen(BooleanSupplier isOver) {
+        over = isOver;
+        watched = true;
+    }
+
+    SimNode node(int index) {
+        return nodes[index];
     }
 
     /** Who was made as the node with this index was. */
@@ -316,7 +328,7 @@ public final class Simulation<N extends Node<?>> {
 
     /** The next random word of the handler that runs. */
     private long nextDraw() {
-        if (schedule != null && schedule.prescribes(handling)) return schedule.draw(handling, (int) drawn++);
+        if (choices != null && choices.prescribes(handling, (int) drawn)) return choices.draw(handling, (int) drawn++);
         return Purpose.NODE.draw(key, drawn++);
     }
 
@@ -328,6 +340,7 @@ public final class Simulation<N extends Node<?>> {
             throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
         }
         long messageKey = nextKey();
+        if (picks != null && from.up) picks.beforeSending(from.index, to.index(), msg);
         if (from.hasTrouble()) effect(from, () -> Halt.beforeSending(msg, to));
         if (from.lie() == null) send(from, from.index, to.index(), msg, messageKey);
         else Liar.send(stage, from, to, msg, messageKey);
@@ -554,7 +567,7 @@ public final class Simulation<N extends Node<?>> {
             enter(faultKey);
             action.run();
         } else {
-            queue.add(new Item(Item.FAULT, when.toNanos(), NOBODY, NOBODY, NOBODY, action, Event.NONE, Said.NOTHING, faultKey));
+            queue.add(Item.action(when.toNanos(), faultKey, action));
         }
     }
 
@@ -564,6 +577,9 @@ public final class Simulation<N extends Node<?>> {
         if (fault == null) {
             note(Kind.FAULT, null, "nobody to strike");
             return;
+        }
+        if (fault instanceof Fault.OfMessage) {
+            throw new IllegalArgumentException("a fault of a single message cannot be chosen during the run; add it with fault(…)");
         }
         if (fault.at().toNanos() < now) {
             throw new IllegalArgumentException("a fault that is chosen at " + Times.text(now) + " cannot begin at " + Times.text(fault.at().toNanos()));
@@ -615,6 +631,7 @@ public final class Simulation<N extends Node<?>> {
     private void stop(SimNode n, String inside) {
         if (!n.up) return;
         n.up = false;
+        crashes++;
         ready[n.index] = null;
         n.clearTimers(timer -> timer.cancelled = true);
         n.busyUntil = 0;
@@ -657,7 +674,17 @@ public final class Simulation<N extends Node<?>> {
         failure = new Failure(n.id, seq, n.id + " at " + Times.text(now) + ": " + sentence, cause);
     }
 
+    /** Ends the run, because this claim no longer holds after an event at this node. */
+    void violate(int node, String claim) {
+        var violated = new Supervision.Violated(claim);
+        fail(nodes[node], violated.getMessage(), violated);
+    }
+
     // ------------------------------------------------------------------ observation
+
+    int crashes() {
+        return crashes;
+    }
 
     List<Long> deliveredKeys() {
         return deliveredKeys;

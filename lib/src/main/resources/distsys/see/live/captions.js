@@ -6,9 +6,10 @@ const CROWDED = 60, SPARSE = 24, MOST_DECISIVE = 12, LONG_NAME = 40, TERSE_NAME 
 function captions(story, scene, terse) {
   const {area, radius, marks, arrows, signs} = scene, labels = Labels(area), all = [], named = new Set();
   const lacking = new Set(), room = area[2] - area[0] - 12;
-  let hidden = 0;
+  // The event is the log line whose words are being placed.
+  let hidden = 0, event;
   const add = (placed, arrow) => {
-    if (placed) { all.push({...placed, arrow}); named.add(arrow); }
+    if (placed) { all.push({...placed, arrow, event}); named.add(arrow); }
     return !!placed;
   };
   const whose = ([, y]) => marks.filter(m => m.y === y).slice(0, 1).map(m => story.names[m.node] + ": ").join("");
@@ -75,11 +76,12 @@ function captions(story, scene, terse) {
   for (const b of scene.pauses) add(labels.place("pausename", ["paused"], [[b[0] + 4, b[1] - 3, 0, 1], [b[0] + 4, b[3] + 3, 0, 0]]));
 
   const said = new Set(), later = [];
-  for (const [what, p, m] of events("log")) {
+  for (const [what, p, m, i] of events("log")) {
     const text = "“" + story.said(what) + "”", isNew = said.size < MOST_DECISIVE && said.size < said.add(m.node + text).size;
-    if (isNew) decisive("say", text, p, besideMark(p, reach(m))); else later.push([text, p]);
+    event = i;
+    if (isNew) decisive("say", text, p, besideMark(p, reach(m))); else later.push([text, p, i]);
   }
-  for (const [text, p] of later) ordinary("say", wrap("say", text, 260, 1), besideMark(p, radius));
+  for (const [text, p, i] of later) { event = i; ordinary("say", wrap("say", text, 260, 1), besideMark(p, radius)); }
 
   const plain = arrows.filter(a => a.role !== "faint"), lost = plain.filter(a => a.lost);
   arrows.filter(a => a.role === "hot" || signs.some(s => s.event === a.d)).slice(0, MOST_DECISIVE).forEach(a => oneOf([a]));

@@ -248,9 +248,10 @@ function Picture(svg, story, {notes, cut, title, selected}) {
     if (a.lost) g.append(cross("end", a.route.x2, a.route.y2, 4));
     return a.g = g;
   }
-  function caption({look, text, box, leader, arrow: a}) {
+  function caption({look, text, box, leader, arrow: a, event}) {
     const g = a ? a.l = group("l", a) : shape("g"), rows = text.split("\n"), high = (box[3] - box[1]) / rows.length;
     const x = look === "num" || look === "upname" ? (box[0] + box[2]) / 2 : box[0] + 3;
+    if (look === "say") g.dataset.i = event;
     if (leader) g.append(shape("path", "leader", {d: leader.path(0)}));
     g.append(...rows.map((one, k) => words(look + " halo", x, box[1] + (k + 0.77) * high, one)));
     return g;

@@ -2,20 +2,6 @@
 // go through textContent.
 
 const calm = window.matchMedia && matchMedia("(prefers-reduced-motion: reduce)").matches;
-/** JupyterLab takes arrow keys and letters first, unless the focused element says this. */
-const OURS = {"data-lm-suppress-shortcuts": "true"};
-
-function make(name, attributes, ...children) {
-  const e = document.createElement(name);
-  for (const k in attributes) e.setAttribute(k, attributes[k]);
-  e.append(...children);
-  return e;
-}
-const button = (text, does, more) => {
-  const b = make("button", {type: "button", ...OURS, ...more}, text);
-  b.addEventListener("click", does);
-  return b;
-};
 const choice = (label, options) => make("select", {"aria-label": label, ...OURS}, ...options.map(([value, text]) => make("option", {value}, text)));
 
 /** What the third filter offers: a word and which events it lets through. */

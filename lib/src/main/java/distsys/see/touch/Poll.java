@@ -1,0 +1,55 @@
+package distsys.see.touch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.see.Card;
+import distsys.see.Escape;
+import distsys.see.LiveScript;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A question with a button for each answer. */
+public final class Poll implements Responders.Responder {
+
+    private static final String OPTION = "display:inline-block;margin:8px 8px 0 0;padding:6px 14px;border:1px solid #8a919e;"
+            + "border-radius:6px;", CHOSEN = "background:#1f2430;color:#fff;font-weight:600";
+
+    private final List<String> options;
+    private final UnaryOperator<String> lock;
+
+    private Poll(List<String> options, UnaryOperator<String> lock) {
+        this.options = options;
+        this.lock = lock;
+    }
+
+    /**
+     * The card. Where nothing answers it has no buttons, and {@code note} says what to do instead.
+     *
+     * @param chosen empty if there is no guess yet
+     * @param lock   is given a guess, or an empty string for none, and returns the guess that counts, or an empty string
+     */
+    public static String html(String question, List<String> options, String chosen, String note, UnaryOperator<String> lock) {
+        String name = Responders.name("poll", question, options);
+        Responders.register(name, new Poll(options, lock));
+        var out = new StringBuilder("<div class=\"ds-poll tex2jax_ignore mathjax_ignore\" style=\"").append(Card.STYLE)
+                .append("\"><div style=\"").append(Card.TITLE).append("\">").append(Escape.xml(question)).append("</div><div>");
+        for (String option : options) {
+            out.append("<span style=\"").append(OPTION).append(option.equals(chosen) ? CHOSEN : "").append("\">").append(Escape.xml(option))
+                    .append("</span> ");
+        }
+        out.append("</div><p style=\"margin:8px 0 0;color:#5f6673\">").append(Escape.xml(note)).append("</p></div>");
+        return Responders.element(name, "", out.toString());
+    }
+
+    @Override public ObjectNode hello() {
+        return locked("").put("script", LiveScript.ofControl("poll"));
+    }
+
+    @Override public ObjectNode answer(JsonNode question) {
+        return locked(options.get(question.path("index").asInt()));
+    }
+
+    private ObjectNode locked(String guess) {
+        return Responders.object().put("locked", options.indexOf(lock.apply(guess)));
+    }
+}

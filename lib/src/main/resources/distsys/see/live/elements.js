@@ -1,0 +1,16 @@
+// Makes elements of a page. Texts go in as text, never as HTML.
+
+/** JupyterLab takes arrow keys and letters first, unless the focused element says this. */
+const OURS = {"data-lm-suppress-shortcuts": "true"};
+
+function make(name, attributes, ...children) {
+  const e = document.createElement(name);
+  for (const k in attributes) e.setAttribute(k, attributes[k]);
+  e.append(...children);
+  return e;
+}
+const button = (text, does, more) => {
+  const b = make("button", {type: "button", ...OURS, ...more}, text);
+  b.addEventListener("click", does);
+  return b;
+};

@@ -1,0 +1,29 @@
+// A knob's slider. While the engine works on one value, only the latest of those that the slider passes is kept.
+
+const bar = host.querySelector(".ds-knob"), result = host.querySelector(".ds-result"), status = statusLine(), value = make("b", {});
+const slider = make("input", {type: "range", min: 0, max: hello.values.length - 1, value: hello.start, "aria-label": hello.label, ...OURS});
+let drawn = hello.start, isAsking = false;
+
+async function follow() {
+  value.textContent = hello.values[slider.value];
+  slider.setAttribute("aria-valuetext", value.textContent);
+  const index = +slider.value;
+  if (isAsking || index === drawn) return;
+  isAsking = true;
+  result.setAttribute("aria-busy", "true");
+  const answer = await ask({index}, status);
+  // A smaller picture would pull the page out from under the pointer.
+  result.style.minHeight = result.offsetHeight + "px";
+  if (answer) result.replaceChildren(fragment(answer.html));
+  result.classList.toggle("ds-stale", !answer);
+  result.setAttribute("aria-busy", "false");
+  spoken.textContent = answer ? result.querySelector("img[alt]")?.alt ?? result.textContent.slice(0, 300) : "";
+  host.dataset.shown = drawn = index;
+  isAsking = false;
+  follow();
+}
+
+const spoken = make("p", {"class": "ds-spoken", "aria-live": "polite"});
+slider.addEventListener("input", follow);
+bar.replaceChildren(make("div", {"class": "ds-row"}, make("span", {"aria-hidden": "true"}, hello.label), slider, value), status, spoken);
+follow();

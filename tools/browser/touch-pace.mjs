@@ -1,0 +1,77 @@
+// A benchmark: from a click on "Lose it" to the painted picture, in JupyterLab and on a page of the site. See docs/touch.md.
+import { once } from 'node:events';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { launch } from './checks.mjs';
+import { openNotebook, startLab } from './lab.mjs';
+import { root, site } from './served.mjs';
+import { notebookOf, press, says } from './touching.mjs';
+
+const DESK = 'target/pace-desk', CLICKS = 15, SIZES = [100, 1_000, 10_000];
+/** Five nodes gossip a counter; a lost message changes what follows, up to the end. Each round makes 20 events. */
+const source = (events) => `class Chatter extends Node<Object> {
+    record Tick() {}
+    record Count(int seen) {}
+    int count;
+    @Override protected void start() { after(ms(10 + random().nextInt(20)), new Tick()); }
+    @Override protected void receive(NodeId from, Object message) {
+        if (message instanceof Count(int seen)) { count = Math.max(count, seen) + 1; return; }
+        send(anyPeer(), new Count(count));
+        after(ms(20), new Tick());
+    }
+}
+cluster(5, Chatter::new).run(ms(${events})).touch().title("${events} events")`;
+
+/** Runs in the page. */
+async function timeLoss(card, index) {
+  const list = card.querySelector('select'), button = (text) => [...card.querySelectorAll('button')].find((b) => b.textContent === text);
+  const painted = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  list.selectedIndex = index;
+  list.dispatchEvent(new Event('change'));
+  await new Promise((resolve) => setTimeout(resolve, 300));  // the hand moves to the button
+  const shown = new Promise((resolve) => new MutationObserver(resolve).observe(card, { attributeFilter: ['data-shown'] }));
+  const start = performance.now();
+  button('Lose it').click();
+  await shown;
+  await painted();
+  return Math.round(performance.now() - start);
+}
+
+async function measure(place, card, events) {
+  await card.getByText(`${events} events`, { exact: true }).and(card.locator('.ds-title')).waitFor();
+  const times = [];
+  for (let i = 1; i <= CLICKS; i++) {
+    times.push(await card.evaluate(timeLoss, i));
+    await press(card, 'Undo');
+    await says(card, 'The run as it was');
+  }
+  console.log(`${place}, ${events} events: median ${times.toSorted((a, b) => a - b)[CLICKS >> 1]} ms of ${times.join(' ')}`);
+}
+
+const browser = await launch(), page = await browser.newPage({ viewport: { width: 1300, height: 1000 } });
+page.setDefaultTimeout(60_000);
+rmSync(join(root, DESK), { recursive: true, force: true });
+const { lab, address } = startLab(DESK), server = await address;
+writeFileSync(join(root, DESK, 'pace.ipynb'), JSON.stringify(notebookOf(SIZES.map(source))));
+await openNotebook(page, server, `${DESK}/pace.ipynb`, 'pace');
+await page.getByText(/^Java 25/).first().waitFor();
+for (const [i, events] of SIZES.entries()) {
+  const cell = page.locator(`.jp-Cell[data-windowed-list-index="${i}"]`);
+  await cell.locator('.cm-content').click();
+  await page.keyboard.press('Control+Enter');
+  await measure('JupyterLab', cell.locator('distsys-live'), events);
+}
+await page.goto(`${site}notebooks/0-start-here/00-start-here.html`);
+lab.kill();
+await once(lab, 'exit');
+
+await page.locator('.guess').first().getByLabel('11').check();
+await page.click('#cell-4 .run-cell');
+for (const events of SIZES) {
+  await page.locator('#cell-4 [role=status]:has-text("Done")').waitFor();
+  await page.locator('#cell-4 textarea').fill(source(events));
+  await page.locator('#cell-4 textarea').press('Shift+Enter');
+  await measure('site', page.locator('#cell-4 distsys-live'), events);
+}
+await browser.close();
+process.exit(0);

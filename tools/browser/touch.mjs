@@ -1,0 +1,193 @@
+// Touches runs, turns a knob and makes a guess: in JupyterLab, in the site's notebook, and on a page of the site.
+// Prints one line "ok NAME" or "not ok NAME: why" a check. Arguments choose among "lab", "tab" and "page".
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
+import { openNotebook, startLab } from './lab.mjs';
+import { root, site } from './served.mjs';
+import { choose, clickMessage, notebookOf, press, says } from './touching.mjs';
+
+const DESK = 'target/touch-desk', places = process.argv.length > 2 ? process.argv.slice(2) : ['lab', 'tab', 'page'];
+const cells = new Map(readFileSync(new URL('touch-cells.txt', import.meta.url), 'utf8').split(/^\/\/\/\/ /m).slice(1)
+  .map((cell) => [cell.slice(0, cell.indexOf('\n')), cell.slice(cell.indexOf('\n') + 1).trim()]));
+const notebook = notebookOf([...cells].map(([name, source]) => source || name));
+
+mkdirSync(screens, { recursive: true });
+const browser = await launch();
+let page, errors;
+
+async function openPage() {
+  await page?.close();
+  page = await browser.newPage({ viewport: { width: 1300, height: 1000 } });
+  page.setDefaultTimeout(+(process.env.COURSE_PATIENCE ?? 90_000));
+  errors = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
+}
+
+const cell = (name) => page.locator(`.jp-Cell[data-windowed-list-index="${[...cells.keys()].indexOf(name)}"]`);
+const live = (name) => cell(name).locator('distsys-live').first();
+const shoot = (card, name) => card.screenshot({ path: join(screens, `touch-${name}.png`) });
+
+async function run(name, source) {
+  await cell(name).locator('.cm-content').click();
+  if (source) await cell(name).locator('.cm-content').fill(source);
+  await page.keyboard.press('Control+Enter');
+}
+
+async function isAccessible(card) {
+  await page.evaluate(axe);
+  const { violations } = await card.evaluate((element) => window.axe.run(element));
+  demand(violations.length === 0, violations.map((one) => `${one.id} at ${one.nodes[0].target}`).join(', '));
+}
+
+async function inNotebook(place) {
+  const named = (name, body) => check(`${place}: ${name}`, body);
+  await named('two clicks lose a message, and show the difference, the verdict and the Java', async () => {
+    await page.getByText(/^Java 25/).first().waitFor();  // the toolbar names the kernel once there is one
+    await run('imports');
+    await cell('imports').getByText('library 0.1, ready').waitFor();
+    await run('sale');
+    await says(live('sale'), '✓ Holds: all or nothing');
+    await clickMessage(live('sale'), /^Decision.* to bankB/);
+    await press(live('sale'), 'Lose it');
+    await says(live('sale'), 'Decision(true) from shop to bankB is lost');
+    await says(live('sale'), '✗ Violated: all or nothing');
+    demand(await live('sale').locator('svg g.ds-n .lost, svg g.ds-g .ln').count() > 1, 'the difference is not drawn');
+    demand(/^\.losing\(\d+\)\.touch\(\)$/.test(await live('sale').locator('code').textContent()), 'the line of Java is wrong');
+    await shoot(live('sale'), `${place}-lost`);
+    await isAccessible(live('sale'));
+  });
+  await named('after a fix, the same change is tried again', async () => {
+    await run('sale', cells.get('sale').replace('finish(false)', 'super.late()'));
+    await says(live('sale'), '✓ Holds: all or nothing');
+    await says(live('sale'), 'from shop to bankB is lost');
+  });
+  await named('the keyboard alone undoes, crashes a node and names the branch', async () => {
+    const card = live('sale'), keys = async (...all) => { for (const key of all) await page.keyboard.press(key); };
+    await card.getByRole('button', { name: 'Undo' }).focus();
+    await keys('Enter');
+    await says(card, 'The run as it was');
+    await keys('Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'End', 'Tab', 'Enter');
+    await says(card, /^bankB crashes at [\d.]+ ms for/);
+    await card.getByLabel('A name for this one').pressSequentially('bad day');
+    await card.getByRole('button', { name: /bad day$/ }).waitFor();
+    await card.getByText('Step through this run').press('Enter');
+    await card.locator('.ds-trace input[type=range]').waitFor();
+  });
+  await named('one reordering saves a counterexample of the explorer', async () => {
+    await run('cache');
+    await says(live('cache'), '✗ Violated: no stale value');
+    await choose(live('cache'), /^Delete/);
+    await press(live('cache'), 'Let Put overtake it');
+    await says(live('cache'), '✓ Holds: no stale value');
+    await shoot(live('cache'), `${place}-explorer`);
+  });
+  await named('a failing grade opens as a run to touch', async () => {
+    await run('grade');
+    await press(live('grade'), 'Change this run');
+    await says(live('grade'), '✗ Violated');
+    await choose(live('grade'), / from /);
+    await press(live('grade'), 'Lose it');
+    await says(live('grade'), 'is lost');
+    await shoot(live('grade'), `${place}-grade`);
+  });
+  await named('a knob follows the arrow keys, and survives an error', async () => {
+    await run('knob');
+    const slider = live('knob').getByRole('slider');
+    await slider.press('ArrowRight');
+    await live('knob').getByText('The slope is 15').first().waitFor();
+    await slider.press('End');
+    await live('knob').getByText(/ArithmeticException/).waitFor();
+    await slider.press('ArrowLeft');
+    await live('knob').getByText('The slope is 90').first().waitFor();
+    await shoot(live('knob'), `${place}-knob`);
+    await isAccessible(live('knob'));
+  });
+  await named('an endless loop after a change is explained, and messages stay text', async () => {
+    await run('hostile');
+    await says(live('hostile'), 'The run as it was');
+    await choose(live('hostile'), /img/);
+    await press(live('hostile'), 'Duplicate it');
+    await says(live('hostile'), /10,000,000 steps/);
+    demand(!await page.evaluate(() => window.hacked), 'a message was run as HTML');
+  });
+  await named('a click locks the guess and opens the next section', async () => {
+    await run('predict');
+    await press(live('predict'), '<b>many</b>');
+    await live('predict').getByText('Your guess is locked: <b>many</b>').waitFor();
+    await shoot(live('predict'), `${place}-guess`);
+    await isAccessible(live('predict'));
+    await run('reveal');
+    await cell('reveal').getByText('You said <b>many</b>. The answer: two.').waitFor();
+  });
+  await named('no script fails', () => demand(errors.length === 0, errors.join('; ')));
+}
+
+if (places.includes('lab')) {
+  rmSync(join(root, DESK), { recursive: true, force: true });
+  const { lab, address } = startLab(DESK), server = await address, file = join(root, DESK, 'touch.ipynb');
+  writeFileSync(file, JSON.stringify(notebook));
+  await openPage();
+  await openNotebook(page, server, `${DESK}/touch.ipynb`, 'touch');
+  await inNotebook('lab');
+  await check('lab: after a restart a change says what to do, and the next day the output is a live diagram', async () => {
+    const saved = page.waitForResponse((response) => response.request().method() === 'PUT' && response.url().includes('touch.ipynb'));
+    await page.keyboard.press('Control+s');
+    await saved;
+    const api = (path, method) => fetch(`http://127.0.0.1:${server.port}/api/${path}?token=${server.token}`, { method });
+    await api(`kernels/${(await (await api('kernels')).json())[0].id}/restart`, 'POST');
+    await press(live('hostile'), 'Lose it');
+    await live('hostile').getByText('Run the cell again').waitFor();
+    await openNotebook(page, server, `${DESK}/touch.ipynb`, 'next-day');
+    await live('sale').getByText('To change this run, run this cell.').waitFor();
+    await live('sale').locator('.ds-trace input[type=range]').waitFor();
+    demand(errors.length === 0, errors.join('; '));
+  });
+  await page.close();
+  lab.kill();
+  await once(lab, 'exit');
+}
+
+if (places.includes('tab')) {
+  await openPage();
+  await page.goto(`${site}run/tree/index.html`);
+  await page.waitForFunction(() => window.jupyterapp);
+  await page.evaluate((content) => window.jupyterapp.serviceManager.contents
+    .save('touch.ipynb', { type: 'notebook', format: 'json', content }).then(() => {}), notebook);
+  await page.goto(`${site}run/notebooks/index.html?path=touch.ipynb`);
+  await inNotebook('tab');
+  await check('tab: the guess is saved', async () => {
+    const file = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('progress.json', { content: true }));
+    demand(JSON.stringify(file.content).includes('<b>many</b>'), JSON.stringify(file.content));
+  });
+}
+
+if (places.includes('page')) {
+  await openPage();
+  await page.setViewportSize({ width: 320, height: 700 });
+  await page.goto(`${site}notebooks/4-consensus/41-commit-protocols.html`);
+  await page.evaluate(() => document.querySelectorAll('details.result').forEach((fold) => { fold.open = true; }));
+  await check('page: on a phone, a reader touches a run without opening a notebook', async () => {
+    const card = page.locator('distsys-live[name^=touch]').first();
+    await press(card, 'Change this run');
+    await says(card, '✓ Holds');
+    await clickMessage(card, /^Decision.* to bankB/);
+    await press(card, 'Lose it');
+    await says(card, '✗ Violated');
+    await shoot(card, 'page');
+    demand(await page.evaluate(() => document.documentElement.scrollWidth <= 320), 'the page scrolls sideways');
+    await isAccessible(card);
+  });
+  await check('page: a knob turns', async () => {
+    const card = page.locator('distsys-live[name^=knob]').first(), before = await card.locator('.ds-result').innerHTML();
+    await press(card, 'Move the slider');
+    await card.getByRole('slider').first().press('ArrowRight');
+    await card.and(page.locator('[data-shown]')).waitFor();
+    demand(await card.locator('.ds-result').innerHTML() !== before, 'nothing changed');
+    demand(errors.length === 0, errors.join('; '));
+  });
+}
+
+await browser.close();
+process.exit(exitCode());

@@ -1,0 +1,30 @@
+// What a reader does to a run to touch, wherever it is. `card` is the locator of its <distsys-live> element.
+
+export const press = (card, name) => card.getByRole('button', { name, exact: typeof name === 'string' }).click();
+export const says = (card, words) => card.locator('.ds-summary').getByText(words).first().waitFor();
+
+/** Chooses the first entry of the list that matches. */
+export async function choose(card, pattern) {
+  const list = card.locator('.ds-actions select'), texts = await list.locator('option').allTextContents();
+  await list.selectOption({ index: texts.findIndex((text) => pattern.test(text)) });
+}
+
+/** Clicks the middle of the arrow of that message, as a mouse would. */
+export async function clickMessage(card, pattern) {
+  await choose(card, pattern);
+  await card.locator('svg').first().scrollIntoViewIfNeeded();
+  const point = await card.locator('.ds-chosen').evaluate((path) => {
+    const { x, y } = path.getPointAtLength(path.getTotalLength() * 0.3).matrixTransform(path.getScreenCTM());
+    return [x, y];
+  });
+  await card.locator('.ds-actions select').selectOption({ index: 0 });
+  await card.page().mouse.click(...point);
+}
+
+/** A notebook with these cells. One whose source is a heading is folded. */
+export const notebookOf = (sources) => ({
+  nbformat: 4, nbformat_minor: 5, metadata: { kernelspec: { name: 'distsys', display_name: 'Java', language: 'java' } },
+  cells: sources.map((source, i) => source.startsWith('#')
+    ? { cell_type: 'markdown', id: `c${i}`, source, metadata: { 'jp-MarkdownHeadingCollapsed': true } }
+    : { cell_type: 'code', id: `c${i}`, source, metadata: {}, outputs: [], execution_count: null }),
+});

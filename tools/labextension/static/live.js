@@ -1,0 +1,28 @@
+// The element around an output that can ask its engine: a run to touch, a knob, a prediction. JupyterLab and the site both use this file.
+// The engine's first answer holds the script that brings the output to life; docs/touch.md has the messages.
+
+/** By cell, what its outputs want to keep when it runs again. */
+const memories = new WeakMap();
+
+/**
+ * Says hello, and starts the output's script. Resolves to whether the engine knew the output; rejects if the engine failed.
+ * `send(question)` takes and promises JSON as text. `cell` is any object that lasts as long as the output's cell.
+ */
+export async function connect(element, send, cell) {
+  const engine = async (question) => JSON.parse(await send(JSON.stringify({ ...question, name: element.getAttribute('name') })));
+  const hello = await engine({ hello: true });
+  if ('problem' in hello) throw new Error(hello.problem);
+  if (hello.unknown) return false;
+  if (!memories.has(cell)) memories.set(cell, {});
+  if (!element.isLive) (0, eval)(hello.script)(element, engine, hello, memories.get(cell));
+  return element.isLive = true;
+}
+
+/** Calls `found(element)` whenever one that is not live yet is put into the page. */
+export function watch(found) {
+  customElements.define('distsys-live', class extends HTMLElement {
+    isLive = false;
+
+    connectedCallback() { if (!this.isLive) found(this); }
+  });
+}

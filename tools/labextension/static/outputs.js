@@ -1,0 +1,65 @@
+// Connects outputs to their notebook's kernel, over a comm: https://jupyter-client.readthedocs.io/en/stable/messaging.html#custom-messages
+import { connect, watch } from './live.js';
+
+/** As in distsys.kernel.Pictures. */
+const TARGET = 'distsys', UNKNOWN = '{"unknown":true}';
+const lines = new WeakMap();
+let asked = 0;
+
+/** One comm for each connection to a kernel. A restart disposes of it. */
+function lineTo(kernel) {
+  if (lines.get(kernel)?.comm.isDisposed === false) return lines.get(kernel);
+  const comm = kernel.createComm(TARGET), answers = new Map();
+  comm.onMsg = ({ content: { data } }) => { answers.set(data.number, data.answer); };
+  comm.open({});
+  return lines.set(kernel, { comm, answers }).get(kernel);
+}
+
+/** The answer arrives before the kernel is idle again. If there is none by then, or the kernel has gone, it does not know the output. */
+async function send(panel, question) {
+  await panel.sessionContext.ready;
+  const kernel = panel.sessionContext.session?.kernel;
+  if (!kernel) return UNKNOWN;
+  const number = ++asked;
+  try {
+    const { comm, answers } = lineTo(kernel);
+    await comm.send({ number, question }).done;
+    const answer = answers.get(number);
+    return answers.delete(number) ? answer : UNKNOWN;
+  } catch {
+    return UNKNOWN;
+  }
+}
+
+function note(element, text) {
+  element.querySelector(':scope > .ds-idle')?.remove();
+  if (!text) return;
+  const line = Object.assign(document.createElement('div'), { className: 'ds-idle', textContent: text });
+  line.style.cssText = 'color:var(--jp-content-font-color2);font-size:13px';
+  element.append(line);
+}
+
+/** `tracker` is an INotebookTracker, and `actions` is NotebookActions. */
+export function connectOutputs(tracker, actions) {
+  const place = (element) => {
+    const panel = tracker.find((one) => one.node.contains(element));
+    return [panel, panel?.content.widgets.find((cell) => cell.node.contains(element))];
+  };
+
+  watch(async (element) => {
+    const [panel, cell] = place(element), action = element.getAttribute('action');
+    if (!cell) return;
+    try {
+      const isKnown = await connect(element, (question) => send(panel, question), cell.model);
+      note(element, !isKnown && action && `To ${action}, run this cell.`);
+    } catch (problem) {
+      note(element, problem.message);
+    }
+  });
+
+  // A working copy has a folded heading right after a prediction (tools/course/copies.py).
+  addEventListener('distsys-guessed', ({ target }) => {
+    const [panel, cell] = place(target), cells = panel?.content.widgets ?? [], next = cells[cells.indexOf(cell) + 1];
+    if (next?.headingCollapsed) actions.setHeadingCollapse(next, false, panel.content);
+  });
+}
