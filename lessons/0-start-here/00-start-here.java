@@ -26,8 +26,7 @@
 // client does this **ten times**: read the number, add one, write it back. Nothing crashes. No message is lost. When both have finished,
 // what is the **smallest** number the store can hold?
 //
-// The first cell gets the lesson ready. In the second one, type your answer between the two quotation marks `""`, for example `"20"`. Only
-// your first guess counts.
+// The first cell gets the lesson ready. Run the second one too, and click your answer. Only your first guess counts.
 
 // %% tags=["setup"]
 import distsys.algo.counter.*;
@@ -188,6 +187,18 @@ small.spaceTime().simple().title("Four additions end at 2: each late write wipes
         .fields("value", "seen", "left")
 
 // %% [markdown]
+// You can also change a run. In the next one each client adds just once, and one addition is lost. **Click a message and delay it:** the
+// same program runs again, and the picture shows what differs.
+
+// %%
+var race = cluster(1, Store::new).with(2, () -> new Adder(1)).names("store", "Ann", "Bob").latency(constant(ms(1))).run();
+
+assert Store.in(race.nodes()).value() == 1 && Store.in(race.delaying(4, ms(3)).nodes()).value() == 2;       // event 4: Bob sends Read
+race.touch().title("Can one slow message save both additions?").check("the store ends at 2", run -> Store.in(run.nodes()).value() == 2)
+
+// %% [markdown]
+// It can. If Bob's `Read` takes 3 ms longer, it arrives after Ann's `Write`, so Bob reads 1 and writes 2.
+//
 // ## 5 · Checking every possible order
 //
 // Why 2, and not 1 or 0? Let's stop sampling and look at every possible order of events. An addition takes two steps, a *read* and a

@@ -82,8 +82,7 @@ evening.run().spaceTime().title("The cable is cut, and each side sells the same 
 // ## 2 · Guess: is there a better rule?
 //
 // The replicas followed the rule `answerAlways`, defined in section 1. Clearly, it is a bad rule. Which rule sells the
-// seat at most once **and** never turns anyone away, on either side of the partition? Type your guess between the quotes; once you run the
-// cell, your guess is locked in.
+// seat at most once **and** never turns anyone away, on either side of the partition?
 
 // %%
 var question = "Which rule sells the seat only once and turns no one away while the cable is cut?";
@@ -379,6 +378,19 @@ reveal(fourQuestion, "neither side") + "\nWith >= instead of >, both sides are s
 // earlier majority stored. (Sets of members that are guaranteed to overlap like this are called *quorums*.) Exactly half is not enough.
 // Unreachable members also count towards the total: a rule that asks for a majority *of the reachable members* is `answerAlways` in
 // disguise.
+
+// %%
+var trio = cluster(3, () -> new Replica(3, (op, reachable) -> reachable.size() > 3 / 2))
+        .with(1, () -> new Buyer(0, ms(10))).with(1, () -> new Buyer(2, ms(130)))
+        .names("r0", "r1", "r2", "Ann", "Bob").latency(constant(ms(5))).run(ms(400));
+
+assert trio.events().stream().filter(Event::isMessage).allMatch(e -> trio.losing(e.seq()).sent("Refused") == 0);
+assert trio.losing(64).losing(63).sent("Refused") == 1 && trio.losing(64).losing(63).sent("Written") == 1;
+trio.touch().title("Majority of three: how many messages must be lost before Bob is refused?").hide("Enough", "GiveUp", "Come")
+        .check("no buyer is refused", r -> r.sent("Refused") == 0).check("the seat is sold at most once", r -> r.sent("Written") <= 1)
+
+// %% [markdown]
+// Two, such as both of `r2`'s `Ask` messages. If only one is lost, `r2` and the remaining replica are still a majority.
 
 // %%
 var sizes = new StringBuilder("replicas   a majority    can be lost\n");

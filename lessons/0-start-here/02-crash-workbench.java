@@ -45,8 +45,7 @@ for (int rate : List.of(2, 200))
 // ## 2 · Predict
 //
 // A client calls a server. A call consists of a request and a response, and the network loses **one message in five**. If no response
-// comes, the client retries until one does. How many attempts does a call take on average? Type your guess between the quotes; once you run
-// the cell, your guess is locked in.
+// comes, the client retries until one does. How many attempts does a call take on average?
 
 // %%
 var question = "One message in five is lost. How many attempts does a call take on average?";
@@ -186,8 +185,19 @@ four.spaceTime().title("One request and one response are lost, so the client has
         .mark(e -> e.kind() == Kind.FIRE, "retries call 2").mark(e -> e.kind() == Kind.FIRE && e.time() > ms(100).toNanos(), "retries call 4")
 
 // %% [markdown]
-// Repeating an echo does no harm: the request is *idempotent*. If the request said "pay" instead, the server would have to remember which
-// request numbers it had already served, so that no one pays twice.
+// Repeating an echo does no harm: the request is *idempotent*. But suppose that each request said "pay".
+
+// %%
+var payments = cluster(1, EchoServer::new).with(1, () -> new Asker(3, ms(30))).names("server", "client")
+        .latency(constant(ms(10))).run(ms(300));
+
+assert payments.sent("EchoOk") == 3 && payments.losing(8).sent("EchoOk") == 3 && payments.losing(11).sent("EchoOk") == 4;
+payments.touch().title("Three calls, three payments: which lost message makes the client pay twice?")
+        .check("the server executes at most three requests", r -> r.sent("EchoOk") <= 3).measure("payments", r -> r.sent("EchoOk"))
+
+// %% [markdown]
+// A lost request only costs time, but after a lost *response* the server executes the call again. To prevent that, it would have to
+// remember which request numbers it had already served.
 //
 // How many attempts does a call take? Suppose each message is lost with probability p. An attempt succeeds if the request *and* the
 // response get through, which happens with probability (1 − p)². Attempts are independent, so the mean number of attempts is 1/(1 − p)². At

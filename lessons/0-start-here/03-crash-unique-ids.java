@@ -69,8 +69,7 @@ chart("Clock ids collide at every rate: one in eight at 100 orders a second per 
 // ## 2 · Two guesses
 //
 // The first question is about drawing at random. Each id consists of 32 random bits, so there are 4,294,967,296 possible ids. How many ids
-// must you draw before it is *more likely than not* that two are equal? Type your guess between the quotes; once you run the cell, your
-// guess is locked in.
+// must you draw before it is *more likely than not* that two are equal?
 
 // %%
 var birthday = "How many random 32-bit ids does it take before a collision is more likely than not?";
@@ -149,17 +148,20 @@ double[] measuredAt = {20_000, 50_000, 77_000, 150_000};
 double[] measured = Arrays.stream(measuredAt).map(n -> cluster(1, () -> new Draw((int) n, 32)).seeds(1, 60)
         .count("a pair", run -> run.node(0).pairs() > 0).share() * 100).toArray();
 
-var curves = chart("Collisions become likely at about the square root of the number of possible ids")
-        .subtitle("dashed: probability that two of n random ids are equal, 1 − e^−n(n−1)/2^(bits+1); points: measured, 60 seeds each")
-        .x("ids given out").y("probability of a collision (%)").logX().xFrom(1e3).xTo(1e20).yFrom(0).yTo(100)
-        .points("32 bits", measuredAt, measured);
-for (int bits : List.of(32, 64, 122)) {
-    double[] n = IntStream.rangeClosed(0, 170).mapToDouble(i -> Math.pow(10, 3 + i / 10.0)).toArray();
-    double[] percent = Arrays.stream(n).map(ids -> 100 * Birthday.probability(ids, bits)).toArray();
-    if (bits == 32) curves.formula("32 bits", n, percent);
-    else curves.paper(bits + " bits", n, percent);
+Chart curves(int chosen) {
+    var curves = chart("Collisions become likely at about the square root of the number of possible ids")
+            .subtitle("dashed: probability that two of n random ids are equal, 1 − e^−n(n−1)/2^(bits+1); points: measured, 60 seeds each")
+            .x("ids given out").y("probability of a collision (%)").logX().xFrom(1e3).xTo(1e20).yFrom(0).yTo(100)
+            .points("32 bits", measuredAt, measured);
+    for (int bits : new TreeSet<>(List.of(32, chosen, 122))) {
+        double[] n = IntStream.rangeClosed(0, 170).mapToDouble(i -> Math.pow(10, 3 + i / 10.0)).toArray();
+        double[] percent = Arrays.stream(n).map(ids -> 100 * Birthday.probability(ids, bits)).toArray();
+        if (bits == 32) curves.formula("32 bits", n, percent);
+        else curves.paper(bits + " bits", n, percent);
+    }
+    return curves;
 }
-curves
+knob("random bits per id", 24, 128, bits -> curves(bits)).at(64)
 
 // %%
 assert Math.abs(Birthday.half(32) - 77_163) <= 1;
@@ -229,6 +231,19 @@ class Saved extends Issuer {
 }
 
 // %%
+var saved = cluster(1, Saved::new).with(1, () -> new Asker(1, ms(8), 5)).names("till", "customer").latency(constant(ms(2))).run(ms(100));
+List<Object> received(Run<Node<?>> run) {
+    return Harvest.of(run.nodes()).wishes().stream().map(wish -> wish.id()).filter(id -> id != null).toList();
+}
+
+assert received(saved.crashingBefore(22, ms(5))).equals(List.of("till-1", "till-2", "till-4", "till-5"));
+saved.touch().title("Can a crash still make the till repeat an id?").hide("Now")
+        .check("no id is repeated", r -> Harvest.of(r.nodes()).duplicates() == 0).measure("ids received", r -> received(r))
+
+// %% [markdown]
+// No. If the till crashes after the sync but before its response, that id is skipped, and a gap does no harm. What does the sync cost?
+
+// %%
 /** How many of 1,000 requested ids are given out in the first second, if a sync takes this long. */
 long inASecond(Duration sync) {
     var run = cluster(1, Saved::new).with(1, () -> new Asker(1, ms(1), 1_000)).fault(new Fault.DiskSlow(Duration.ZERO, null, 0, sync)).run(seconds(1));
@@ -240,7 +255,7 @@ assert slow <= 100 && quick > 900;
 "ids in the first second: " + quick + " if a sync takes 0.1 ms, " + slow + " if it takes 10 ms. No program that syncs once per id can beat that."
 
 // %% [markdown]
-// This is correct, but slow: it takes one sync per id. (A sync typically takes about 10 ms on a spinning disk and often less than 1 ms on
+// `Saved` is correct, but slow: it takes one sync per id. (A sync typically takes about 10 ms on a spinning disk and often under 1 ms on
 // an SSD, according to [etcd's manual](https://etcd.io/docs/v3.5/op-guide/performance/); `DiskSlow` simulates this delay.) What is the
 // minimum that must be on disk to ensure that no id is ever repeated? Keep that question in mind for the exercise.
 //

@@ -48,8 +48,7 @@ String.format(Locale.ROOT, "%.0f values were sent, and %.0f of them are lost", k
 //
 // A node acknowledges a value immediately and makes it *durable* (safely stored on disk) **20 ms later**. A client sends it a value every
 // 100 ms. The node crashes **once**, at a random moment. In what fraction of such runs is an acknowledged value lost? (If a value is not
-// yet durable when the node crashes, a coin toss decides whether it survives.) Type your guess between the quotes; once you run the cell,
-// your guess is locked in.
+// yet durable when the node crashes, a coin toss decides whether it survives.)
 
 // %%
 var question = "A value is durable 20 ms after its response, there is one every 100 ms, and the server crashes once. How often is a value lost?";
@@ -281,9 +280,33 @@ lost.spaceTime().between(ms(988), ms(1_014)).title("The node acknowledges 10, cr
 // The rule is **write, sync, respond**, in that order. By default, a database such as PostgreSQL follows the same rule: it confirms a
 // commit only when the commit's record in the write-ahead log (WAL) is on stable storage. (With `synchronous_commit = off` it confirms
 // first, and a crash may lose the latest commits.) Now we can say in one sentence what *ok* means: *however often this machine crashes,
-// every later read will show the value*. (The order matters even within *one* handler. In the runs above, a crash always falls between two
-// handlers, but a real machine can crash in the middle of one, and so can your node when the exercise is checked.) The *ok* promises
-// nothing about a broken disk or a fire in the server room. To survive those, you need more than one node.
+// every later read will show the value*. The *ok* promises nothing about a broken disk or a fire in the server room. To survive those, you
+// need more than one node.
+//
+// Does the order matter even within *one* handler?
+
+// %%
+class Eager extends Node<Broadcast> {
+    int value = disk().read("value", 0);
+
+    @Override protected void receive(NodeId from, Broadcast msg) {
+        value = msg.message();
+        disk().write("value", value);
+        send(from, new BroadcastOk(msg.msgId()));
+        disk().sync();                                                  // one line too late?
+    }
+}
+var eager = cluster(1, Eager::new).names("node").client("client", c -> c.tell(c.node(0), new Broadcast(1, 7)))
+        .latency(constant(ms(10))).run(ms(200));
+boolean keepsWord(Run<Node<?>> run) { return run.sent("BroadcastOk") == 0 || ((Eager) run.node(0)).value == 7; }
+
+assert keepsWord(eager) && keepsWord(eager.crashing("node", ms(11), ms(30))) && !keepsWord(eager.crashingAfter(4, ms(20)));
+eager.touch().title("Eager responds and syncs in one handler. Can a crash and a restart still lose the 7?")
+        .check("no restart loses an acknowledged value", r -> keepsWord(r))
+
+// %% [markdown]
+// Yes, if the node crashes right after it sends `BroadcastOk`: it restarts without the 7. In the earlier runs a crash always fell between
+// two handlers, but a real machine can crash in the middle of one, and so can your node when the exercise is checked.
 //
 // ## 7 · Challenge 3a, with and without crashes
 //

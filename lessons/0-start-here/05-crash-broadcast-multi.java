@@ -77,7 +77,6 @@ storm
 //
 // One line of code ends the storm: a node passes a value on only if it has *not seen it before*. A second line saves more messages: a node
 // does not send a value back to the neighbour it came from. With both changes, how many messages does one value take in the five-node grid?
-// Type your guess between the quotes; once you run the cell, your guess is locked in.
 
 // %%
 var question = "One value, five nodes, five links: how many messages?";
@@ -146,6 +145,23 @@ for (long seed = 1; seed <= 50; seed++) {
 
 assert counts.equals(Set.of(56L)) && Overlay.grid(25).messages() == 56;
 "25 nodes in a grid, 50 seeds, any first node: " + counts + " messages"
+
+// %% [markdown]
+// Back in the five-node grid, are the two wasted messages good for anything?
+
+// %%
+boolean reachesAll(Run<Node<?>> run) { return run.nodes().stream().limit(5).allMatch(node -> ((Flood) node).seen.contains(7)); }
+
+assert !reachesAll(flood.losing(43)) && Stream.of(39, 40, 44, 46, 51).allMatch(gossip -> reachesAll(flood.losing(gossip)));
+flood.touch().title("Which of the six Gossip messages must not be lost?").between(ms(1_050), ms(1_650)).hide("Topology", "TopologyOk")
+        .check("all five nodes have the value", r -> reachesAll(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Only the one from n1 to n2, because n2 has no other link. The other four nodes form a cycle, so the value can go round the other way.
+//
+// </details>
 
 // %% [markdown]
 // ## 4 · Vote: which overlay is cheapest?

@@ -65,7 +65,7 @@ assert plain.number("workload", "attempt-count") == 91 && counts.equals(List.of(
 // Suppose instead that a node resends each value once a second until its neighbour acknowledges it. We arrange 25 nodes in the 5 × 5 grid
 // of lesson 05. The grid's **diameter**, the distance between the two nodes that are furthest apart, is 8 hops, and each hop takes 100 ms.
 // About half of the grid is cut off for ten seconds, while clients on both sides keep sending values. Once the network has healed, how long
-// does it take until every node has every value? Put your guess between the quotes; running the cell locks it in.
+// does it take until every node has every value?
 
 // %%
 var question = "How soon after the partition heals does every node have every value?";
@@ -141,7 +141,7 @@ reveal(question, needed <= 2 ? "within 2 s" : "about 10 s, as long as the partit
 var three = Overlay.line(3);
 var debt = cluster(3, () -> new Retrying(ms(400), ms(400))).with(1, () -> new Teller(three, 0, 3, new Telling(ms(300), 0, 7)))
         .names("n0", "n1", "n2", "client").latency(constant(ms(50)))
-        .fault(new Fault.Cut(ms(400), ms(750), List.of(1), List.of(2), true)).run();         // true: one way only
+        .fault(new Fault.Cut(ms(400), ms(750), List.of(1), List.of(2), true)).run(seconds(3));       // true: one way only
 assert Spread.of(debt.trace(), 3).lost().isEmpty() && debt.sent("Gossip") == 3;
 debt.spaceTime().between(ms(290), ms(950)).title("n1 owes n2 the value 7, and resends it until n2 acknowledges it").fields("seen", "owed")
         .mark(e -> e.kind() == Kind.FIRE && e.type().equals("Alarm"), "retry")
@@ -157,6 +157,17 @@ debt.spaceTime().between(ms(290), ms(950)).title("n1 owes n2 the value 7, and re
 //
 // Any message may now arrive twice. That is harmless, because values go into a *set*: storing a value is idempotent (lesson 04), so
 // retrying is safe.
+
+// %%
+boolean arrives(Run<Node<?>> run) { return ((Retrying) run.node(2)).has(7); }
+
+assert arrives(debt.losing(34)) && arrives(debt.losing(37)) && !arrives(debt.crashing("n1", ms(600), ms(650)));
+debt.touch().title("Which is worse for the 7: another lost message, or a restart of n1?").between(ms(290), ms(1_400))
+        .hide("Topology", "TopologyOk").check("n2 gets the 7", r -> arrives(r)).measure("Gossip messages", r -> r.sent("Gossip"))
+
+// %% [markdown]
+// If the retry or its acknowledgement is lost, n1 simply retries again. But a restart at 600 ms wipes out n1's debt, and n0 no longer owes
+// anything, so n2 never gets the 7.
 
 // %% [markdown]
 // ## 5 · The neighbour that never comes back
@@ -181,11 +192,17 @@ double[] inVain(Duration first, Duration cap) {
 double[] stubborn = inVain(ms(250), ms(250)), capped = inVain(ms(250), seconds(4)), fading = inVain(ms(250), seconds(3_600));
 
 assert stubborn[60] > 230 && capped[60] < 20 && fading[60] < 10;
-chart("Back-off makes a dead neighbour cheap: " + (int) capped[60] + " messages a minute instead of " + (int) stubborn[60])
-        .subtitle("2 nodes; n1 is gone from 1 s on; one value, sent at 2 s; seed 1").x("virtual time (s)").y("wasted messages").logY().yFrom(1).xFrom(2).xTo(60)
-        .line("every 250 ms", minute, stubborn).number("every 250 ms", (int) stubborn[60] + " in a minute")
-        .line("doubling, cap 4 s", minute, capped).number("doubling, cap 4 s", (int) capped[60] + " in a minute")
-        .line("doubling, no cap", minute, fading).number("doubling, no cap", (int) fading[60] + " in a minute")
+Chart backOff(int cap) {
+    double[] wasted = inVain(ms(250), seconds(cap));
+    String name = "doubling, cap " + cap + " s";
+    return chart("Back-off makes a dead neighbour cheap: " + (int) wasted[60] + " messages a minute instead of " + (int) stubborn[60])
+            .subtitle("2 nodes; n1 is gone from 1 s on; one value, sent at 2 s; seed 1")
+            .x("virtual time (s)").y("wasted messages").logY().yFrom(1).xFrom(2).xTo(60)
+            .line("every 250 ms", minute, stubborn).number("every 250 ms", (int) stubborn[60] + " in a minute")
+            .line(name, minute, wasted).number(name, (int) wasted[60] + " in a minute")
+            .line("doubling, no cap", minute, fading).number("doubling, no cap", (int) fading[60] + " in a minute");
+}
+knob("cap (s)", 1, 16, cap -> backOff(cap)).at(4)
 
 // %% [markdown]
 // Doubling without a cap wastes the fewest messages, so why have a cap? Because a neighbour that *does* come back must wait for the next

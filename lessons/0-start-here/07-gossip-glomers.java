@@ -35,7 +35,7 @@ flood
 // %% [markdown]
 // The run is valid (it passes the correctness check), but it uses 56 messages per request. A value must reach 24 other nodes, and each
 // delivery is acknowledged by a separate message, so that the sender knows the value has arrived. What is the smallest possible number of
-// messages for one value, including acknowledgements? Put your answer between the quotation marks, and run the cell again.
+// messages for one value, including acknowledgements?
 
 // %%
 predict("With 25 nodes, one value and every delivery acknowledged, what is the minimum number of messages?",
@@ -218,7 +218,25 @@ chart("Only the batching hub trades latency for fewer messages")
 // %% [markdown]
 // The tree and the hub need the same number of messages, but the hub is faster, since no path has more than two hops. *The price:* the hub
 // carries all the traffic, 1,200 messages a second in each direction, and a node that is cut off from it hears nothing until the partition
-// heals. In the grid, by contrast, every node has at least two links.
+// heals. In the grid, by contrast, every node has at least two links. Here is a small star of lesson 06's `Retrying` nodes.
+
+// %%
+import distsys.algo.broadcast.Overlay;
+import distsys.algo.broadcast.Retrying;
+import distsys.algo.broadcast.Teller;
+
+var star = cluster(5, Retrying::new).with(1, () -> new Teller(Overlay.star(5), 0, 5, new Teller.Telling(ms(200), 1, 7)))
+        .names("hub", "n1", "n2", "n3", "n4", "client").latency(constant(ms(100))).run(ms(900));       // 600 ms after n1 gets the 7
+long inTime(Run<Node<?>> run) { return run.nodes().stream().filter(node -> node instanceof Retrying r && r.has(7)).count(); }
+
+assert inTime(star) == 5 && inTime(star.isolating("n2", ms(350), null)) == 4 && inTime(star.isolating("hub", ms(350), null)) == 1;
+star.touch().title("How many nodes miss the 600 ms target if n2 is cut off? And if the hub is?").between(ms(190), ms(900))
+        .hide("Topology", "TopologyOk").measure("nodes that have the value in time", r -> inTime(r))
+
+// %% [markdown]
+// If n2 is cut off before the value reaches it, only n2 misses the target. If the same happens to the hub, every node but n1 misses it.
+//
+// These commands run the workloads of challenge 3:
 //
 // ```
 // ./course maelstrom test -w broadcast --node distsys.algo.glomers.Flood --node-count 5 --rate 10 --time-limit 20 --nemesis partition

@@ -92,7 +92,7 @@ System.out.println("one machine handles %.0f requests a second".formatted(one))
 //
 // ## 2 · Predict
 //
-// Suppose we buy a second machine. How much does it help? Put your guess between the quotes.
+// Suppose we buy a second machine. How much does it help?
 
 // %%
 var question = "All uploads go to the new machine, and all reads stay on the old one. Compared with one machine, how many requests per second can the two handle?";
@@ -153,6 +153,21 @@ assert fetches(PassesOn::new) == 100 && fetches(Collapsing::new) == 1;
 System.out.println("requests that reach the store: " + fetches(PassesOn::new) + " without collapsed forwarding, " + fetches(Collapsing::new) + " with it")
 
 // %% [markdown]
+// Sharing one fetch also means sharing its fate.
+
+// %%
+var trio = cluster(1, Collapsing::new).with(3, () -> new Viewer(1, 1, ms(2))).with(1, () -> new Backend(0))
+    .names("proxy", "Ann", "Bob", "Carol", "store").latency(constant(ms(5))).withoutFields().run();
+long served(Run<?> run) {
+    return run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Answer")).map(Event::node).distinct().count();
+}
+
+assert served(trio) == 3 && served(trio.losing(15)) == 0 && served(trio.losing(21)) == 0;       // the fetch, and the store's response
+trio.touch().title("Can one lost message leave all three visitors without the picture?").measure("visitors served", run -> served(run))
+
+// %% [markdown]
+// Yes: if the fetch or the store's response is lost, all three wait forever. A real proxy needs a timeout on its fetch.
+//
 // ## 5 · Thirty small services
 //
 // Many companies split a site like ours into small programs that call each other: **microservices**. Each can be changed and deployed

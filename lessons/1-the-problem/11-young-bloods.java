@@ -209,8 +209,24 @@ for (boolean waits : new boolean[] {true, false}) {
 }
 
 // %% [markdown]
-// Mikito Takada's book (see the readings) calls these two approaches *synchronous* and *asynchronous* replication. Lesson 59 compares the
-// guarantees of twelve data stores.
+// Here is a single write to a primary that acknowledges immediately.
+
+// %%
+var hasty = cluster(2, () -> new Primary(false)).names("primary", "backup")
+    .client("Ann", ann -> ann.tell(ann.node(0), new Primary.Write(1))).latency(constant(ms(2))).run();
+boolean kept(Run<Node<?>> run) {
+    boolean acknowledged = run.trace().ofKind(Kind.DELIVER).stream().anyMatch(e -> e.node().name().equals("Ann"));
+    return !acknowledged || ((Primary) run.node(1)).copied == 1;
+}
+assert kept(hasty.crashing("primary", ms(1), null)) && kept(hasty.crashing("primary", ms(4), null));
+assert kept(hasty) && !kept(hasty.crashingAfter(5, null));                  // 5: the acknowledgement
+hasty.touch().title("When is the worst moment for the primary to crash?").check("an acknowledged write is on the backup", run -> kept(run))
+
+// %% [markdown]
+// The worst moment is between the acknowledgement and the copy. Any earlier, and Ann is promised nothing; any later, and the copy is sent.
+//
+// Mikito Takada's book (see the readings) calls it *synchronous* replication if the primary waits for the copy, and *asynchronous* if it
+// does not. Lesson 59 compares the guarantees of twelve data stores.
 //
 // ## 6 · Your turn: histograms that can be merged (30 min)
 //

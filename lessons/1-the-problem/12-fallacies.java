@@ -51,7 +51,7 @@ shop.seeds(1, 2_000).count("purchases that never finish", run -> !Caller.in(run.
 // ## 2 · Predict
 //
 // One message in a hundred is lost, and a call takes two messages: a request and a response. How many calls in a row does it take before
-// the chance that they all succeed drops to 50%? Put your guess between the quotes; running the cell locks it in.
+// the chance that they all succeed drops to 50%?
 
 // %%
 var question = "How many calls in a row does it take for half of the purchases to fail?";
@@ -107,8 +107,20 @@ assert twice.share() > 0.05 && twice.share() < 0.15 : "not one in ten";
 String.join("\n", unfinished.text(), twice.text())
 
 // %% [markdown]
-// We have traded one problem for another: in one purchase out of ten the server does a step twice, because the request arrived and only the
-// *response* was lost. If the step is "pay", that is worse than a page that hangs.
+// We have traded one problem for another: in one purchase out of ten the server does a step twice.
+
+// %%
+var purchase = cluster(1, Server::new).with(1, () -> new Caller(3, ms(50))).names("server", "buyer")
+        .latency(constant(ms(10))).run(seconds(1));
+boolean eachOnce(Run<Node<?>> run) { return Server.in(run.nodes()).doneTwice() == 0; }
+
+assert eachOnce(purchase) && eachOnce(purchase.losing(7)) && !eachOnce(purchase.losing(10));     // the second request, and its response
+purchase.touch().title("Which does more harm, a lost request or a lost response?")
+        .check("the purchase finishes", run -> Caller.in(run.nodes()).isDone()).check("no step is done twice", run -> eachOnce(run))
+
+// %% [markdown]
+// A lost request only costs time. But if the *response* is lost, the server has already done the step, and the retry makes it do the step
+// again. If the step is "pay", that is worse than a page that hangs.
 //
 // **The habit, second half: number your requests.** A server that has seen the number before does nothing except repeat its response.
 // Retries are then harmless, however many there are. A request number used in this way is called an *idempotency key*; the ticket in lesson

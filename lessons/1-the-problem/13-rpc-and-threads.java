@@ -44,6 +44,17 @@ two.spaceTime().title("The response is lost, Bob retries, and one click counts t
 // %% [markdown]
 // To Bob, this looks like a single call that took a little longer than usual. Instead of retrying, his client could have given up and shown
 // an error. Bob would then have had no means of knowing whether the server had counted his click.
+
+// %%
+var calm = click(0).latency(constant(ms(10))).run();
+int likesIn(Run<Node<?>> run) { return ((Likes) run.node(0)).likes; }
+
+assert likesIn(calm) == 1 && likesIn(calm.duplicating(2, ms(5))) == 2;      // 2: the request; 5: the response
+assert likesIn(calm.delaying(2, ms(40))) == 2 && likesIn(calm.delaying(5, ms(40))) == 2;
+calm.touch().title("Can one click count twice even if no message is lost?").measure("likes", run -> likesIn(run))
+
+// %% [markdown]
+// Yes. The network may duplicate the request. Or it may delay either message until Bob's timeout has passed, so that he retries.
 //
 // ## 2 · Predict
 

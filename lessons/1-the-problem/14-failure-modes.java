@@ -56,7 +56,7 @@ String.join("\n", seen) + "\n\nand the same in the other two runs, to the nanose
 // %% [markdown]
 // ## 2 · Predict
 //
-// So let's make the watcher more patient. How long must it wait before it can say "A is dead" and *never* be wrong? Put your guess between the quotes; running the cell locks it in.
+// So let's make the watcher more patient. How long must it wait before it can say "A is dead" and *never* be wrong?
 
 // %%
 var question = "After how much silence can you be certain that a process is dead?";
@@ -319,6 +319,22 @@ wrong.spaceTime().title("The writer considers r0 dead. The reader does not, and 
 // No replica lied, and no message was lost. The writer and the reader merely disagree about whether r0 is alive. Suspecting a live node is
 // harmless as long as all nodes share the suspicion, but such agreement is hard to achieve. Reaching it is the job of *membership* and
 // *consensus* protocols (parts 3 and 4 of the course).
+//
+// The *majority* rule is much harder to fool.
+
+// %%
+var majority = store(Rule.MAJORITY).latency(constant(ms(5))).run();
+
+assert majority.trace().ofKind(Kind.SEND).stream().noneMatch(e -> outcome(majority.losing(e.seq())).equals("wrong"));
+assert outcome(majority.losing(10).losing(9).crashing("r2", ms(21), ms(22))).equals("wrong");       // 9, 10: the Puts to r0 and r1
+majority.touch().title("What does it take to make the majority rule read 0?").measure("the read", run -> outcome(run))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// No single lost message is enough. Lose the `Put` messages to r0 and r1, and let r2 crash and restart just after its `Ack`. It has
+// forgotten the 42, so the first three answers that the reader gets all say 0.
+// </details>
 
 // %% [markdown]
 // ## 6 · The price of a timeout

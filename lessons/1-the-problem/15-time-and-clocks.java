@@ -21,22 +21,21 @@ lesson("15-time-and-clocks", "0.1")
 
 // %%
 var talk = cluster(2, AskAndAnswer::new).names("Ann", "Bob")
-        .latency(exponential(ms(5), ms(2))).skew(ms(40)).seed(7);
-talk.run().logBook().sortedByClock()
+        .latency(exponential(ms(5), ms(2))).skew(ms(40));
+knob("seed", 1, 20, seed -> talk.seed(seed).run().logBook().sortedByClock()).at(7)
 
 // %% [markdown]
-// Bob answers a question that has not been asked yet. No message was lost and nothing crashed. Every line is an honest reading of an honest clock.
+// With seed 7, Bob answers a question that has not been asked yet. No message was lost and nothing crashed. Every line is an honest
+// reading of an honest clock.
 //
 // A **seed** determines everything random in a run (here, the delays and the errors of the watches). The same seed gives the same run on
-// every machine. *Change `seed(7)` to 1, 2, 3, 4 and run the cell again.* With most seeds, everything looks fine. That is how such bugs
-// slip through testing.
+// every machine. With most seeds, everything looks fine. That is how such bugs slip through testing.
 
 // %% [markdown]
 // ## 2 · Predict
 //
 // A message takes **at least 5 ms** from Ann to Bob. The difference between the two watches is called *skew*. How large can the skew get
-// before an answer appears ahead of its question? Put your guess between the quotes; running the cell locks it in. We will find out by
-// experiment in section 3.
+// before an answer appears ahead of its question? We will find out by experiment in section 3.
 
 // %%
 var question = "How much skew is harmless when a message takes at least 5 ms?";
@@ -377,6 +376,25 @@ String.join("\n", owners.text(), overtaken.text(), unserved.text())
 // The first two are **safety** properties: something bad never happens. The third is a **liveness** property: something good eventually
 // happens. Doing without a server has a price: *every* process must answer. If one is silent, all the others wait (p. 562). Most of part 4
 // of the course is about that problem.
+
+// %%
+var duel = cluster(2, () -> new LamportLock(1)).names("A", "B").latency(constant(ms(10))).fifo().seed(4).run();
+boolean safe(Run<?> run) { return MutualExclusion.owners(run.trace()) <= 1; }
+boolean live(Run<?> run) { return MutualExclusion.unserved(run.trace()) == 0; }
+
+assert safe(duel) && live(duel) && !safe(duel.losing(6)) && !safe(duel.delaying(6, ms(20)));        // 6: A's request
+assert safe(duel.losing(20)) && !live(duel.losing(20));                                             // 20: A's release
+assert LongStream.of(9, 11, 13, 26).mapToObj(duel::losing).allMatch(run -> safe(run) && live(run));
+duel.touch().title("Which single lost message breaks the lock? Can a late one break it, too?")
+        .check("never two owners", run -> safe(run)).check("every process that asks gets the lock", run -> live(run))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// If A's release is lost, B waits forever. If A's request is lost, there are two owners: B gets A's acknowledgement and knows of no
+// earlier request. The same happens if the request is merely so late that the acknowledgement overtakes it. In this run, losing any one
+// of the other four messages does no harm.
+// </details>
 
 // %% [markdown]
 // ## 11 · Break it: links that reorder messages

@@ -178,8 +178,18 @@ quicker.spaceTime().cut(logged(quicker, "records")).title("If n1 is quicker, the
 //
 // ## 5 · Break it: channels that reorder messages
 //
-// So far the channels have delivered messages in order (*FIFO*: first in, first out), because we called `fifo()`. Without that guarantee, a
-// transfer can overtake a marker and be counted twice, or be overtaken by a marker and not be counted at all.
+// So far the channels have delivered messages in order (*FIFO*: first in, first out), because we called `fifo()`. What if they don't?
+
+// %%
+int counted(Run<Node<?>> run) { return run.nodes().stream().map(n -> (Purse) n).mapToInt(p -> Math.max(0, p.kept) + p.onItsWay).sum(); }
+
+assert counted(two) == 2 && counted(two.delaying(2, ms(5))) == 3 && counted(two.delaying(9, ms(5))) == 1;   // n0's marker; n1's crown
+two.touch().title("There are two crowns. Can one late message make the snapshot find three? Or only one?")
+    .measure("crowns in the snapshot", r -> counted(r))
+
+// %% [markdown]
+// If n0's crown overtakes n0's marker, that crown is counted twice. If n1's marker overtakes n1's crown, that crown is not counted at all.
+// Here is the bank with four branches, on channels that reorder messages at random:
 
 // %%
 var disordered = cluster(4, () -> new Bank(100, 20)).latency(uniform(ms(1), ms(40))).seeds(1, 1_000).measure("crowns", r -> Branch.total(r.nodes()));

@@ -112,10 +112,30 @@ assert all(3).wrong() > 0 && all(4).wrong() == 0;
 System.out.println("3 generals: " + all(3) + "\n4 generals: " + all(4))
 
 // %% [markdown]
-// With four generals, no set of lies does any harm. What if there are two traitors? Then a lieutenant who says "he told me to attack" may
-// be lying, and so may another who reports what the first one said. So we need one more round of letters, in which the lieutenants report
-// what each of the others has claimed. Each additional traitor requires one more round. The paper calls this algorithm **OM(m)**, where OM
-// means *oral* (unsigned) *messages* and m is the number of traitors.
+// With four generals, no set of lies does any harm. If silence counts as *retreat*, you can play the traitor by losing a general's letters.
+
+// %%
+class Officer extends Node<String> {
+    int votes;                                                              // for attack, of three reports
+    @Override protected void start() { if (id().index() == 0) broadcast("attack"); }
+    @Override protected void receive(NodeId from, String order) {
+        votes++;
+        if (from.index() == 0) for (NodeId other : peers()) if (!other.equals(from)) send(other, order);
+    }
+}
+var siege = cluster(4, Officer::new).names("commander", "one", "two", "three").latency(constant(ms(5))).run();
+boolean united(Run<Officer> run) { return run.nodes().stream().skip(1).map(officer -> officer.votes >= 2).distinct().count() == 1; }
+
+assert siege.trace().ofKind(Kind.SEND).stream().allMatch(e -> united(siege.losing(e.seq()))) && !united(siege.losing(11).losing(1));
+siege.touch().title("How many letters must be lost to split the lieutenants?").check("all lieutenants do the same", run -> united(run))
+
+// %% [markdown]
+// One is never enough, but two from different generals can be: if lieutenant one hears from neither the commander nor lieutenant two, he
+// retreats alone. That amounts to two traitors. (A lieutenant who crashes early also fails the check, but only loyal ones have to agree.)
+//
+// With two traitors, a lieutenant who says "he told me to attack" may be lying, and so may another who reports what the first one said. So
+// we need one more round of letters, in which the lieutenants report what each of the others has claimed. Each additional traitor requires
+// one more round. The paper calls this algorithm **OM(m)**, where OM means *oral* (unsigned) *messages* and m is the number of traitors.
 //
 // ## 4 · How many generals are enough?
 //

@@ -132,22 +132,25 @@ double[] place(long hash, double radius, double middle) {
 
 // %%
 var hashes = Ring.random(6);                                                // of the servers' numbers
-var circles = chart("The fourth server takes items from one neighbour, and nothing else moves")
-        .subtitle("60 items; 3 servers on the left, 4 on the right; seed 6").withoutAxes();
-for (NodeId server : servers(4)) {
-    var items = new ArrayList<double[]>();
-    for (int count : new int[] {3, 4}) {
-        double middle = count == 3 ? -1.5 : 1.5;
-        var ring = Ring.of(servers(count), 1, hashes);                      // one place for each
-        LongStream.range(0, 60).map(Keyed::mix).filter(hash -> ring.owner(hash).equals(server))
-                .forEach(hash -> items.add(place(hash, 1, middle)));
-        double[] name = place(hashes.place(server, 0), 0.8, middle);
-        if (server.index() < count) circles.label(name[0], name[1], server.name());
+Chart circles(int after) {
+    var circles = chart("Server n%d takes items from one neighbour, and nothing else moves".formatted(after - 1))
+            .subtitle("60 items; %d servers on the left, %d on the right; seed 6".formatted(after - 1, after)).withoutAxes();
+    for (NodeId server : servers(after)) {
+        var items = new ArrayList<double[]>();
+        for (int count : new int[] {after - 1, after}) {
+            double middle = count < after ? -1.5 : 1.5;
+            var ring = Ring.of(servers(count), 1, hashes);                  // one place for each
+            LongStream.range(0, 60).map(Keyed::mix).filter(hash -> ring.owner(hash).equals(server))
+                    .forEach(hash -> items.add(place(hash, 1, middle)));
+            double[] name = place(hashes.place(server, 0), 0.8, middle);
+            if (server.index() < count) circles.label(name[0], name[1], server.name());
+        }
+        circles.points("belongs to " + server, items.stream().mapToDouble(xy -> xy[0]).toArray(),
+                items.stream().mapToDouble(xy -> xy[1]).toArray());
     }
-    circles.points("belongs to " + server, items.stream().mapToDouble(xy -> xy[0]).toArray(),
-            items.stream().mapToDouble(xy -> xy[1]).toArray());
+    return circles;
 }
-circles
+knob("servers", 3, 6, count -> circles(count)).at(4)
 
 // %% [markdown]
 // A new server takes over the items between its predecessor on the circle and itself. For every other item, the next server is the same as

@@ -65,10 +65,11 @@ assert takes[1] > 2.5 * takes[0] && takes[2] > 1_000;
 // done. `run.busy()` draws the periods of working and waiting.
 
 // %%
-var idle = cluster(3, () -> new Router(0.6)).run(ms(60));
-
-assert idle.uses().stream().anyMatch(use -> use.begins() > use.asked());
-idle.busy().title("Requests wait, and moments later the router is idle")
+knob("time busy (%)", List.of(30, 40, 50, 60, 70, 80, 90), percent -> {
+    var run = cluster(3, () -> new Router(percent / 100.0)).run(ms(60));
+    long waited = run.uses().stream().filter(use -> use.begins() > use.asked()).count();
+    return run.busy().title("The routers have time to spare, yet %d of %d requests wait".formatted(waited, run.uses().size()));
+}).at(60)
 
 // %% [markdown]
 // Requests come in bursts. A router cannot save up its idle time before a burst and spend it during the burst.
@@ -296,6 +297,19 @@ comparison("Hedging after 10 ms, for 1,000 values")
 // And what if both requests are sent immediately? The tail is shorter still, but the servers receive 90% more requests, because every read
 // is sent twice. (One request in ten is a write, and writes are never hedged.) To avoid this cost, the paper suggests waiting until a request has
 // taken longer than the p95 latency. Then only about 5% of the requests are sent twice.
+
+// %%
+var few = cluster(1, () -> new Hedging(ms(10))).with(2, Replica::new).names("front", "r1", "r2")
+        .latency(constant(ms(1))).seed(1276).withoutFields().run(ms(30));
+boolean quick(Run<Node<?>> run) {
+    return FrontEnd.in(run.nodes()).asked().stream().allMatch(a -> a.finished().stream().anyMatch(t -> t.minus(a.at()).toMillis() < 15));
+}
+assert quick(few) && quick(few.delaying(9, ms(20))) && quick(few.delaying(22, ms(20))) && !quick(few.delaying(18, ms(20)));
+few.touch().title("Suppose one of these three requests is 20 ms late. Does it matter which?")
+        .check("every request is answered within 15 ms", run -> quick(run))
+
+// %% [markdown]
+// It does. Requests 1 and 3 are reads, so the other replica steps in. Request 2 is a write, and the application has to wait for it.
 //
 // ## 5 · Your turn: a front end that hedges (25 min)
 //

@@ -56,6 +56,18 @@ cluster(3, () -> new Replica(0)).with(1, () -> new Author(true, 1)).names("n0", 
 // Ann receives `Done` when all three replicas have her record. If one of them cannot write it, she receives `Failed`, but the record stays
 // on the other two. She retries, and the record is appended again, at the new end of the file. That is how the file in section 1 came
 // about.
+
+// %%
+var once = cluster(3, () -> new Replica(0)).with(1, () -> new Author(true, 1)).names("n0", "n1", "n2", "Ann").run(ms(200));
+boolean alike(Run<?> r) { return IntStream.range(0, 3).mapToObj(i -> replica(r, i)).distinct().count() == 1; }
+boolean acknowledged(Run<?> r) { return ((Author) r.node(3)).succeeded(); }
+
+assert alike(once) && acknowledged(once) && !alike(once.crashingBefore(7, null)) && !acknowledged(once.crashingBefore(7, null));
+once.touch().title("No disk fails here. Can one crash make the replicas differ?")
+        .check("the replicas are equal", r -> alike(r)).check("Ann receives Done", r -> acknowledged(r))
+
+// %% [markdown]
+// Yes: if the primary crashes between its two `Put` messages, n1 has the record and n2 doesn't. But then Ann receives no `Done`.
 //
 // ## 3 · Predict
 //

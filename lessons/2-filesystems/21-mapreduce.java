@@ -182,6 +182,20 @@ reveal(killed, "less than 10 %")
 // | a task in progress | it is done again |
 // | a finished map task | it is done again, too: its pairs were on that worker's disk |
 // | a finished reduce task | it stays done: its output is in the shared file system |
+
+// %%
+var twoTexts = cluster(1, Master::new).with(1, () -> new UserProgram(2, 1)).with(2, () -> new Worker<>(new Count(), texts))
+        .names("master", "user", "w1", "w2").fifo().run(seconds(60));
+boolean isRight(Run<?> r) { return UserProgram.in(r.nodes()).result().equals(Sequential.run(new Count(), texts.subList(0, 2), 1)); }
+
+assert twoTexts.sent("MapTask") == 2 && twoTexts.crashing("w2", seconds(5), null).sent("MapTask") == 2;
+assert twoTexts.crashing("w1", seconds(5), null).sent("MapTask") == 3 && isRight(twoTexts.crashing("w1", seconds(5), null));
+twoTexts.touch().title("Both map tasks are done at 5 s. Which worker's crash then makes one run again?").hide("Alive", "Tick", "Silent")
+        .between(ms(0), seconds(45)).measure("map tasks handed out", r -> r.sent("MapTask")).check("the result is right", r -> isRight(r))
+
+// %% [markdown]
+// A crash of w1 does, and the result is still right. If w2 crashes instead, nothing is repeated: w1 has already fetched w2's
+// pairs, and the job ends before the master notices the crash.
 //
 // The lost work consists of many small map tasks, so it can be spread across all the workers. Here are our three runs beside the paper's
 // figure 3. We fitted one number, the speed of the processors, to make the first row agree. We also chose the straggler's speed. The first

@@ -27,15 +27,22 @@ lesson("22-lab-mapreduce", "0.1")
 Run<Node<?>> job(Supplier<Node<?>> master, Fault... faults) {
     return cluster(1, master).with(1, () -> new UserProgram(9, 3)).with(3, () -> new Worker<>(new Sort(), Sort.input(9))).fifo().fault(faults).run(seconds(300));
 }
-var eventful = job(Master::new, new Fault.Crash(seconds(12), seconds(14), 2), new Fault.Straggler(seconds(12), null, 3, 10));
+Run<Node<?>> eventful(int at) {
+    return job(Master::new, new Fault.Crash(seconds(at), seconds(at + 2), 2), new Fault.Straggler(seconds(at), null, 3, 10));
+}
 
-assert UserProgram.in(eventful.nodes()).result().equals(Sequential.run(new Sort(), Sort.input(9), 3));
-eventful.busy().between(ms(0), UserProgram.in(eventful.nodes()).finished()).title("One worker crashes, another becomes slow, and the job still finishes")
-        .naming("Read", "read").naming("Kept", "store").naming("Sorted", "sort").naming("HalfWritten", "write")
+assert UserProgram.in(eventful(12).nodes()).result().equals(Sequential.run(new Sort(), Sort.input(9), 3));
+knob("time of both faults (s)", 1, 20, at -> {
+    var run = eventful(at);
+    Duration end = UserProgram.in(run.nodes()).finished();
+    return run.busy().between(ms(0), end)
+            .title("One worker crashes, another becomes slow, and the job still finishes after %d s".formatted(end.toSeconds()))
+            .naming("Read", "read").naming("Kept", "store").naming("Sorted", "sort").naming("HalfWritten", "write");
+}).at(12)
 
 // %% [markdown]
-// `n2` crashes at 12 s, in the middle of sorting, and the output of its map tasks is lost. So part of the input has to be read again, and
-// each worker takes a share of that work. The result is still correct.
+// If `n2` crashes at 12 s, it is in the middle of sorting, and the output of its map tasks is lost. So part of the input has to be read
+// again, and each worker takes a share of that work. The result is still correct.
 //
 // ## 2 · Predict
 //
@@ -210,6 +217,24 @@ grade("22-master", MyMaster.class)
 // 2. The task it was working on, and its finished map tasks, because their output was on its disk. Finished reduce tasks are not repeated,
 //    because their output is in shared files.
 // 3. Each worker writes to a file of its own, and the master renames only the file of the worker that finishes first.
+// </details>
+
+// %%
+var onePart = cluster(1, Master::new).with(1, () -> new UserProgram(2, 1)).with(2, () -> new Worker<>(new Sort(), Sort.input(2)))
+        .names("master", "user", "w1", "w2").fifo().run(seconds(80));
+boolean isRight(Run<?> r) { return UserProgram.in(r.nodes()).result().equals(Sequential.run(new Sort(), Sort.input(2), 1)); }
+var paused = onePart.pausing("w1", seconds(8), seconds(38));
+
+assert onePart.sent("Write") == 2 && paused.sent("Write") == 4 && paused.sent("Rename") == 1 && isRight(paused);
+onePart.touch().title("Can you make both workers write the whole result, without crashing either?").hide("Alive", "Tick", "Silent")
+        .measure("halves written", r -> r.sent("Write")).check("the result is right", r -> isRight(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Pause w1 at 8 s for 30 s. The library's master declares it dead and gives its tasks to w2, but w1 wakes up and finishes, too. Only one
+// of the two files is renamed, so the result is right.
+//
 // </details>
 
 // %% [markdown]

@@ -151,10 +151,10 @@ chart("With 10 bits per key, a filter lets through about one absent key in 120")
 
 // %%
 /** The average number of files that a read searches, if its key is in exactly one of them. */
-double looks(int files, boolean filtered) {
+double looks(int files, int bitsPerKey, boolean filtered) {
     var filters = new ArrayList<Bloom>();
     for (int file = 0; file < files; file++) {
-        filters.add(new Bloom(100, 10));
+        filters.add(new Bloom(100, bitsPerKey));
         for (int i = 0; i < 100; i++) filters.get(file).add(file + "/" + i);
     }
     int looks = 0;
@@ -166,11 +166,16 @@ double looks(int files, boolean filtered) {
     return looks / 100.0 / files;
 }
 double[] files = {1, 5, 10, 15, 20, 25, 30};
-double[] without = DoubleStream.of(files).map(n -> looks((int) n, false)).toArray(), with = DoubleStream.of(files).map(n -> looks((int) n, true)).toArray();
+double[] searched(int b, boolean filtered) { return DoubleStream.of(files).map(n -> looks((int) n, b, filtered)).toArray(); }
+double[] without = searched(10, false);
 
-assert without[6] == 15.5 && with[6] < 1.2;
-chart("With Bloom filters, a read searches about one file instead of half the files").subtitle("100 keys per file, 10 bits per key")
-        .x("files").y("files searched per read").xFrom(0).yFrom(0).line("without filters", files, without).line("with filters", files, with)
+assert without[6] == 15.5 && searched(10, true)[6] < 1.2;
+knob("bits per key", 1, 12, b -> {
+    double[] with = searched(b, true);
+    return chart("With Bloom filters, a read searches %.1f of 30 files instead of half of them".formatted(with[6]))
+            .subtitle("100 keys per file; bits per key: " + b).x("files").y("files searched per read").xFrom(0).yFrom(0)
+            .line("without filters", files, without).line("with filters", files, with);
+}).at(10)
 
 // %% [markdown]
 // ## 4 · Your turn: the files of a tablet (30 min)

@@ -195,6 +195,7 @@ class Deciding extends Node<Object> {
     record Finish() {}
 
     void note(Entry entry) { disk().write("entry", entry); disk().sync(); }     // once synced, it survives a crash
+    Entry noted() { return disk().read("entry", id().index() == 0 ? Entry.HERE : Entry.NONE); }
 
     @Override protected void start() {                                      // after a crash it resumes where it left off
         if (disk().read("entry", Entry.NONE) == Entry.ARRIVING) send(members().get(0), new Prepared());
@@ -229,9 +230,20 @@ deciding
 // The explorer has tried every order of messages, with up to two crashes and two restarts. The file is always in exactly one place, and the
 // rename can always be completed, provided that the masters resend each message until it is answered. Our code does not resend messages;
 // instead, we model resending by letting each message arrive more than once (`duplicating()`).
-//
-// This protocol has a price: if A crashes after B has recorded *arriving*, no client can find out where the file is until A is back. (We
-// ignore the case in which another client wants one of the two names in the meantime.)
+
+// %%
+var rename = cluster(2, Deciding::new).with(1, () -> new Ann(new Deciding.Rename())).names("A", "B", "Ann").run(ms(200));
+String entries(Run<?> r) { return "A: " + ((Deciding) r.node(0)).noted() + ", B: " + ((Deciding) r.node(1)).noted(); }
+
+assert entries(rename.crashingBefore(11, null)).equals("A: MOVED, B: ARRIVING");
+assert entries(rename.crashingAfter(5, null)).equals("A: HERE, B: ARRIVING");
+assert entries(rename.crashingBefore(11, ms(50))).equals("A: MOVED, B: HERE");
+rename.touch().title("A crashes and stays down. Can B tell from its own entry where the file is?").measure("entries", r -> entries(r))
+
+// %% [markdown]
+// Not always, and that is this protocol's price. Whether A crashes just after `Prepare` or just before `Finish`, B's entry says *arriving*,
+// but only in the second case has the file moved. No client can find out where the file is until A is back. (We ignore the case in which
+// another client wants one of the two names in the meantime.)
 //
 // This is a form of *two-phase commit* (lesson 41). *Percolator*, the subject of section 5, changes several rows of a table in the same
 // way: one entry, the *primary*, decides the outcome for all the rows.

@@ -216,6 +216,19 @@ chart("On average, a crash either repeats half a batch or loses half a batch")
 // If the consumer does the work first, each message is processed **at least once**. If it commits first, each message is processed
 // **at most once**. The second guarantee requires *fencing*: once a consumer has been replaced, its commits must be refused, and it must
 // abandon its batch. Committing more often limits the damage.
+
+// %%
+var group = cluster(1, () -> new Broker(1)).with(1, () -> new Producer(6, 6, 1)).with(2, () -> new BatchConsumer(ms(30), 600, false))
+        .names("broker", "producer", "c1", "c2").latency(constant(ms(5))).run(seconds(1));
+String processed(Run<?> r) { return Done.in(r.trace()).stream().map(d -> d.message().text()).collect(Collectors.joining(" ")); }
+
+assert processed(group).equals("0 1 2 3 4 5") && processed(group.crashingAfter(44, null)).equals("0 1 2 3 4 5");
+assert processed(group.crashingBefore(44, null)).equals("0 1 2 0 1 2 3 4 5");
+group.touch().title("c1 works first, in batches of three. When does its crash repeat the most messages?").hide("Alive", "Beat", "Silent")
+        .measure("processed", r -> processed(r))
+
+// %% [markdown]
+// If c1 crashes just before a `Commit`, c2 repeats the whole batch. If it crashes just after, nothing is repeated.
 //
 // There are two ways to make each message take effect **exactly once**. You can store the offset in the same database as the result, and
 // write both in one transaction. Or you can make the work *idempotent*: recognize and skip duplicates, as in lesson 12, using the partition

@@ -91,13 +91,17 @@ reveal(tenfold, "24")
 // Why does the number of rounds grow only logarithmically? Look at one run of each method.
 
 // %%
-Chart curves = chart("Push and pull start alike, but pulling finishes faster than pushing")
-        .subtitle("1,000 nodes, seed 1").x("round").y("nodes that know the news");
-for (var how : Exchange.values()) {
-    double[] known = Arrays.stream(Rounds.spread(how, 1_000, Keyed.stream(1, 0, 0))).asDoubleStream().toArray();
-    curves = curves.line(how == Exchange.PUSH_PULL ? "push-pull" : how.name().toLowerCase(), IntStream.range(0, known.length).asDoubleStream().toArray(), known);
-}
-curves
+knob("nodes", List.of(100, 300, 1_000, 3_000, 10_000, 30_000), n -> {
+    Function<Exchange, double[]> known = how -> Arrays.stream(Rounds.spread(how, n, Keyed.stream(1, 0, 0))).asDoubleStream().toArray();
+    int pushing = known.apply(Exchange.PUSH).length - 1, pulling = known.apply(Exchange.PULL).length - 1;
+    Chart curves = chart("Pushing reaches every node in %d rounds, and pulling in %d".formatted(pushing, pulling))
+            .subtitle("%,d nodes, seed 1".formatted(n)).x("round").xFrom(0).xTo(30).y("nodes that know the news");
+    for (var how : Exchange.values()) {
+        double[] ys = known.apply(how);
+        curves = curves.line(how.name().toLowerCase().replace('_', '-'), IntStream.range(0, ys.length).asDoubleStream().toArray(), ys);
+    }
+    return curves;
+}).at(1_000)
 
 // %% [markdown]
 // **At the beginning,** few nodes know the news, so hardly any node hears it twice. In each round, an informed node tells one node (push),
@@ -506,7 +510,17 @@ chart("Every node estimates the average of 1,000 numbers, and the error shrinks 
 // %% [markdown]
 // The same program can count the nodes: start every sum at 1, and the weight at 1 on one node and at 0 on all the others. The cell above
 // does this too, and its result, `counted`, is 1,000. No node needs to know the whole cluster; it only has to be able to pick a random
-// peer. But if a message is lost, so are the sum and weight that it carried, and all nodes converge on a wrong number.
+// peer.
+
+// %%
+var trio = cluster(3, PushSum::count).run(ms(12_500));
+List<String> counts(Run<PushSum> r) { return r.nodes().stream().map(n -> "%.1f".formatted(n.estimate())).toList(); }
+
+assert counts(trio).equals(List.of("3.0", "3.0", "3.0")) && counts(trio.losing(7)).equals(List.of("5.0", "5.0", "5.0"));
+trio.touch().title("Three nodes count themselves. Does one lost message matter?").hide("Round").measure("estimates", r -> counts(r))
+
+// %% [markdown]
+// It does: a lost message takes its sum and weight with it. Without n0's first message, all three nodes agree that there are five.
 
 // %% [markdown]
 // ## The readings

@@ -155,6 +155,22 @@ double three = alarms(0.1, 3);
 assert Math.abs(three - 0.77) < 0.2;
 opinions
 
+// %%
+var helped = cluster(3, () -> new Count(1)).run(ms(2_500));
+int failures(Run<Count> r) { return r.nodes().stream().mapToInt(n -> n.alarms).sum(); }
+
+assert helped.events().stream().filter(e -> e.kind() == Kind.SEND).allMatch(e -> failures(helped.losing(e.seq())) == 0);
+assert failures(helped.losing(8).losing(20)) == 1;
+helped.touch().title("With one helper, how many messages must be lost to cause a false positive?")
+        .check("no false positive", r -> failures(r) == 0)
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Two, such as n1's first ping and the ping-req that follows it. No single loss is enough.
+//
+// </details>
+
 // %% [markdown]
 // ## 4 · The right to object
 //

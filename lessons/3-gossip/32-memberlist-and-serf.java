@@ -412,6 +412,22 @@ assert heard.size() == 5 && heard.stream().allMatch(server -> server.heard.size(
 // Twice. Ann’s event and Bob’s first event have the same Lamport time and the same name, and neither has any content or identifies its
 // sender. To Serf they are therefore one event ([serf.go](https://github.com/hashicorp/serf/blob/master/serf/serf.go), `UserEvent` and
 // `handleUserEvent`). That is what you want for *deploy*, but not for *add one to the counter*, as lesson 33 shows.
+
+// %%
+var twoPresses = cluster(3, Events::new).client("ann", c -> c.tell(c.node(0), press)).client("bob", c -> c.tell(c.node(2), press))
+        .run(seconds(2));
+List<Integer> deploys(Run<?> r) { return IntStream.range(0, 3).mapToObj(i -> ((Events) r.node(i)).heard.size()).toList(); }
+
+assert deploys(twoPresses).equals(List.of(1, 1, 1)) && deploys(twoPresses.delaying(15, ms(300))).equals(List.of(2, 2, 2));
+twoPresses.touch().title("Which one change makes Ann’s and Bob’s events count as two?").between(ms(0), ms(700)).hide("Exchange")
+        .measure("deploys per server", r -> deploys(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Delay Bob’s message by 300 ms. By then gossip has brought Ann’s event to his server, so his event gets a later Lamport time.
+//
+// </details>
 //
 // ## 7 · Serf or Consul? (further)
 //

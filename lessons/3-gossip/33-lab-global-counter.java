@@ -158,27 +158,48 @@ Consumer<Client> visitors(int server, Duration gap) {
     };
 }
 var servers = cluster(4, CounterServer::new)
-        .client("c0", visitors(0, ms(50))).client("c1", visitors(1, ms(75))).client("c2", visitors(2, ms(100))).client("c3", visitors(3, ms(150)))
-        .partition(seconds(4), seconds(12), 0, 1, 4, 5);                                   // the clients of n0 and n1 are on their side
+        .client("c0", visitors(0, ms(50))).client("c1", visitors(1, ms(75)))
+        .client("c2", visitors(2, ms(100))).client("c3", visitors(3, ms(150)));
 for (int i = 0; i < 4; i++) {
     int server = i;
     servers = servers.probe("n" + i, ms(100), nodes -> ((CounterServer) nodes.get(server)).value());
 }
-var cut = servers.run(seconds(20));
+// The clients of n0 and n1 are on their side of the partition.
+Run<Node<?>> cutUntil(int healed) { return servers.partition(seconds(4), seconds(healed), 0, 1, 4, 5).withoutFields().run(seconds(20)); }
+long least(Run<?> run) { return run.nodes().stream().limit(4).mapToLong(s -> ((CounterServer) s).value()).min().getAsLong(); }
 
 // %%
-var lines = chart("Both sides keep counting during the partition, and every server ends at 400")
-        .subtitle("4 servers, 100 visitors each, seed 1; partitioned from 4 s to 12 s").x("time (s)").y("value shown");
-for (int i = 0; i < 4; i++) {
-    var shown = cut.series("n" + i);
-    lines = lines.line("n" + i, Arrays.stream(shown.times()).mapToDouble(t -> t / 1e9).toArray(), shown.values());
-    assert shown.values()[shown.values().length - 1] == 400;
-}
-lines.mark(4, "partition").mark(12, "healed")
+assert least(cutUntil(12)) == 400;
+knob("the partition heals at (s)", 5, 15, healed -> {
+    var cut = cutUntil(healed);
+    var lines = chart("Both sides keep counting during the partition, and every server reaches " + least(cut))
+            .subtitle("4 servers, 100 visitors each, seed 1; partitioned from 4 s to %d s".formatted(healed))
+            .x("time (s)").y("value shown");
+    for (int i = 0; i < 4; i++) {
+        var shown = cut.series("n" + i);
+        lines = lines.line("n" + i, Arrays.stream(shown.times()).mapToDouble(t -> t / 1e9).toArray(), shown.values());
+    }
+    return lines.mark(4, "partition").mark(healed, "healed");
+}).at(12)
 
 // %% [markdown]
 // No visitor waited, and none was turned away. The price is that, during the partition, every server undercounts and cannot tell by how
-// much.
+// much. Next, three servers have one visitor each, and send each other their counters twice.
+// %%
+class Door extends Node<Object> {
+    GCounter count = GCounter.ZERO.add(id(), 1);
+    @Override protected void start() { after(ms(20), "first"); after(ms(60), "second"); }
+    @Override protected void receive(NodeId from, Object m) { if (m instanceof GCounter c) count = count.merge(c); else broadcast(count); }
+}
+var doors = cluster(3, Door::new).run(ms(200));
+boolean allShow3(Run<Door> r) { return r.nodes().stream().allMatch(door -> door.count.value() == 3); }
+
+assert !allShow3(doors.isolating("n0", ms(0), null)) && doors.events().stream().filter(e -> e.kind() == Kind.SEND).map(Event::seq)
+        .allMatch(m -> allShow3(doors.losing(m)) && allShow3(doors.delaying(m, ms(70))) && allShow3(doors.duplicating(m, ms(70))));
+doors.touch().title("Can one lost, late or duplicated message spoil the count?").check("every server shows 3", r -> allShow3(r))
+
+// %% [markdown]
+// No: the other round makes up for a lost counter, and a stale one changes nothing. The count remains too low if a server stays isolated.
 //
 // ## 5 · Two ways to spread an update
 //

@@ -113,6 +113,21 @@ reveal(question, "more than 80")
 // the first. Such writes are **concurrent**, and the one that disappears is a **lost update**. A **tie-break**, a rule that picks a winner
 // when generations are equal, can make all servers *agree*, but it cannot save both writes. Lesson 33 kept every addition, because
 // additions can be merged. Two different values written to the same variable cannot be merged.
+// %%
+var clash = cluster(3, OneNumber::new).client("Ann", c -> c.tell(c.node(0), new Write(1, 7)))
+        .client("Bob", c -> c.tell(c.node(2), new Write(1, 8))).run(seconds(9));
+List<Integer> shownBy(Run<?> r) { return r.nodes().stream().limit(3).map(s -> ((OneNumber) s).value).toList(); }
+
+assert shownBy(clash).equals(List.of(7, 7, 8)) && shownBy(clash.delaying(9, seconds(3))).equals(List.of(8, 8, 8));
+clash.touch().title("Can you make the three servers agree without losing a message?").hide("Tick")
+        .measure("values", r -> shownBy(r)).check("the servers agree", r -> Set.copyOf(shownBy(r)).size() == 1)
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Delay Bob’s write by 3 s. His server then has Ann’s 7 already, so the writes are no longer concurrent, and his 8 wins everywhere.
+//
+// </details>
 //
 // ## 2 · Choose part A or part B
 //

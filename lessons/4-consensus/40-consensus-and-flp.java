@@ -829,6 +829,16 @@ chart("However late the network settles, the patient voters decide a few millise
 // runs of the FLP proof. But a garbage collector, a congested link or an overloaded leader can play the adversary for a while, and then
 // timeouts must be long enough to outlast the disruption. Choosing these timeouts looks like a mere tuning problem, but the underlying
 // difficulty is the FLP result.
+// %%
+var balanced = never.faults(against(ms(1), null)).run(ms(20));
+
+assert Decisions.of(balanced.trace()).isEmpty();
+assert balanced.delaying(1, ms(2)).node(0).decided() == 1 && balanced.delaying(5, ms(2)).node(0).decided() == 0;
+balanced.touch().between(ms(0), ms(4)).fields("decisions").title("Can one late message end the endless run of section 1?")
+        .check("some voter decides", r -> !Decisions.of(r.trace()).isEmpty())
+
+// %% [markdown]
+// It can. If A's first vote reaches B 2 ms later, the voters decide 1. If instead B's first vote reaches C 2 ms later, they decide 0.
 // %% [markdown]
 // ## 15 · Measured against the paper
 //

@@ -101,15 +101,20 @@ tried(Hopeful::new).spaceTime("all or nothing").fields("finished").relabel("gues
         .title("A hopeful bank commits, but the shop has timed out and aborted").subtitle("the shortest run that goes wrong")
 
 // %%
-tried(Fearful::new).spaceTime("all or nothing").fields("finished").relabel("guesses wrong")
-        .title("A fearful bank aborts, but the shop has already committed").subtitle("the shortest run that goes wrong")
+var fearful = cluster(3, Fearful::new).names("shop", "bankA", "bankB").latency(constant(ms(5))).run(ms(300));
+
+assert !torn(fearful.nodes());
+for (Event send : fearful.trace().ofKind(Kind.SEND)) assert torn(fearful.losing(send.seq()).nodes()) == send.type().equals("Decision");
+fearful.touch().title("The banks are fearful. Which single lost message breaks the sale?").fields("finished")
+        .check("all or nothing", run -> !torn(run.nodes()))
 
 // %%
 reveal(question, "only wait")
 
 // %% [markdown]
 // The shop may have timed out before it received both votes, and aborted. Or it may have received both votes, committed, and recorded the
-// sale. The banks cannot tell these two cases apart, so `Hopeful` is wrong in the first and `Fearful` in the second.
+// sale. The banks cannot tell these two cases apart, so `Hopeful` is wrong in the first and `Fearful` in the second. A fearful bank does
+// not even ask the other bank, so a single lost `Decision` is enough to break the sale.
 //
 // So two-phase commit **blocks**: it has states that the participants cannot leave until the coordinator is back. Their transaction is then
 // said to be *in doubt*.
@@ -144,8 +149,11 @@ sale3().run(ms(100)).spaceTime().between(ms(9), ms(35)).fields("phase")
 // If the coordinator falls silent, the participants ask each other how far they have got. If any of them has received `PreCommit`, then
 // every vote was yes, so they all commit. If none has received it, then no participant can have committed, so they all abort.
 // %%
-sale3().crash(0, ms(18)).run(ms(200)).spaceTime().between(ms(9), ms(87)).arriving().fields("phase")
-        .title("The shop crashes; the banks ask each other, find that neither has a PreCommit, and abort")
+knob("the shop crashes at (ms)", 11, 29, at -> {
+    var run = sale3().crash(0, ms(at)).run(ms(200));
+    return run.spaceTime().between(ms(9), ms(100)).arriving().fields("phase").title("The shop crashes; the banks ask each other, find that "
+            + (run.node(1).finished() ? "they have a PreCommit, and commit" : "neither has a PreCommit, and abort"));
+}).at(18)
 
 // %% [markdown]
 // In the next cell the explorer works in steps: after a timer fires, all messages are delivered before the next timer fires. A node that

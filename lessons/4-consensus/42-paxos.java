@@ -108,6 +108,26 @@ every
 reveal(question, "only the value that was chosen")
 
 // %% [markdown]
+// In the next run, n1 proposes 30 ms after n0.
+// %%
+class Turns extends Decree {
+    @Override protected java.time.Duration pause() { return ms(1 + 30 * id().index()); }
+}
+List<String> announced(Run<?> run) { return run.logBook().lines().stream().map(line -> line.text()).distinct().toList(); }
+var turns = cluster(3, Turns::new).latency(constant(ms(5))).run(ms(200));
+
+assert announced(turns).equals(List.of("chosen: n0")) && announced(turns.crashingAfter(23, null)).equals(announced(turns));
+assert announced(turns.crashingBefore(23, null)).equals(List.of("chosen: n1"));
+turns.touch().between(ms(0), ms(55)).hide("Try").fields("choice").title("How late can n0 crash, so that n1’s value is still chosen?")
+    .check("at most one value is chosen", r -> announced(r).size() <= 1).measure("outcome", r -> announced(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Just before it sends `Accept` to n1. Once that message has left, n1 votes for "n0", finds that vote in its own phase 1, and finishes
+// n0's work.
+// </details>
+//
 // ## 4 · Break each rule
 //
 // What is each rule for? We remove one rule at a time and let the explorer look for the shortest run in which two values are chosen. In the
@@ -179,25 +199,34 @@ System.out.println("two values are chosen after %d steps if votes are ignored, %
 // proposer's `Accept`, which the acceptors then have to ignore. Both servers are busy, and neither gets anywhere. This is a **livelock**.
 // %%
 class Duel extends Decree {
+    final int spread;
     boolean begun;
-    @Override protected java.time.Duration pause() {                        // they start 45 ms apart, then retry every 60 + 30 ms
+
+    Duel(int spread) { this.spread = spread; }
+
+    @Override protected java.time.Duration pause() {                        // they start 45 ms apart, then retry every 60 + 30 ± spread ms
         boolean first = !begun;
         begun = true;
-        return ms(first ? 1 + 45 * id().index() : 30);
+        return ms(first ? 1 + 45 * id().index() : 30 - spread + random().nextInt(2 * spread + 1));
     }
 }
 /** For each seed, the time until a value is chosen, in ms; about 3,000 if none is. */
 double[] decided(Supplier<Decree> member) {
     return cluster(3, member).latency(uniform(ms(22), ms(28))).until(seconds(3)).until(members -> members.stream().anyMatch(m -> m != null && m.choice() != null))
-        .seeds(1, 200).measure("ms", run -> run.trace().end() / 1e6).values("ms");
+        .seeds(1, 100).measure("ms", run -> run.trace().end() / 1e6).values("ms");
 }
 double[] times = IntStream.range(0, 30).mapToDouble(i -> 100 * i).toArray();
 double[] open(double[] decided) { return Arrays.stream(times).map(t -> 100.0 * Arrays.stream(decided).filter(d -> d > t).count() / decided.length).toArray(); }
-double[] fixed = open(decided(Duel::new)), drawn = open(decided(Decree::new));
+double[] fixed = open(decided(() -> new Duel(0)));
 
-assert fixed[29] > 50 && drawn[10] < 10;
-chart("Random back-off ends the livelock").subtitle("two proposers, 200 runs of each; messages take 22–28 ms").x("time (ms)").y("runs with no value chosen yet (%)").yFrom(0)
-    .line("retry every 90 ms", times, fixed).line("retry after 60–120 ms", times, drawn)
+assert fixed[29] > 50 && open(decided(() -> new Duel(30)))[10] < 10;
+knob("randomness (± ms)", List.of(1, 2, 5, 10, 20, 30), spread -> {
+    double[] drawn = open(decided(() -> new Duel(spread)));
+    return chart("With ± %d ms of random back-off, %.0f%% of the runs choose a value within a second".formatted(spread, 100 - drawn[10]))
+        .subtitle("two proposers, 100 runs of each; messages take 22–28 ms").x("time (ms)").y("runs with no value chosen yet (%)")
+        .yFrom(0).yTo(100).line("retry every 90 ms", times, fixed)
+        .line("retry after %d–%d ms".formatted(90 - spread, 90 + spread), times, drawn);
+}).at(30)
 
 // %% [markdown]
 // The way out is to wait for a random time before the next attempt (*random back-off*), or to agree on a single proposer: a **leader**. If two servers both believe that they are the leader, progress may stall, but safety is never at risk.

@@ -143,7 +143,24 @@ System.out.println("chosen if C loses it and follows the rule:  " + secondPlace(
 //
 // There are two safe options. The replica can rejoin under a *different* name, through a membership change, so that its old promises and
 // its new votes are not attributed to the same server. Or it can stay silent for good, like `Sealed`, which is simpler but leaves the
-// cluster one server short.
+// cluster one server short. Here is a server that does neither: n1 forgets its corrupt record and keeps voting.
+// %%
+class Forgets extends Sealed {
+    Forgets() { super(true); }
+    @Override protected java.time.Duration pause() { return ms(1 + 30 * id().index()); }       // n1 proposes 30 ms after n0
+}
+long choices(Run<?> run) { return run.logBook().lines().stream().map(line -> line.text()).distinct().count(); }
+var amnesia = cluster(3, Forgets::new).latency(constant(ms(5))).fault(new Fault.BitRot(ms(25), 1)).crash(0, ms(25)).run(ms(200));
+
+assert choices(amnesia) == 1 && choices(amnesia.losing(28)) == 2;
+amnesia.touch().between(ms(0), ms(55)).hide("Try").fields("choice").check("at most one value is announced", r -> choices(r) <= 1)
+    .title("At 25 ms n0 crashes and n1’s disk rots. Which lost message leads to two values?")
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// n0's `Accept` to n2. Then n1 is the only server that both majorities share, and it has forgotten its vote.
+// </details>
 //
 // ## 3 · The disk is the bottleneck
 //
@@ -206,6 +223,14 @@ comparison("Operations per second, with files of 5 bytes")
     .check(Math.abs(together[0] - 91) < 5, "1 worker", "91", "%.0f".formatted(together[0]), "fitted: we chose 9 ms per write to match it")
     .check(Math.abs(together[1] - 490) < 50, "10 workers", "490", "%.0f".formatted(together[1]), "without group commit it would be %.0f".formatted(alone[1]))
     .row("20 workers", "640", "%.0f".formatted(together[2]), "too fast: our servers have nothing else to do")
+
+// %%
+knob("workers", 1, 40, n -> {
+    double single = speed(n, false), grouped = speed(n, true);
+    return chart("With %d %s, group commit is %.1f times as fast".formatted(n, n == 1 ? "worker" : "workers", grouped / single))
+        .subtitle("3 servers; a disk write takes 9 ms").y("operations per second").yFrom(0).yTo(2_200)
+        .bars("operations per second", new String[] {"one at a time", "group commit"}, new double[] {single, grouped});
+}).at(10)
 
 // %% [markdown]
 // ## 4 · Test what you have proven

@@ -34,8 +34,24 @@ firstElection.violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Reques
 
 // %% [markdown]
 // All five time out at the same instant, vote for themselves and reject each other. 150 ms later they do it again. This is a **split vote**, and here it never ends.
+
+// %%
+boolean isLed(Run<Raft> run) { return run.nodes().stream().anyMatch(s -> s.role() == Role.LEADER); }
+var tie = cluster(3, () -> new Raft(alike)).latency(constant(ms(2))).run(ms(400));
+
+assert tie.trace().ofKind(Kind.SEND).stream().noneMatch(e -> isLed(tie.losing(e.seq())));
+assert !isLed(tie) && isLed(tie.crashing("n0", ms(100), ms(120)));
+tie.touch().fields("role", "currentTerm").title("Three servers in lockstep. Which fault gives them a leader?")
+        .check("a leader is elected", r -> isLed(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
 //
-// Raft's answer is randomness: servers pick a new random timeout every time. How much do the timeouts need to vary?
+// No single lost message does, but a crash can. If n0 is down from 100 to 120 ms, its timeout starts later than the others', so it
+// still has its vote when they ask for it.
+// </details>
+//
+// Raft's answer to split votes is randomness: servers pick a new random timeout every time. How much do the timeouts need to vary?
 //
 // **Vote.** The servers now wait 150 ms *plus up to 5 ms*. Their leader crashes. What is the median time without one?
 

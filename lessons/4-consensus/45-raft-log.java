@@ -56,6 +56,25 @@ gone + " entries were deleted from disks, and all seven logs are now " + terms(s
 //
 // The picture is figure 7 of the Raft paper, brought to life. (Throughout this lesson, § refers to a section of that paper.)
 //
+// The next run has just three servers and a single write.
+
+// %%
+boolean isKept(Run<?> run) {
+    return servers(run).stream().filter(s -> s.role() == Role.LEADER).max(Comparator.comparing(s -> s.term()))
+            .filter(leader -> leader.log().lastIndex() > 0).isPresent();
+}
+var single = cluster(3, Raft::new).latency(constant(ms(2))).seed(1)
+        .client("Ann", c -> { c.pause(ms(300)); c.tell(c.node(1), new Raft.Put("x", 1)); }).run(seconds(1));
+
+assert isKept(single) && !isKept(single.crashingBefore(54, null)) && isKept(single.crashingAfter(54, null));
+assert single.crashingBefore(54, null).sent("Ok") == 0 && single.crashingAfter(54, null).sent("Ok") == 0;
+single.touch().between(ms(298), ms(310)).fields("log").title("If the leader, n1, crashes before it responds, does Ann’s entry vanish?")
+        .check("the last leader has the entry", r -> isKept(r)).measure("responses to Ann", r -> r.sent("Ok"))
+
+// %% [markdown]
+// It depends. If n1 crashes for good just before it sends the entry to n0, the entry vanishes; just after, it survives. Ann gets no
+// response in either case, so she cannot tell which has happened.
+//
 // ## 2 · One log wins
 //
 // The leader does not know what the other servers have. It assumes that they have everything it has, so its first request says: *the new

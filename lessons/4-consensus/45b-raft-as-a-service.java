@@ -49,6 +49,25 @@ assert unanswered(false).equals("aa") && unanswered(true).equals("a");
 // latest request, together with the response. A duplicate is not applied again; the client gets the saved response. With this
 // *deduplication*, each request takes effect *exactly once*. The numbers and responses are part of the replicated state (§8), so every
 // server recognizes the same duplicates.
+
+// %%
+Object lastRead(Run<?> run) {
+    return run.history(Raft.NotLeader.class).operations().stream().filter(o -> o.isOk() && o.output() instanceof String)
+            .map(Operation::output).findFirst().orElse("no response");
+}
+var unnumbered = appending(false);
+
+assert lastRead(unnumbered).equals("a") && lastRead(unnumbered.duplicating(81, ms(1))).equals("aa");
+assert lastRead(unnumbered.crashingBefore(108, null)).equals("aa");
+unnumbered.touch().between(ms(398), ms(440)).fields("commitIndex").measure("x", r -> lastRead(r))
+        .title("Plain requests again. Can you get x = aa without losing a message?")
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Duplicate the client's request to the leader, n1. Or crash n1 just before it responds: the entry survives, and the client sends
+// the request again, to the next leader.
+// </details>
 //
 // ## 2 · Snapshots keep the log short
 //

@@ -108,9 +108,22 @@ bad.story().logs("notes").colour("leads").naming("leads", "leader").naming("not 
         .quotes(q -> q.startsWith("leads") ? "" : q).relabel("coffee replaces tea")
         .title("n0 misses the tea, is elected anyway, and commits coffee in its place")
 
+// %%
+boolean hasTea(Run<?> run) { return ((Plausible) run.node(1)).log.toString().contains("tea"); }
+var lucky = bad.crashing("n0", ms(700), ms(720));
+
+assert !hasTea(bad) && hasTea(lucky) && !lucky.failed() && ((Plausible) lucky.node(1)).leads;
+bad.touch().between(ms(680), ms(850)).hide("Patience").fields("notes").title("Could one more crash have saved the tea?")
+        .check("the tea is still in n1’s log", r -> hasTea(r))
+
 // %% [markdown]
-// Ann was told that her note *tea* had been saved, and now it is gone. Which rule is missing from the forty lines? Lock in a guess: we will
-// test it after part B.
+// <details><summary>Answer</summary>
+//
+// Yes. If n0 is down from 700 to 720 ms, n1 times out first and wins the election. The tea survives, but only by luck.
+// </details>
+//
+// In the original run, Ann was told that her note *tea* had been saved, and then it was lost. Which rule is missing from the forty lines?
+// Lock in a guess: we will test it after part B.
 
 // %%
 var missing = "Two servers have tea, one does not, and that one leads next. What would have prevented it?";

@@ -92,6 +92,25 @@ picture.violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Alive"), "lo
 // partner's power before it takes over. The technique is called *STONITH*, short for "shoot the other node in the head". It is safe only if
 // the survivor waits for confirmation that the power is off. If the power switch cannot be reached either, no server may take over, and the
 // service is down. The reading for this lesson describes such a pair.
+
+// %%
+boolean isSafe(Run<?> run) {
+    return run.sent("Written") == 0 || run.nodes().stream()
+            .noneMatch(n -> n instanceof FileServer s && s.role == FileServer.Role.ACTIVE && !s.files.contains("a1"));
+}
+var oneFile = cluster(2, FileServer::new).client("Ann", c -> { c.pause(ms(25)); c.tell(c.node(0), new FileServer.Write("a1")); })
+        .latency(constant(ms(2))).run(ms(250));
+
+assert isSafe(oneFile) && !isSafe(oneFile.crashing("n0", ms(35), null)) && isSafe(oneFile.crashing("n0", ms(45), null));
+oneFile.touch().between(ms(0), ms(130)).hide("Beat").fields("role", "files").title("Can Ann lose her file without a split brain?")
+        .check("if the file is acknowledged, every active server has it", r -> isSafe(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Yes, if n0 crashes after its response and before its next heartbeat. It acknowledges a write that the standby doesn't have yet, and
+// STONITH cannot fix that.
+// </details>
 //
 // The question *which server is active?* must have only one answer at a time. The same is true of the questions that applications send to
 // **etcd** and **Consul**, two widely used stores for configuration and coordination:

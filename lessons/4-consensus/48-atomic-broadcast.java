@@ -144,6 +144,20 @@ class Pipeline extends Node<Object> {
 }
 
 // %%
+boolean isWhole(Run<Pipeline> run) {
+    return run.nodes().stream().noneMatch(s -> s.result.contains("x = 2") && !s.result.contains("x = 1"));
+}
+var handover = cluster(3, Pipeline::new).latency(constant(ms(10))).run(ms(140));
+
+assert isWhole(handover) && !isWhole(handover.delaying(1, ms(120))) && isWhole(handover.delaying(2, ms(120)));
+handover.touch().fields("result").title("Can one late message leave n1 with x = 2 but without x = 1?")
+        .check("never the second change without the first", r -> isWhole(r))
+
+// %% [markdown]
+// It can: n0's first `Put`, if it reaches n2 after n1's `Ask`. Delaying the second `Put` instead does no harm. The explorer finds the
+// same flaw:
+
+// %%
 boolean isTorn(distsys.run.explore.State<Pipeline> s) { return any(s, server -> server.result.contains("x = 2") && !server.result.contains("x = 1")); }
 
 var rule = "never the second change without the first";

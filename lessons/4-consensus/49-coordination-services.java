@@ -73,12 +73,14 @@ class Writer extends Node<Object> {
         }
     }
 }
-/** The file at the end of a run in which Ann pauses for 1.5 s between her read and her write. */
-String file(boolean looks) {
-    var run = cluster(1, LockService::new).with(1, () -> new Storage(looks)).with(2, Writer::new).names("locks", "storage", "Ann", "Bob").latency(constant(ms(1)))
-        .fault(new Fault.Pause(ms(40), ms(1_540), 2)).run(seconds(4));
-    return ((Storage) run.node(1)).file;
+Cluster<Node<?>> office(boolean looks) {
+    return cluster(1, LockService::new).with(1, () -> new Storage(looks)).with(2, Writer::new)
+        .names("locks", "storage", "Ann", "Bob").latency(constant(ms(1))).until(seconds(4));
 }
+String stored(Run<?> run) { return ((Storage) run.node(1)).file; }
+/** The file at the end of a run in which Ann pauses for 1.5 s between her read and her write. */
+String file(boolean looks) { return stored(office(looks).fault(new Fault.Pause(ms(40), ms(1_540), 2)).run()); }
+
 assert file(false).equals("Ann was here. ");
 System.out.println("the file: " + file(false))
 
@@ -90,6 +92,16 @@ System.out.println("the file: " + file(false))
 // A lock with a timeout is therefore good for *efficiency*: it usually saves two clients from doing the same work. It is not enough for
 // *correctness*, because it cannot guarantee *mutual exclusion*: two clients may end up working on the file at the same time. (The
 // distinction is from M. Kleppmann, *How to do distributed locking*, 2016.)
+
+// %%
+var unpaused = office(false).run();
+
+assert stored(unpaused).equals("Ann was here. Bob was here. ") && stored(unpaused.delaying(21, ms(1_500))).equals("Ann was here. ");
+unpaused.touch().between(ms(0), ms(1_600)).fields("file").title("Here no client pauses. Can one late message erase Bob’s line?")
+    .check("Bob’s line is in the file", r -> stored(r).contains("Bob"))
+
+// %% [markdown]
+// It can: if Ann's `Write` spends 1.5 s in the network, it overwrites Bob's line, although she sent it while she held the lock.
 //
 // So the lock has to be checked where the harm would be done: at the server that stores the file. Each owner of the lock gets a **fencing
 // token**, a number higher than the previous owner's, and sends it with every read and write. The storage server rejects a write whose

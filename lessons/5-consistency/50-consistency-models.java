@@ -104,6 +104,23 @@ reveal(question, "no: " + broken + " of 200 runs are not linearizable. One messa
 // completed when the first read returned the new value. The remedy is a second phase for reads, the *write-back*: before you return a
 // value, store it on a majority (Attiya, Bar-Noy and Dolev, 1995).
 
+// %%
+Object access(Client c, int server, Step step) {
+    return ((Answer) c.call(c.node(server), new Ask(1, List.of(step)), seconds(1))).steps().getFirst().value();
+}
+var majority = cluster(3, () -> new Quorum(3)).names("s1", "s2", "s3").latency(constant(ms(2))).distance(ms(2), 0)
+        .client("Ann", c -> access(c, 0, Step.write("x", 1)))
+        .client("Bob", c -> { c.pause(ms(25)); c.log(access(c, 0, Step.read("x")) + ", then " + access(c, 2, Step.read("x"))); })
+        .run(ms(200));
+boolean goesBack(Run<?> r) { return r.logBook().toString().contains("1, then null"); }
+
+assert !goesBack(majority) && goesBack(majority.losing(22).losing(21));
+majority.touch().title("Which two lost messages make Bob read the new value, and then the old one?").hide("Wake", "Stored")
+        .between(ms(0), ms(55)).check("Bob's reads never go back in time", r -> !goesBack(r))
+
+// %% [markdown]
+// If the `Put` messages to s2 and s3 are lost, only s1 has Ann's write. Bob's first majority includes s1, and his second does not.
+
 // %% [markdown]
 // ## 4 · Five stores, one map
 //

@@ -113,6 +113,24 @@ table
 // Look at monotonic reads: 1-5 is allowed, although the score was never 1-5. Each guarantee rules out different *anomalies* (surprising
 // results), and guarantees
 // can be combined.
+
+// %%
+var byVersion = IntStream.rangeClosed(0, 7).mapToObj(version -> possible(version, false)).toList();
+knob("runs that a server must know", 0, 7, version -> "the fan can read: " + byVersion.get(version)
+        + "\nnever the score:  " + byVersion.get(version).stream().filter(score -> !prefix.contains(score)).toList()).at(4)
+
+// %%
+Score scoreAt(Client c, int server) { return ((Board.Answer) c.call(c.node(server), new Board.Ask(1, Need.NOTHING), seconds(1))).score(); }
+var game = cluster(3, () -> new Board(Game.PAPER, ms(0))).names("first", "second", "third").latency(uniform(ms(1), ms(10)))
+        .client("fan", c -> { c.pause(ms(10)); c.log("reads " + new Score(scoreAt(c, 1).visitors(), scoreAt(c, 2).home())); }).run(ms(200));
+boolean fanReads(Run<?> r, String score) { return r.logBook().toString().contains("reads " + score); }
+
+assert fanReads(game, "2-5") && fanReads(game.delaying(9, ms(20)), "1-5");
+game.touch().title("Can one late update make the fan read 1-5?").hide("Wake").between(ms(0), ms(50))
+        .check("the fan does not read 1-5", r -> !fanReads(r, "1-5"))
+
+// %% [markdown]
+// Yes. If the fifth update reaches the second server 20 ms late, the fan gets the visitors' total from a server that is still at 1-3.
 //
 // ## 4 · Who needs what
 //

@@ -55,6 +55,23 @@ assert latest == Verdict.FAIL && !answersAll;
 // The database is neither CP nor AP. Its replicas return stale values, so it does not provide C. It does not provide A either, because a
 // replica that is cut off cannot forward writes to the primary. Of the theorem's three letters, only *P* applies to this database, and that
 // is not a design flaw.
+
+// %%
+var healthy = cluster(3, () -> new PrimaryBackup(3)).names("primary", "replica1", "replica2").latency(constant(ms(5))).client("Ann", c -> {
+    c.call(c.node(0), new Ask(1, List.of(Step.write("x", 1))), seconds(1));
+    c.pause(ms(35));
+    c.log("reads " + ((Answer) c.call(c.node(1), new Ask(2, List.of(Step.read("x"))), seconds(1))).steps().getFirst().value());
+    c.tell(c.node(1), new Ask(3, List.of(Step.write("x", 2))));
+}).run(ms(200));
+boolean keepsC(Run<?> r) { return !r.logBook().toString().contains("reads null"); }
+boolean keepsA(Run<?> r) { return r.sent("Answer") >= r.sent("Ask"); }
+
+assert keepsC(healthy) && keepsA(healthy) && !keepsC(healthy.losing(13)) && !keepsA(healthy.losing(32));
+healthy.touch().title("Which lost message between two servers breaks C, and which breaks A?").hide("Wake", "Tick").between(ms(0), ms(75))
+        .check("C: the read sees the latest write", r -> keepsC(r)).check("A: every request is answered", r -> keepsA(r))
+
+// %% [markdown]
+// Without the first `Ship` to replica1, Ann reads a stale value. Without the `PassedOn`, her second write is never answered.
 //
 // ## 2 · Predict
 //

@@ -314,6 +314,24 @@ roaming.logBook()
 // write 1. So both write 1, and one of the two increments is lost, whatever program the servers run. Five of the nine unavailable levels
 // forbid such a *lost update*. The other four (*recency*, *safe*, *regular* and *linearizable*) apply to single reads and writes. A single
 // write is enough to violate these four: Ann writes a value at one server, and Bob, who reads much later at the other, cannot see it.
+
+// %%
+void increment(Client c, int server) {
+    var before = request(c, server, Step.read("x"), blank);
+    long next = before.steps().getFirst().value() instanceof Long x ? x + 1 : 1;
+    request(c, server, Step.write("x", next), before.past());
+    c.log("wrote " + next);
+}
+var counting = cluster(3, () -> new Replica(3, Rule.WHAT_IT_HAS)).latency(constant(ms(2)))
+        .client("Ann", c -> increment(c, 0)).client("Bob", c -> { c.pause(ms(25)); increment(c, 1); }).run(ms(100));
+boolean bothWrote1(Run<?> r) { return r.logBook().toString().lines().filter(line -> line.endsWith("wrote 1")).count() == 2; }
+
+assert !bothWrote1(counting) && bothWrote1(counting.losing(23));
+counting.touch().title("Bob starts after Ann has finished. Can one lost message still lose an increment?").hide("Wake", "Tick")
+        .between(ms(0), ms(38)).check("no update is lost", r -> !bothWrote1(r))
+
+// %% [markdown]
+// Yes. If the first `State` from n0 to n1 is lost, n1 answers Bob without knowing of Ann's write, and both write 1.
 //
 // ## 4 · Five anomalies
 //

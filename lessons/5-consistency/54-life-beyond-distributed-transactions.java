@@ -78,7 +78,18 @@ var wrong = market(Simple::new, 3).seeds(1, 300).count("runs in which the stock 
 assert wrong.hits() > 30;
 wrong
 
+// %%
+var oneOrder = cluster(1, Simple::new).with(1, () -> new Buyer(1)).names("shop", "buyer").latency(constant(ms(5))).run(ms(300));
+boolean addsUp(Run<Node<?>> r) { return bought(r) + ((Simple) r.node(0)).free == Stock.PIECES; }
+
+assert addsUp(oneOrder) && addsUp(oneOrder.losing(2)) && !addsUp(oneOrder.delaying(2, ms(50)));
+assert oneOrder.losing(2).sent("Cancel") > 0 && oneOrder.delaying(2, ms(50)).sent("Cancel") > 0;
+oneOrder.touch().title("Which does more harm: a Reserve that is lost, or one that is 50 ms late?").fields("free", "reserved")
+        .check("the stock adds up", r -> addsUp(r))
+
 // %% [markdown]
+// The late one. In both cases this buyer times out and cancels, but only the late Reserve still arrives and takes pieces from the stock.
+//
 // ## 2 · Why not one transaction?
 //
 // We could update the order and the stock in one transaction, using two-phase commit (lesson 41): one machine asks all the others, and

@@ -78,6 +78,17 @@ reveal(question, "about 1 time in 5")
 // 40 ms. If R + W > N, where N is the number of replicas, then every read reaches a replica that has the write, so no read is stale. An
 // example is R = W = 2 with N = 3. This guarantee holds only for writes that are *complete*. While a write is still in progress, one reader
 // may see it and the next one may not; lesson 50 shows such a run.
+
+// %%
+var nearby = cluster(4, () -> new Copies(1, 1, ms(0))).names("near", "far1", "far2", "client")
+        .latency(constant(ms(1))).distance(ms(1), 1, 2).run(ms(100));
+
+assert !nearby.node(3).stale() && nearby.delaying(4, ms(10)).node(3).stale();
+nearby.touch().title("R = W = 1. Which late message makes the read stale?")
+        .check("the read is not stale", r -> !Boolean.TRUE.equals(r.node(3).stale()))
+
+// %% [markdown]
+// If the `Write` to the near replica is 10 ms late, a far replica completes the write, but the near one still answers the read first.
 //
 // ## 3 · What does a wrong guess cost?
 //
@@ -104,14 +115,23 @@ chart("The less often the desks exchange updates, the more passengers are left w
 // exchange updates once a second.
 
 // %%
-double[] limits = {70, 75, 80, 85, 90, 95, 100};
-double[] costs = Arrays.stream(limits).map(limit -> Arrays.stream(cluster(4, () -> new Desk((int) limit, ms(100), seconds(1))).latency(constant(ms(20))).seeds(1, 200)
-        .measure("cost", run -> { int sold = run.nodes().stream().mapToInt(Desk::sold).sum(); return sold > 100 ? 10 * (sold - 100) : 100 - sold; }).values("cost")).average().getAsDouble()).toArray();
-int best = IntStream.range(0, costs.length).boxed().min(Comparator.comparingDouble(i -> costs[i])).get();
+double[] limits = {55, 60, 65, 70, 75, 80, 85, 90, 95, 100};
+var flights = Arrays.stream(limits).mapToObj(limit -> cluster(4, () -> new Desk((int) limit, ms(100), seconds(1))).latency(constant(ms(20)))
+        .seeds(1, 200).measure("sold", run -> run.nodes().stream().mapToInt(Desk::sold).sum()).values("sold")).toList();
+double[] costs(int apology) {
+    return flights.stream().mapToDouble(f -> Arrays.stream(f).map(n -> n > 100 ? apology * (n - 100) : 100 - n).sum() / f.length).toArray();
+}
+int cheapest(double[] costs) { return IntStream.range(0, costs.length).boxed().min(Comparator.comparingDouble(i -> costs[i])).get(); }
 
-assert best > 0 && best < costs.length - 1;
-chart("It is cheapest to sell as if the plane had 75 seats instead of 100").subtitle("one update per second; an apology costs as much as 10 empty seats").x("sales limit that the desks use (seats)").y("cost per flight (empty seats)").yFrom(0).line("cost", limits, costs)
-        .label(limits[best], costs[best], "cheapest")
+assert limits[cheapest(costs(10))] == 75;
+knob("cost of an apology (empty seats)", List.of(1, 2, 5, 10, 20, 50, 100), apology -> {
+    double[] costs = costs(apology);
+    int best = cheapest(costs);
+    return chart("It is cheapest to sell as if the plane had %.0f seats instead of 100".formatted(limits[best]))
+            .subtitle("one update per second; mean of 200 flights per point").x("sales limit that the desks use (seats)")
+            .y("cost per flight (empty seats)").logY().yFrom(5).yTo(2_000).line("cost", limits, costs)
+            .label(limits[best], costs[best], "cheapest");
+}).at(10)
 
 // %% [markdown]
 // With a limit of 75 the desks still sell more than 75 seats, because each works with stale numbers, but they rarely sell more than 100.
@@ -219,5 +239,4 @@ grade("55-cart", MyCart.class)
 // ## Further
 //
 // - Use five replicas instead of three. Which pairs of R and W prevent stale reads? Which of them let both reads and writes complete when two replicas are down?
-// - Suppose that an apology costs as much as 100 empty seats. Which limit is cheapest then? You will need limits below 70.
 // - For section 3, write a desk that reports after every five seats it sells, instead of at fixed intervals. How many messages does it need if the number of apologies is to stay the same?

@@ -56,6 +56,23 @@ cart.logBook()
 //
 // That is the price of a store that is *always writeable*, one that accepts a write as long as enough servers can be reached, no matter
 // which ones. This lesson looks at what you get in return.
+
+// %%
+var unsplit = cluster(3, () -> new Server(3, 1, 1)).latency(constant(ms(2))).client("Ann", c -> {
+    write(c, 0, List.of(), Seen.of(List.of(write(c, 0, List.of("book"), Seen.NONE))));      // adds the book, then removes it
+    var found = read(c, 1);
+    var items = new TreeSet<Object>(Set.of("lamp"));
+    for (Version version : found.versions()) items.addAll((List<?>) version.value());
+    c.log("the cart contains " + write(c, 1, List.copyOf(items), found.seen()).value());
+}).run(ms(500));
+boolean bookIsBack(Run<?> r) { return r.logBook().toString().contains("[book, lamp]"); }
+
+assert !bookIsBack(unsplit) && bookIsBack(unsplit.losing(31));
+unsplit.touch().title("Without a partition, can one lost message bring the book back?").hide("Wake", "Late", "CopyOk")
+        .between(ms(0), ms(20)).check("the book does not come back", r -> !bookIsBack(r))
+
+// %% [markdown]
+// Yes. If the second `Copy` from n0 to n1 is lost, n1 misses the removal, and Ann adds her lamp to a cart that still contains the book.
 //
 // ## 2 · Predict
 //

@@ -6,7 +6,7 @@
 // | **Time** | core 75 min: sections 1 to 5 with the exercise · the reading 75 min: 14 pages |
 // | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
 // | **You can then** | explain how a cache beside a database comes to hold a stale value forever; prevent that with a single number, which also keeps a thousand servers from sending the same query; predict what happens when a cache dies |
-// | **Its model** | *network:* delays each message differently, loses none · *processes:* a cache or a web server may crash · *database:* a single one, which never fails |
+// | **Its model** | *network:* delays each message differently; loses none, except in section 1 · *processes:* a cache or a web server may crash · *database:* a single one, which never fails |
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -46,6 +46,27 @@ plain.spaceTime("no stale value remains").title("The reader's Put arrives after 
 //
 // Facebook's caches handle billions of requests a second, so even this unlikely order of events does occur. The paper that describes
 // Facebook's cache, memcache, calls the result a **stale set**.
+
+// %%
+class LateWriter extends Web {
+    @Override protected void start() { after(ms(12), "write"); }
+    @Override protected void receive(NodeId from, Object m) { if (m.equals("write")) write(1); else super.receive(from, m); }
+}
+var inTurn = cluster(1, () -> new Database(ms(0))).with(1, PlainCache::new).with(1, Reader::new).with(1, LateWriter::new)
+        .names("database", "cache", "reader", "writer").latency(constant(ms(2))).run(ms(200));
+boolean isStale(Run<Node<?>> r) { return ((PlainCache) r.node(1)).value(1) instanceof Long v && v != ((Database) r.node(0)).value(1); }
+
+assert !isStale(inTurn) && inTurn.trace().ofKind(Kind.SEND).stream().filter(e -> isStale(inTurn.losing(e.seq())))
+        .map(e -> e.type()).toList().equals(List.of("Updated", "Delete"));
+inTurn.touch().title("Here the reader finishes before the writer starts. Which single lost message leaves a stale value?")
+        .fields("values").check("no stale value remains", r -> !isStale(r))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// The `Delete`, or the `Updated` that makes the writer send it. Neither message is ever resent, so the cache keeps the old value.
+//
+// </details>
 //
 // ## 2 · Predict
 //

@@ -48,6 +48,15 @@ report.spaceTime().title("The payment comes after the sale of the card, but gets
 // Each shop commits its transaction with a **timestamp** in microseconds: 17143 for the card, 13309 for the payment. Shop A's clock is
 // about 6 ms ahead of shop B's. So the later sale has the earlier timestamp, and a report for any moment between the two timestamps shows a
 // payment made with a card that has not been sold yet.
+
+// %%
+boolean hasCard(Run<Node<?>> run) { return run.logBook().lines().stream().anyMatch(line -> line.text().contains("A had [card]")); }
+
+assert !hasCard(report) && hasCard(report.delaying(9, ms(5))) && hasCard(report.delaying(12, ms(5)));
+report.touch().title("Can one slow message make the report right?").check("the report includes the card", run -> hasCard(run))
+
+// %% [markdown]
+// Yes. If shop A's reply or Ann's payment takes 5 ms longer, shop B's clock has passed 17143 by the time she pays.
 //
 // What we want is **external consistency**: if one transaction ends before another begins, the first has the smaller timestamp.
 // (Serializable transactions with this property are called *strictly serializable*.) Logical clocks (lesson 15) do not provide external
@@ -91,18 +100,31 @@ class Watch extends Node<Object> {
 // could be anything from zero to the whole round-trip time.
 
 // %%
-var watch = cluster(1, TimeMaster::new).with(1, Watch::new).latency(constant(ms(1))).fault(new Fault.ClockDrift(ms(0), 1, 150e-6))
-        .probe("earliest", ms(500), nodes -> ((Watch) nodes.get(1)).earliest()).probe("latest", ms(500), nodes -> ((Watch) nodes.get(1)).latest()).run(seconds(120));
-double[] at = Arrays.stream(watch.series("latest").times()).skip(1).mapToDouble(t -> t / 1e9).toArray();
-double[] earliest = Arrays.stream(watch.series("earliest").values()).skip(1).toArray(), latest = Arrays.stream(watch.series("latest").values()).skip(1).toArray();
-double[] epsilon = IntStream.range(0, at.length).mapToDouble(i -> (latest[i] - earliest[i]) / 2).toArray(), minus = Arrays.stream(epsilon).map(e -> -e).toArray();
-double[] truth = IntStream.range(0, at.length).mapToDouble(i -> 1_000 * at[i] - (latest[i] + earliest[i]) / 2).toArray();
+/** Twice a second: the true time in s, and in ms both ε and the true time's offset from the interval's midpoint. */
+record Watched(double[] at, double[] epsilon, double[] truth) {
+    boolean isInside() { return IntStream.range(0, at.length).allMatch(i -> Math.abs(truth[i]) < epsilon[i]); }
+}
+Watched watched(int gain) {
+    var watch = cluster(1, TimeMaster::new).with(1, Watch::new).latency(constant(ms(1))).fault(new Fault.ClockDrift(ms(0), 1, gain / 1e6))
+            .probe("earliest", ms(500), nodes -> ((Watch) nodes.get(1)).earliest())
+            .probe("latest", ms(500), nodes -> ((Watch) nodes.get(1)).latest()).run(seconds(120));
+    double[] at = Arrays.stream(watch.series("latest").times()).skip(1).mapToDouble(t -> t / 1e9).toArray();
+    double[] earliest = watch.series("earliest").values(), latest = watch.series("latest").values();
+    return new Watched(at, IntStream.rangeClosed(1, at.length).mapToDouble(i -> (latest[i] - earliest[i]) / 2).toArray(),
+            IntStream.rangeClosed(1, at.length).mapToDouble(i -> 1_000 * at[i - 1] - (latest[i] + earliest[i]) / 2).toArray());
+}
+var epsilon = Arrays.stream(watched(150).epsilon()).summaryStatistics();
 
-for (int i = 0; i < at.length; i++) assert Math.abs(truth[i]) < epsilon[i];
-assert Math.abs(Arrays.stream(epsilon).min().getAsDouble() - 1) < 0.2 && Math.abs(Arrays.stream(epsilon).max().getAsDouble() - 7) < 0.2;
-chart("Between clock updates, ε grows from 1 to 7 ms, and the true time stays inside the interval")
-        .subtitle("one request every 30 s; 1 ms each way; the clock gains 150 µs a second, and we allow for 200").x("time (s)").y("offset from the interval's midpoint (ms)")
-        .xFrom(0).xTo(120).yFrom(-8).yTo(8).band("earliest to latest", at, minus, epsilon).line("true time", at, truth)
+assert watched(150).isInside() && !watched(250).isInside() && Math.abs(epsilon.getMin() - 1) < 0.2 && Math.abs(epsilon.getMax() - 7) < 0.2;
+knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 350), gain -> {
+    var w = watched(gain);
+    String verdict = w.isInside() ? "stays inside" : "leaves";
+    return chart("Between clock updates, ε grows from 1 to 7 ms, and the true time " + verdict + " the interval")
+            .subtitle("one request every 30 s; 1 ms each way; the clock gains " + gain + " µs a second, and we allow for 200")
+            .x("time (s)").y("offset from the interval's midpoint (ms)").xFrom(0).xTo(120).yFrom(-12).yTo(8)
+            .band("earliest to latest", w.at(), Arrays.stream(w.epsilon()).map(e -> -e).toArray(), w.epsilon())
+            .line("true time", w.at(), w.truth());
+}).at(150)
 
 // %% [markdown]
 // Our parameters come from section 3 of the Spanner paper. The peak of 7 ms consists of 6 ms for drift (200 µs/s × 30 s) and 1 ms for the

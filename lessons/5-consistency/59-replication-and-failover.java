@@ -79,6 +79,23 @@ bad.spaceTime().between(micros(801_800), micros(809_200)).title("n1 acknowledges
 // stored Ann's write number 80, n1 acknowledged it. But n2 was promoted before it had received that write. Both n1 and n3 then adopted n2's
 // log, and the write was gone.
 //
+// In the next run there is no split brain: n1 really crashes, just after acknowledging a write.
+
+// %%
+var crashed = cluster(1, Hasty::new).with(3, Server::new).with(1, () -> new Customer(ms(250))).names("controller", "n1", "n2", "n3", "Ann")
+        .latency(constant(ms(20))).crash(1, ms(340)).run(ms(740));
+
+assert lost(crashed).isEmpty() && lost(crashed.losing(83)).equals(List.of("Ann-1"));
+crashed.touch().title("Which one lost message makes the acknowledged write disappear?").hide("Beat", "Tick", "Next")
+        .between(ms(240), ms(740)).check("no acknowledged write is lost", run -> lost(run).isEmpty())
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// The `Ship` from n1 to n2. Only n3 then has the write, but the controller promotes n2 without comparing the logs.
+//
+// </details>
+//
 // ## 2 · Is automatic failover worth it?
 //
 // We could leave failover to an engineer on call. Suppose the primary fails once a month. A person needs half an hour to replace it,

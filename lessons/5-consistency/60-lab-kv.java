@@ -89,6 +89,23 @@ twice.spaceTime().rows("n0", "Ann").story().show("ClientReply").marks("commitInd
         .mark(e -> e.type().equals("ClientRequest") && e.time() > ms(450).toNanos(), "she asks again")
         .violation(e -> e.payload().contains("committed 2"), "executed twice")
 
+// %%
+var calm = bar.loss(0).seed(78).run(seconds(1));
+
+assert !hasTwo(calm) && hasTwo(calm.delaying(99, ms(100))) && hasTwo(calm.duplicating(85, ms(5)));
+calm.touch().title("Can Ann get two coffees even if no message is lost?").between(ms(399), ms(442))
+        .check("Ann sees at most one coffee", run -> !hasTwo(run))
+
+// %% [markdown]
+// Yes: the network can duplicate her order, or delay the leader's reply past her timeout of 100 ms. Loss makes it more likely:
+
+// %%
+knob("loss (%)", List.of(0, 5, 10, 20, 30), percent -> {
+    var two = bar.loss(percent / 100.0).withoutFields().seeds(1, 50).count("two coffees", run -> hasTwo(run)).hits();
+    return chart("With %d%% loss, Ann sees more than one coffee in %d of 50 runs".formatted(percent, two)).y("runs").yFrom(0).yTo(50)
+            .bars("runs", new String[] {"at most one coffee", "more than one"}, new double[] {50 - two, two});
+}).at(20)
+
 // %% [markdown]
 // Ann must retry, because for all she knows her first request never arrived. So the store must recognize an old request when it sees one. That is what the request number is for.
 //

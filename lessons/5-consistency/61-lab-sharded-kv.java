@@ -80,8 +80,14 @@ double[] groups = IntStream.rangeClosed(1, 12).mapToDouble(g -> g).toArray();
 double[] speeds = Arrays.stream(groups).map(g -> speed((int) g, 3)).toArray();
 
 assert speeds[11] > 0.9 * 12 * speeds[0];
-chart("Throughput grows in proportion to the number of groups").subtitle("three servers per group; each run lasts 2 s").x("groups").xFrom(0).y("requests per second").yFrom(0)
-    .line("measured", groups, speeds).paper("linear scaling", groups, Arrays.stream(groups).map(g -> g * speeds[0]).toArray())
+knob("requests for the most popular key (%)", List.of(0, 10, 20, 25, 50, 100), hot -> {
+    double most = Math.min(12, 100.0 / hot);                                // one group must serve all requests for that key
+    return chart(hot == 0 ? "Throughput grows in proportion to the number of groups"
+                    : "If one key gets %d%% of the requests, throughput cannot exceed %.0f × that of one group".formatted(hot, most))
+            .subtitle("three servers per group; each run lasts 2 s").x("groups").xFrom(0).y("requests per second").yFrom(0)
+            .line("measured, even load", groups, speeds).paper(hot == 0 ? "linear scaling" : "limit with that key", groups,
+                    Arrays.stream(groups).map(g -> Math.min(g, most) * speeds[0]).toArray());
+})
 
 // %% [markdown]
 // Throughput stops growing at twelve groups, because a thirteenth would get no shard. Also, the line is this straight only because every
@@ -310,6 +316,22 @@ grade("61-shards", MyShards.class)
 // 2. The parcel must contain the last reply to each client, like the snapshot in lesson 60. Otherwise Ann's request is executed twice.
 // 3. The parcel carries the number of the configuration that moved the shard. You are waiting only for a parcel that carries your current configuration's number.
 // </details>
+
+// %%
+var twoGroups = new Layout(2, 1);
+var joining = List.of(new Change(ms(10), Set.of(1)), new Change(ms(50), Set.of(1, 2)));
+var handover = cluster(1, () -> new Controller(twoGroups, deal, joining)).with(2, () -> new Solo(twoGroups, Hasty::new))
+        .with(1, () -> new Buyer(twoGroups, keyOf(1, 0), 1, ms(30))).names("controller", "group1", "group2", "Ann")
+        .latency(constant(ms(5))).seed(1).run(ms(500));
+boolean readsNothing(Run<Node<?>> run) { return buyers(run).stream().anyMatch(buyer -> "".equals(buyer.read())); }
+
+assert !readsNothing(handover) && readsNothing(handover.losing(33));
+handover.touch().title("Ann's shard moves while it is still empty. Can Hasty lose her write even so?").between(ms(65), ms(220))
+        .hide("Tick").check("Ann's write is not lost", run -> !readsNothing(run))
+
+// %% [markdown]
+// Yes. If the new `Config` for group 1 is lost, that group accepts her write after group 2 has taken over. So even an empty shard needs a
+// parcel: it tells the new group that the old one has stopped serving the shard.
 //
 // ## 5 · Both parts together
 //

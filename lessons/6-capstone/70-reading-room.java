@@ -68,18 +68,22 @@ Readings.about("tail at scale")
 // ### If you have two hours
 //
 // The next cell plans an evening's reading: it picks unread texts from the lessons that you have finished, shortest first. Edit its first
-// three lines whenever you come back.
+// two lines whenever you come back.
 
 // %%
 var finished = List.of("15", "19", "20", "41");                             // lessons
 var alreadyRead = List.of("There is No Now");                               // titles
-int minutesLeft = 120;
 
-for (var text : Readings.all().stream().sorted(Comparator.comparing(text -> text.minutes())).toList()) {
-    if (!finished.contains(text.lesson()) || alreadyRead.contains(text.title()) || text.minutes() > minutesLeft) continue;
-    minutesLeft -= text.minutes();
-    System.out.printf("%3d min  %s%n         %s%n", text.minutes(), text.title(), text.address());
-}
+knob("minutes", List.of(30, 60, 90, 120, 180, 240), evening -> {
+    var plan = new StringBuilder();
+    int left = evening;
+    for (var text : Readings.all().stream().sorted(Comparator.comparing(text -> text.minutes())).toList()) {
+        if (!finished.contains(text.lesson()) || alreadyRead.contains(text.title()) || text.minutes() > left) continue;
+        left -= text.minutes();
+        plan.append("%3d min  %s%n         %s%n".formatted(text.minutes(), text.title(), text.address()));
+    }
+    return plan.isEmpty() ? "No unread text is that short." : plan;
+}).at(120)
 
 // %% [markdown]
 // If you start with the short texts, you can get through half of the list in a quarter of the total reading time:
@@ -107,7 +111,9 @@ Readings.about()
 // The last lab of the course is a sharded store. The graph shows the lessons that you need before you start it:
 
 // %%
-Lessons.before("61").title("The sharded store builds on Raft, and Raft on consensus and CAP").subtitle("each arrow leads from a lesson to one that builds on it; lesson 00 is left out")
+knob("lesson", List.of("23", "33", "46", "49", "56", "58", "60", "61"), number -> Lessons.before(number)
+        .title(number.equals("61") ? "The sharded store builds on Raft, and Raft on consensus and CAP" : "What lesson " + number + " needs")
+        .subtitle("each arrow leads from a lesson to one that builds on it; lesson 00 is left out")).at("61")
 
 // %% [markdown]
 // You can also look forwards, to the lessons that build on one you have just finished. Some of them have other prerequisites, too:

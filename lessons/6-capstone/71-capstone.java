@@ -55,12 +55,24 @@ Chart.of("A thousand runs with one client never expose the bug; with two clients
 // %%
 var correct = cluster(1, LockService::new).with(3, Worker::new).crash(0, ms(55), ms(75)).run(seconds(6));
 Stay.in(correct.trace()).forEach(System.out::println);
-correct.spaceTime().between(ms(38), ms(110)).title("The server crashes after granting token 1, restarts, and continues with token 2")
-        .saying(message -> message.replaceAll("\\(.*", "")).fields("token")
+
+var frozen = correct.pausing("n1", ms(60), ms(400));
+assert !twoInside(correct) && twoInside(frozen);
+assert correct.events().stream().filter(e -> e.kind() == Kind.SEND).noneMatch(e -> twoInside(correct.losing(e.seq())));
+correct.touch().title("The server's crash does no harm. Can another fault let two clients hold the lock?").between(ms(38), ms(110))
+        .check("mutual exclusion", run -> !twoInside(run))
 
 // %% [markdown]
-// The server, n0, crashed while n1 held the lock. No other client got the lock until n1 had released it, and the tokens kept growing. Five
-// colleagues have each written such a server, and each of those servers has a bug. You will hunt for these bugs in section 4.
+// The server, n0, crashed while n1 held the lock. No other client got the lock until n1 had released it, and the tokens kept growing.
+//
+// <details><summary>Answer</summary>
+//
+// No single lost message can, but a pause can. If n1 freezes from 60 to 400 ms, its lease expires before it has finished its work, and the
+// server grants the lock to another client. Tokens don't prevent this, but they let a storage service reject n1's late writes.
+//
+// </details>
+//
+// Five colleagues have each written such a server, and each of those servers has a bug. You will hunt for these bugs in section 4.
 //
 // ## 3 · Predict
 

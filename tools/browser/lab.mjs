@@ -9,6 +9,7 @@ export function startLab(desk) {
   const lab = spawn(join(root, 'course'), ['lab', '--no-browser', '--json'], {
     stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_DESK: join(root, desk) },
   });
+  process.on('exit', () => lab.kill());  // also after an error
   const address = new Promise((resolve, reject) => {
     let text = '';
     lab.stdout.on('data', (part) => {

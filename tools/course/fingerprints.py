@@ -87,7 +87,9 @@ def ran(log: Path) -> set[str]:
 
 
 def resources() -> list[Path]:
-    return [f for f in (LIBRARY / "src/main/resources").rglob("*") if f.is_file() and f.suffix != MISTAKES]
+    """Without the scripts of see/touch: they come with a kernel's answers, and are in no output."""
+    top = LIBRARY / "src/main/resources"
+    return [f for f in top.rglob("*") if f.is_file() and f.suffix != MISTAKES and f.parent != top / "distsys/see/touch"]
 
 
 def surroundings() -> str:

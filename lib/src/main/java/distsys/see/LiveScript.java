@@ -56,20 +56,20 @@ public final class LiveScript {
 
     /** The script of a run to touch: a function of the element, a way to ask, the first answer, and the cell's memory. */
     public static String ofTouch() {
-        return ofControls(Sheet.DIAGRAM.css(), "reading", "routes", "labels", "captions", "drawing", "elements", "asking", "touch-picture",
-                "touch-actions", "touch-results", "touch");
+        return ofControls(Sheet.DIAGRAM.css(), "live/reading", "live/routes", "live/labels", "live/captions", "live/drawing",
+                "live/elements", "touch/asking", "touch/picture", "touch/actions", "touch/results", "touch/touch");
     }
 
     /** The same for "knob" or "poll". */
     public static String ofControl(String name) {
-        return ofControls("", "elements", "asking", name);
+        return ofControls("", "live/elements", "touch/asking", "touch/" + name);
     }
 
     private static String ofControls(String sheet, String... parts) {
         var out = new StringBuilder("(function(host,engine,hello,memory){\"use strict\";const CSS=");
-        Escape.json(out, sheet + Sheet.resource("live/touch.css"));
+        Escape.json(out, sheet + Sheet.resource("touch/touch.css"));
         out.append(";\n");
-        for (String part : parts) out.append(Sheet.resource("live/" + part + ".js"));
+        for (String part : parts) out.append(Sheet.resource(part + ".js"));
         return out.append("})").toString();
     }
 

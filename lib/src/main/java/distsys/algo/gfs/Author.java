@@ -26,7 +26,7 @@ public final class Author extends Node<Object> {
 
     /** Whether it was told that all it wanted is written. */
     public boolean succeeded() {
-        return written == (appends ? 1 : 2);
+        return written >= (appends ? 1 : 2);
     }
 
     /** Whether it has given up. */

@@ -17,6 +17,7 @@ public final class Collapsing extends Forwarder {
     }
 
     @Override protected void fetched(String key, String value) {
+        if (!waiting.containsKey(key)) return;                      // a duplicate, or the response to a fetch from before a restart
         for (NodeId reader : waiting.remove(key)) answer(reader, key, value);
     }
 }

@@ -53,7 +53,7 @@ function show(id) {
   actions.show(run);
   picture.show(run, isChanged);
   const changes = path(id).map((branch, k) => (k ? "Also: " : "") + branch.words + ".").join(" ");
-  summary.replaceChildren(make("p", {}, changes || tree.branches[0].words + "."), ...verdicts(run), ...measured(run));
+  summary.replaceChildren(make("p", {}, changes || tree.branches[0].words + "."), ...verdicts(run), ...affected(run));
   undo.ariaDisabled = restart.ariaDisabled = String(!isChanged);
   key.replaceChildren(...isChanged ? legend(run) : []);
   const steps = fold("Step through this run", async note => {

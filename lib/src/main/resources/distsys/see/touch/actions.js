@@ -49,7 +49,8 @@ function Actions(apply, picture) {
     });
   }
   const crashAt = (kind, when) => action(`Crash the sender just ${when}`, kind, (message, nanos) =>
-    `${run.story.name(chosen.message.name.from)} crashes${downFor(nanos)} just ${when} sending ${message.replace(/ from \S+ to /, " to ")}`);
+    `${run.story.name(chosen.message.name.from)} crashes${downFor(nanos)} just ${when} sending `
+    + message.replace(/ from \S+ to (\S+)$/, " to $1"));
   const reorder = button("", overtake), lose = action("Lose it", "lose", message => `${message} is lost`);
   const ofMessage = make("div", {"class": "ds-row"}, lose,
     action("Delay it", "delay", (message, nanos) => `${message} is delayed by ${span(nanos)}`),

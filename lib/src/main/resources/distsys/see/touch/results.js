@@ -19,7 +19,7 @@ function verdicts(run) {
 }
 
 /** The first few measures that the change has affected. */
-const measured = ({rows, measures}) => rows.slice(0, measures).filter(([, , , differs]) => differs).slice(0, 3)
+const affected = ({rows, measures}) => rows.slice(0, measures).filter(([, , , differs]) => differs).slice(0, 3)
   .map(([name, was, is]) => make("p", {}, `${name}: `, make("span", {"class": "ds-n"}, alone(is)), ` (was ${alone(was)})`));
 
 const legend = ({fates}) => [make("span", {"class": "ds-note"}, "Events:"),
