@@ -152,9 +152,12 @@ assert counts.equals(Set.of(56L)) && Overlay.grid(25).messages() == 56;
 // %%
 boolean reachesAll(Run<Node<?>> run) { return run.nodes().stream().limit(5).allMatch(node -> ((Flood) node).seen.contains(7)); }
 
-assert !reachesAll(flood.losing(43)) && Stream.of(39, 40, 44, 46, 51).allMatch(gossip -> reachesAll(flood.losing(gossip)));
 flood.touch().title("Which of the six Gossip messages must not be lost?").between(ms(1_050), ms(1_650)).hide("Topology", "TopologyOk")
         .check("all five nodes have the value", r -> reachesAll(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert !reachesAll(flood.losing(43)) && Stream.of(39, 40, 44, 46, 51).allMatch(gossip -> reachesAll(flood.losing(gossip)));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

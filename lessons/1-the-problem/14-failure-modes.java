@@ -325,9 +325,12 @@ wrong.spaceTime().title("The writer considers r0 dead. The reader does not, and 
 // %%
 var majority = store(Rule.MAJORITY).latency(constant(ms(5))).run();
 
+majority.touch().title("What does it take to make the majority rule read 0?").measure("the read", run -> outcome(run))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
 assert majority.trace().ofKind(Kind.SEND).stream().noneMatch(e -> outcome(majority.losing(e.seq())).equals("wrong"));
 assert outcome(majority.losing(10).losing(9).crashing("r2", ms(21), ms(22))).equals("wrong");       // 9, 10: the Puts to r0 and r1
-majority.touch().title("What does it take to make the majority rule read 0?").measure("the read", run -> outcome(run))
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -382,11 +382,14 @@ var duel = cluster(2, () -> new LamportLock(1)).names("A", "B").latency(constant
 boolean safe(Run<?> run) { return MutualExclusion.owners(run.trace()) <= 1; }
 boolean live(Run<?> run) { return MutualExclusion.unserved(run.trace()) == 0; }
 
+duel.touch().title("Which single lost message breaks the lock? Can a late one break it, too?")
+        .check("never two owners", run -> safe(run)).check("every process that asks gets the lock", run -> live(run))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
 assert safe(duel) && live(duel) && !safe(duel.losing(6)) && !safe(duel.delaying(6, ms(20)));        // 6: A's request
 assert safe(duel.losing(20)) && !live(duel.losing(20));                                             // 20: A's release
 assert LongStream.of(9, 11, 13, 26).mapToObj(duel::losing).allMatch(run -> safe(run) && live(run));
-duel.touch().title("Which single lost message breaks the lock? Can a late one break it, too?")
-        .check("never two owners", run -> safe(run)).check("every process that asks gets the lock", run -> live(run))
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -223,11 +223,13 @@ grade("22-master", MyMaster.class)
 var onePart = cluster(1, Master::new).with(1, () -> new UserProgram(2, 1)).with(2, () -> new Worker<>(new Sort(), Sort.input(2)))
         .names("master", "user", "w1", "w2").fifo().run(seconds(80));
 boolean isRight(Run<?> r) { return UserProgram.in(r.nodes()).result().equals(Sequential.run(new Sort(), Sort.input(2), 1)); }
-var paused = onePart.pausing("w1", seconds(8), seconds(38));
-
-assert onePart.sent("Write") == 2 && paused.sent("Write") == 4 && paused.sent("Rename") == 1 && isRight(paused);
 onePart.touch().title("Can you make both workers write the whole result, without crashing either?").hide("Alive", "Tick", "Silent")
         .measure("halves written", r -> r.sent("Write")).check("the result is right", r -> isRight(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+var paused = onePart.pausing("w1", seconds(8), seconds(38));
+assert onePart.sent("Write") == 2 && paused.sent("Write") == 4 && paused.sent("Rename") == 1 && isRight(paused);
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -159,10 +159,13 @@ opinions
 var helped = cluster(3, () -> new Count(1)).run(ms(2_500));
 int failures(Run<Count> r) { return r.nodes().stream().mapToInt(n -> n.alarms).sum(); }
 
-assert helped.events().stream().filter(e -> e.kind() == Kind.SEND).allMatch(e -> failures(helped.losing(e.seq())) == 0);
-assert failures(helped.losing(8).losing(20)) == 1;
 helped.touch().title("With one helper, how many messages must be lost to cause a false positive?")
         .check("no false positive", r -> failures(r) == 0)
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert helped.events().stream().filter(e -> e.kind() == Kind.SEND).allMatch(e -> failures(helped.losing(e.seq())) == 0);
+assert failures(helped.losing(8).losing(20)) == 1;
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -418,9 +418,12 @@ var twoPresses = cluster(3, Events::new).client("ann", c -> c.tell(c.node(0), pr
         .run(seconds(2));
 List<Integer> deploys(Run<?> r) { return IntStream.range(0, 3).mapToObj(i -> ((Events) r.node(i)).heard.size()).toList(); }
 
-assert deploys(twoPresses).equals(List.of(1, 1, 1)) && deploys(twoPresses.delaying(15, ms(300))).equals(List.of(2, 2, 2));
 twoPresses.touch().title("Which one change makes Ann’s and Bob’s events count as two?").between(ms(0), ms(700)).hide("Exchange")
         .measure("deploys per server", r -> deploys(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert deploys(twoPresses).equals(List.of(1, 1, 1)) && deploys(twoPresses.delaying(15, ms(300))).equals(List.of(2, 2, 2));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -118,9 +118,12 @@ var clash = cluster(3, OneNumber::new).client("Ann", c -> c.tell(c.node(0), new 
         .client("Bob", c -> c.tell(c.node(2), new Write(1, 8))).run(seconds(9));
 List<Integer> shownBy(Run<?> r) { return r.nodes().stream().limit(3).map(s -> ((OneNumber) s).value).toList(); }
 
-assert shownBy(clash).equals(List.of(7, 7, 8)) && shownBy(clash.delaying(9, seconds(3))).equals(List.of(8, 8, 8));
 clash.touch().title("Can you make the three servers agree without losing a message?").hide("Tick")
         .measure("values", r -> shownBy(r)).check("the servers agree", r -> Set.copyOf(shownBy(r)).size() == 1)
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert shownBy(clash).equals(List.of(7, 7, 8)) && shownBy(clash.delaying(9, seconds(3))).equals(List.of(8, 8, 8));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

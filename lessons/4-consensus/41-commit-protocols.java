@@ -103,10 +103,13 @@ tried(Hopeful::new).spaceTime("all or nothing").fields("finished").relabel("gues
 // %%
 var fearful = cluster(3, Fearful::new).names("shop", "bankA", "bankB").latency(constant(ms(5))).run(ms(300));
 
-assert !torn(fearful.nodes());
-for (Event send : fearful.trace().ofKind(Kind.SEND)) assert torn(fearful.losing(send.seq()).nodes()) == send.type().equals("Decision");
 fearful.touch().title("The banks are fearful. Which single lost message breaks the sale?").fields("finished")
         .check("all or nothing", run -> !torn(run.nodes()))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert !torn(fearful.nodes());
+for (Event send : fearful.trace().ofKind(Kind.SEND)) assert torn(fearful.losing(send.seq()).nodes()) == send.type().equals("Decision");
 
 // %%
 reveal(question, "only wait")

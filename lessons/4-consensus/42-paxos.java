@@ -116,10 +116,13 @@ class Turns extends Decree {
 List<String> announced(Run<?> run) { return run.logBook().lines().stream().map(line -> line.text()).distinct().toList(); }
 var turns = cluster(3, Turns::new).latency(constant(ms(5))).run(ms(200));
 
-assert announced(turns).equals(List.of("chosen: n0")) && announced(turns.crashingAfter(23, null)).equals(announced(turns));
-assert announced(turns.crashingBefore(23, null)).equals(List.of("chosen: n1"));
 turns.touch().between(ms(0), ms(55)).hide("Try").fields("choice").title("How late can n0 crash, so that n1’s value is still chosen?")
     .check("at most one value is chosen", r -> announced(r).size() <= 1).measure("outcome", r -> announced(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert announced(turns).equals(List.of("chosen: n0")) && announced(turns.crashingAfter(23, null)).equals(announced(turns));
+assert announced(turns.crashingBefore(23, null)).equals(List.of("chosen: n1"));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -152,9 +152,12 @@ class Forgets extends Sealed {
 long choices(Run<?> run) { return run.logBook().lines().stream().map(line -> line.text()).distinct().count(); }
 var amnesia = cluster(3, Forgets::new).latency(constant(ms(5))).fault(new Fault.BitRot(ms(25), 1)).crash(0, ms(25)).run(ms(200));
 
-assert choices(amnesia) == 1 && choices(amnesia.losing(28)) == 2;
 amnesia.touch().between(ms(0), ms(55)).hide("Try").fields("choice").check("at most one value is announced", r -> choices(r) <= 1)
     .title("At 25 ms n0 crashes and n1’s disk rots. Which lost message leads to two values?")
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert choices(amnesia) == 1 && choices(amnesia.losing(28)) == 2;
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -39,10 +39,13 @@ firstElection.violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Reques
 boolean isLed(Run<Raft> run) { return run.nodes().stream().anyMatch(s -> s.role() == Role.LEADER); }
 var tie = cluster(3, () -> new Raft(alike)).latency(constant(ms(2))).run(ms(400));
 
-assert tie.trace().ofKind(Kind.SEND).stream().noneMatch(e -> isLed(tie.losing(e.seq())));
-assert !isLed(tie) && isLed(tie.crashing("n0", ms(100), ms(120)));
 tie.touch().fields("role", "currentTerm").title("Three servers in lockstep. Which fault gives them a leader?")
         .check("a leader is elected", r -> isLed(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert tie.trace().ofKind(Kind.SEND).stream().noneMatch(e -> isLed(tie.losing(e.seq())));
+assert !isLed(tie) && isLed(tie.crashing("n0", ms(100), ms(120)));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -57,10 +57,13 @@ Object lastRead(Run<?> run) {
 }
 var unnumbered = appending(false);
 
-assert lastRead(unnumbered).equals("a") && lastRead(unnumbered.duplicating(81, ms(1))).equals("aa");
-assert lastRead(unnumbered.crashingBefore(108, null)).equals("aa");
 unnumbered.touch().between(ms(398), ms(440)).fields("commitIndex").measure("x", r -> lastRead(r))
         .title("Plain requests again. Can you get x = aa without losing a message?")
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert lastRead(unnumbered).equals("a") && lastRead(unnumbered.duplicating(81, ms(1))).equals("aa");
+assert lastRead(unnumbered.crashingBefore(108, null)).equals("aa");
 
 // %% [markdown]
 // <details><summary>Answer</summary>

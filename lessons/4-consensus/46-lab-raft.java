@@ -110,11 +110,13 @@ bad.story().logs("notes").colour("leads").naming("leads", "leader").naming("not 
 
 // %%
 boolean hasTea(Run<?> run) { return ((Plausible) run.node(1)).log.toString().contains("tea"); }
-var lucky = bad.crashing("n0", ms(700), ms(720));
-
-assert !hasTea(bad) && hasTea(lucky) && !lucky.failed() && ((Plausible) lucky.node(1)).leads;
 bad.touch().between(ms(680), ms(850)).hide("Patience").fields("notes").title("Could one more crash have saved the tea?")
         .check("the tea is still in n1’s log", r -> hasTea(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+var lucky = bad.crashing("n0", ms(700), ms(720));
+assert !hasTea(bad) && hasTea(lucky) && !lucky.failed() && ((Plausible) lucky.node(1)).leads;
 
 // %% [markdown]
 // <details><summary>Answer</summary>

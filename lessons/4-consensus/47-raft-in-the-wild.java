@@ -101,9 +101,12 @@ boolean isSafe(Run<?> run) {
 var oneFile = cluster(2, FileServer::new).client("Ann", c -> { c.pause(ms(25)); c.tell(c.node(0), new FileServer.Write("a1")); })
         .latency(constant(ms(2))).run(ms(250));
 
-assert isSafe(oneFile) && !isSafe(oneFile.crashing("n0", ms(35), null)) && isSafe(oneFile.crashing("n0", ms(45), null));
 oneFile.touch().between(ms(0), ms(130)).hide("Beat").fields("role", "files").title("Can Ann lose her file without a split brain?")
         .check("if the file is acknowledged, every active server has it", r -> isSafe(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert isSafe(oneFile) && !isSafe(oneFile.crashing("n0", ms(35), null)) && isSafe(oneFile.crashing("n0", ms(45), null));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

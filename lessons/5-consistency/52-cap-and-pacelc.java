@@ -64,7 +64,7 @@ var healthy = cluster(3, () -> new PrimaryBackup(3)).names("primary", "replica1"
     c.tell(c.node(1), new Ask(3, List.of(Step.write("x", 2))));
 }).run(ms(200));
 boolean keepsC(Run<?> r) { return !r.logBook().toString().contains("reads null"); }
-boolean keepsA(Run<?> r) { return r.sent("Answer") >= r.sent("Ask"); }
+boolean keepsA(Run<?> r) { return r.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.node().name().equals("Ann")).count() >= 3; }
 
 assert keepsC(healthy) && keepsA(healthy) && !keepsC(healthy.losing(13)) && !keepsA(healthy.losing(32));
 healthy.touch().title("Which lost message between two servers breaks C, and which breaks A?").hide("Wake", "Tick").between(ms(0), ms(75))

@@ -56,10 +56,13 @@ var inTurn = cluster(1, () -> new Database(ms(0))).with(1, PlainCache::new).with
         .names("database", "cache", "reader", "writer").latency(constant(ms(2))).run(ms(200));
 boolean isStale(Run<Node<?>> r) { return ((PlainCache) r.node(1)).value(1) instanceof Long v && v != ((Database) r.node(0)).value(1); }
 
-assert !isStale(inTurn) && inTurn.trace().ofKind(Kind.SEND).stream().filter(e -> isStale(inTurn.losing(e.seq())))
-        .map(e -> e.type()).toList().equals(List.of("Updated", "Delete"));
 inTurn.touch().title("Here the reader finishes before the writer starts. Which single lost message leaves a stale value?")
         .fields("values").check("no stale value remains", r -> !isStale(r))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert !isStale(inTurn) && inTurn.trace().ofKind(Kind.SEND).stream().filter(e -> isStale(inTurn.losing(e.seq())))
+        .map(e -> e.type()).toList().equals(List.of("Updated", "Delete"));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

@@ -85,9 +85,12 @@ bad.spaceTime().between(micros(801_800), micros(809_200)).title("n1 acknowledges
 var crashed = cluster(1, Hasty::new).with(3, Server::new).with(1, () -> new Customer(ms(250))).names("controller", "n1", "n2", "n3", "Ann")
         .latency(constant(ms(20))).crash(1, ms(340)).run(ms(740));
 
-assert lost(crashed).isEmpty() && lost(crashed.losing(83)).equals(List.of("Ann-1"));
 crashed.touch().title("Which one lost message makes the acknowledged write disappear?").hide("Beat", "Tick", "Next")
         .between(ms(240), ms(740)).check("no acknowledged write is lost", run -> lost(run).isEmpty())
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
+assert lost(crashed).isEmpty() && lost(crashed.losing(83)).equals(List.of("Ann-1"));
 
 // %% [markdown]
 // <details><summary>Answer</summary>

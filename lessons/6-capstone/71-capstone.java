@@ -56,11 +56,14 @@ Chart.of("A thousand runs with one client never expose the bug; with two clients
 var correct = cluster(1, LockService::new).with(3, Worker::new).crash(0, ms(55), ms(75)).run(seconds(6));
 Stay.in(correct.trace()).forEach(System.out::println);
 
+correct.touch().title("The server's crash does no harm. Can another fault let two clients hold the lock?").between(ms(38), ms(110))
+        .check("mutual exclusion", run -> !twoInside(run))
+
+// %% jupyter={"source_hidden": true}
+// Spoiler: this cell checks the answer.
 var frozen = correct.pausing("n1", ms(60), ms(400));
 assert !twoInside(correct) && twoInside(frozen);
 assert correct.events().stream().filter(e -> e.kind() == Kind.SEND).noneMatch(e -> twoInside(correct.losing(e.seq())));
-correct.touch().title("The server's crash does no harm. Can another fault let two clients hold the lock?").between(ms(38), ms(110))
-        .check("mutual exclusion", run -> !twoInside(run))
 
 // %% [markdown]
 // The server, n0, crashed while n1 held the lock. No other client got the lock until n1 had released it, and the tokens kept growing.
@@ -68,7 +71,7 @@ correct.touch().title("The server's crash does no harm. Can another fault let tw
 // <details><summary>Answer</summary>
 //
 // No single lost message can, but a pause can. If n1 freezes from 60 to 400 ms, its lease expires before it has finished its work, and the
-// server grants the lock to another client. Tokens don't prevent this, but they let a storage service reject n1's late writes.
+// server grants the lock to another client.
 //
 // </details>
 //

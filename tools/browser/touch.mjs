@@ -182,7 +182,7 @@ if (places.includes('page')) {
   await check('page: a knob turns', async () => {
     const card = page.locator('distsys-live[name^=knob]').first(), before = await card.locator('.ds-result').innerHTML();
     await press(card, 'Move the slider');
-    await card.getByRole('slider').first().press('ArrowRight');
+    await card.getByRole('slider', { name: 'the shop crashes at (ms)' }).press('ArrowRight');
     await card.and(page.locator('[data-shown]')).waitFor();
     demand(await card.locator('.ds-result').innerHTML() !== before, 'nothing changed');
     demand(errors.length === 0, errors.join('; '));

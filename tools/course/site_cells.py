@@ -55,7 +55,13 @@ def question(cell: Cell, name: str) -> str | None:
 def code(cell: Cell) -> str:
     tags = cell["metadata"].get("tags", [])
     html = listing(text(cell), "java") + "".join(map(output, cell["outputs"])) + LIVE * ("live" in tags)
-    return f'<details class="setup"><summary>Imports</summary>{html}</details>' if "setup" in tags else html
+    summary = "Imports" if "setup" in tags else text(cell).partition("\n")[0].removeprefix("// ") if is_collapsed(cell) else ""
+    return f'<details class="setup"><summary>{escape(summary)}</summary>{html}</details>' if summary else html
+
+
+def is_collapsed(cell: Cell) -> bool:
+    """JupyterLab shows only its first line: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-metadata"""
+    return bool(cell["metadata"].get("jupyter", {}).get("source_hidden"))
 
 
 def is_section(piece: Cell) -> bool:
@@ -87,7 +93,7 @@ def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterat
             yield f'<div class="prose">{prose.html(text(piece))}</div>'
             continue
         guessed = f'<p class="guessed" data-answers="{" ".join(answers)}" hidden></p>' if answers else ""
-        runs = notebook and not form and not {"setup", "live"} & set(piece["metadata"].get("tags", []))
+        runs = notebook and not form and not is_collapsed(piece) and not {"setup", "live"} & set(piece["metadata"].get("tags", []))
         run = f'<a class="run-cell" href="{escape(notebook)}&amp;run={all_cells[number]["id"]}">Change and run</a>' if runs else ""
         # Search reads only the prose.
         yield f'<div class="cell" id="{name}" data-pagefind-ignore>{guessed}{run}{form or code(piece)}</div>'

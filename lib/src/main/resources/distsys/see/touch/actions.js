@@ -61,7 +61,7 @@ function Actions(apply, picture) {
     action("Pause it", "pause", (node, nanos, when) => `${node} pauses at ${when} for ${span(nanos)}`),
     action("Cut it off", "isolate", (node, nanos, when) => `${node} is cut off at ${when} for ${span(nanos)}`));
   const times = make("div", {"class": "ds-row ds-note"}, atLabel, make("label", {}, "Delay or duration ", lasts, units[1]),
-    make("label", {}, restarts, " Restart after a crash"));
+    make("label", {}, restarts, " A crashed node restarts after that long"));
 
   function choose(choice) {
     chosen = choice;

@@ -1,6 +1,6 @@
 // What came of a change, in words: the claims, the counts that are the picture's legend, the final states, the line of Java.
 
-const FATES = {n: ["━", "only now"], g: ["┅", "only before"], m: ["─", "at another time"], s: ["─", "as before"]};
+const FATES = {n: ["━", "new"], g: ["┅", "gone"], m: ["─", "moved"], s: ["─", "unchanged"]};
 const MOST_LISTED = 100;
 
 /** False if the run failed or a claim does; null if nothing was claimed, or a claim could not be judged. */

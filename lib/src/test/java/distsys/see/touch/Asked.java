@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 record Asked(String name) {
 
     static Asked of(Shown output) {
-        return new Asked(Pattern.compile("<distsys-live name=\"([^\"]+)\"").matcher(output.html()).results().findFirst().orElseThrow().group(1));
+        var names = Pattern.compile("<distsys-live name=\"([^\"]+)\"").matcher(output.html()).results();
+        return new Asked(names.findFirst().orElseThrow().group(1));
     }
 
     JsonNode ask(String fields) {

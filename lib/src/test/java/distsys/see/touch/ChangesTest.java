@@ -63,7 +63,8 @@ class ChangesTest {
             assertEquals(List.of(), arrivals(run.losing(send.seq()), send));
             assertEquals(List.of(at + 7_000_000), arrivals(run.delaying(send.seq(), ms(7)), send));
             assertEquals(List.of(at, at + 7_000_000), arrivals(run.duplicating(send.seq(), ms(7)), send));
-            assertEquals(run.losing(send.seq()).digest(), run.with(new Fault.LoseOne(MessageName.allOf(run.trace()).get(send.seq()))).digest());
+            MessageName name = MessageName.allOf(run.trace()).get(send.seq());
+            assertEquals(run.losing(send.seq()).digest(), run.with(new Fault.LoseOne(name)).digest());
             assertEquals(run.digest(), run.delaying(send.seq(), ms(0)).digest());
         });
     }
@@ -77,7 +78,8 @@ class ChangesTest {
                 assertEquals(List.of(send.time() + 3_000_000), trace.ofKind(Kind.RESTART).stream().map(Event::time).toList());
                 assertEquals(sent ? Kind.SEND : Kind.CRASH, trace.event(send.seq()).kind());
                 long crash = trace.ofKind(Kind.CRASH).getFirst().seq();
-                assertFalse(trace.ofKind(Kind.SEND).stream().anyMatch(e -> e.node().equals(send.node()) && e.seq() > send.seq() && e.seq() < crash));
+                assertFalse(trace.ofKind(Kind.SEND).stream().anyMatch(e -> e.node().equals(send.node())
+                        && e.seq() > send.seq() && e.seq() < crash));
             }
         });
     }
@@ -112,7 +114,8 @@ class ChangesTest {
     @Test @DisplayName("the difference has each new event once, in order of time, and every ghost's arrow has a beginning")
     void difference() {
         onSeeds((run, send) -> {
-            for (Run<Teller> changed : List.of(run.losing(send.seq()), run.delaying(send.seq(), ms(4)), run.crashingBefore(send.seq(), ms(9)))) {
+            for (Run<Teller> changed : List.of(run.losing(send.seq()), run.delaying(send.seq(), ms(4)),
+                    run.crashingBefore(send.seq(), ms(9)))) {
                 Difference difference = Difference.of(run.trace(), changed.trace(), Set.of());
                 List<Event> all = difference.both().events();
                 assertEquals(changed.events(), all.stream().filter(e -> e.seq() < Difference.GONE).toList());
@@ -121,7 +124,8 @@ class ChangesTest {
                     Event e = all.get(i);
                     assertTrue(e.time() >= send.time() || difference.fates().charAt(i) == 's', "nothing differs before the change");
                     assertTrue(i == 0 || all.get(i - 1).time() <= e.time());
-                    assertTrue(e.cause() == Event.NONE || all.subList(0, i).stream().anyMatch(c -> c.seq() == e.cause() && c.kind() == Kind.SEND));
+                    assertTrue(e.cause() == Event.NONE
+                            || all.subList(0, i).stream().anyMatch(c -> c.seq() == e.cause() && c.kind() == Kind.SEND));
                 }
             }
         });

@@ -170,7 +170,8 @@ class TouchTest {
     void refused() {
         var endless = cluster(2, Nagger::new).crash(1, ms(0)).run(seconds(1_000));
         assertTrue(assertThrows(IllegalArgumentException.class, endless::touch).getMessage().contains("at most 20,000 events"));
-        assertThrows(IllegalStateException.class, () -> cluster(3, Fearful::new).names("shop", "bankA", "bankB").replay(sale().trace()).touch());
+        var replayed = cluster(3, Fearful::new).names("shop", "bankA", "bankB").replay(sale().trace());
+        assertThrows(IllegalStateException.class, replayed::touch);
     }
 
     @Test @DisplayName("the simulator follows the explorer's run, with its crash inside a handler; one loss saves it")
