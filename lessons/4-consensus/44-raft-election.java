@@ -40,7 +40,7 @@ boolean isLed(Run<Raft> run) { return run.nodes().stream().anyMatch(s -> s.role(
 var tie = cluster(3, () -> new Raft(alike)).latency(constant(ms(2))).run(ms(400));
 
 tie.touch().fields("role", "currentTerm").title("Three servers in lockstep. Which fault gives them a leader?")
-        .check("a leader is elected", r -> isLed(r))
+        .between(ms(149), ms(156)).check("a leader is elected", r -> isLed(r))
 
 // %% jupyter={"source_hidden": true}
 // Spoiler: this cell checks the answer.

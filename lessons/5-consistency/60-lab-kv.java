@@ -93,7 +93,7 @@ twice.spaceTime().rows("n0", "Ann").story().show("ClientReply").marks("commitInd
 var calm = bar.loss(0).seed(78).run(seconds(1));
 
 assert !hasTwo(calm) && hasTwo(calm.delaying(99, ms(100))) && hasTwo(calm.duplicating(85, ms(5)));
-calm.touch().title("Can Ann get two coffees even if no message is lost?").between(ms(399), ms(442))
+calm.touch().title("Can Ann get two coffees even if no message is lost?").between(ms(399), ms(442)).hide("LogLine")
         .check("Ann sees at most one coffee", run -> !hasTwo(run))
 
 // %% [markdown]

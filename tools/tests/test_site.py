@@ -79,6 +79,13 @@ class Pages(unittest.TestCase):
         for shown in ("&lt;script&gt;1", ">&lt;b&gt;failed", "List&lt;Integer&gt;"):
             self.assertIn(shown, html)
 
+    def test_a_collapsed_cell_is_folded_under_its_first_line(self):
+        cell = {"cell_type": "code", "id": "c1", "metadata": {"jupyter": {"source_hidden": True}}, "outputs": [],
+                "source": "// Spoiler <1>\nassert true;"}
+        html = "".join(cells([cell], Prose(), "notebook?path=x"))
+        self.assertIn("<summary>Spoiler &lt;1&gt;</summary>", html)
+        self.assertNotIn("Change and run", html)
+
     def test_what_follows_a_question_is_folded_to_the_end_of_its_section(self):
         asked = [{"output_type": "execute_result",
                   "data": {"text/plain": "Who?\n  Ann  ·  Bob\nPut your guess between the quotes and run this cell again."}}]

@@ -48,6 +48,7 @@ public final class Master extends Node<Object> {
     }
 
     @Override protected void receive(NodeId from, Object message) {
+        if (user == null && (message instanceof Done || message instanceof Failed)) return;     // §3.3: a restarted master has no job
         switch (message) {
             case Submit(int maps, int parts) -> {
                 user = from;
