@@ -31,6 +31,11 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
       }, [source, PATIENCE, stops]);
       return heard.map((message) => asOutput(...message));
     },
+    /** Says hello to each run to touch, knob and prediction among these outputs. Returns the answers that bring no script. */
+    greet: (outputs) => page.evaluate(async (names) => {
+      const answers = await Promise.all(names.map((name) => window.session.answer(JSON.stringify({ name, hello: true }))));
+      return answers.filter((answer) => !JSON.parse(answer).script);
+    }, [...JSON.stringify(outputs).matchAll(/<distsys-live name=\\"(poll-\w+|\S+(?=\\" action=\\"\w))/g)].map((match) => match[1])),
     /** The names of the files that it has read from the packs. */
     used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
     close: () => page.close(),

@@ -1,5 +1,5 @@
 // Runs lessons in the site's kernel and compares each cell with the committed notebook: one line "ok NAME" or "not ok NAME: why" a lesson.
-// The arguments are numbers of lessons; without any, all are run. With --rewrite, web/together.txt is written anew, which needs them all.
+// The arguments are numbers of lessons; without any, all are run. With --rewrite, web/together.txt is written anew: from all, or from 00.
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { check, demand, exitCode, launch } from './checks.mjs';
@@ -21,6 +21,7 @@ async function run(lesson, environment) {
   for (const cell of codeCells(join(root, 'notebooks', lesson))) {
     const start = Date.now(), outputs = await kernel.run(cell.source), text = shown(outputs);
     times.push(Date.now() - start);
+    faults.push(...await kernel.greet(outputs));
     await note(times.length);
     // What a live cell shows is not committed. In a tab it must say that it needs an installation, or go on without the real system.
     const fault = !cell.isLive ? difference(cell.outputs, outputs) : text.includes('[error]') && !text.includes('installed course') && text;

@@ -1,5 +1,5 @@
 // Writes web/together.txt from the files that lessons have read.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 
 const HEAD = `# Which files are packed together, so that a lesson downloads little that it does not use. Names without a dot are classes.
 # Written by tools/browser/lessons.mjs (see docs/tab.md). If it is out of date, more is downloaded, but nothing breaks.`;
@@ -8,6 +8,7 @@ const FIRST_PICTURE = 3;
 const WIDTH = 140;
 /** A file that this many lessons read is downloaded for all that read any such file. */
 const MANY = 8;
+const COMMON = 'many lessons', OTHERS = 'other parts of the JDK and of libraries that lessons use';
 
 function lines(names) {
   const all = [];
@@ -20,7 +21,17 @@ function lines(names) {
   return all;
 }
 
-/** `reads` has one list for each lesson, the first lesson first: [name, the number of code cells that had begun when it was read]. */
+/** The names in a group of the file. */
+function namesIn(file, title) {
+  const group = readFileSync(file, 'utf8').split(`[${title}]\n`)[1].split('\n\n')[0];
+  return group.trim().split('\n').map(line => line.split(' '))
+    .flatMap(([folder, ...words]) => words.map(word => folder.slice(1) + (word.includes('.') ? word : `${word}.class`)));
+}
+
+/**
+ * `reads` has one list for each lesson, the first lesson first: [name, the number of code cells that had begun when it was read]. If it
+ * has only the first, the groups for the others keep what they have.
+ */
 export function writeTogether(file, reads) {
   const counts = new Map(), groups = new Map();
   for (const [name] of reads.flat()) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -29,7 +40,12 @@ export function writeTogether(file, reads) {
   take('starting the kernel', ofFirst(cell => cell === 0));
   take('up to the first picture', ofFirst(cell => cell <= FIRST_PICTURE));
   take('the rest of the first lesson', ofFirst(() => true));
-  take('many lessons', [...counts].filter(([, count]) => count >= MANY).map(([name]) => name));
-  take('other parts of the JDK and of libraries that lessons use', [...counts.keys()].filter(name => !name.startsWith('distsys/')));
+  if (reads.length === 1) {
+    for (const name of namesIn(file, OTHERS)) counts.set(name, 1);
+    for (const name of namesIn(file, COMMON)) counts.set(name, MANY);
+    for (const [name] of reads[0]) counts.delete(name);
+  }
+  take(COMMON, [...counts].filter(([, count]) => count >= MANY).map(([name]) => name));
+  take(OTHERS, [...counts.keys()].filter(name => !name.startsWith('distsys/')));
   writeFileSync(file, `${[HEAD, ...[...groups].flatMap(([title, names]) => [`\n[${title}]`, ...lines(names)])].join('\n')}\n`);
 }
