@@ -4,7 +4,8 @@
 const STRINGS_AND_COMMENTS = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|\/\/.*|\/\*[^]*?\*\//g;
 const TYPE = /^(?:\w+ )*(?:class|record|interface|enum) (\w+)/gm;
 /** A type, and then the name of a method or a variable. Further variables follow commas. */
-const MEMBER = /^(?:(?:static|final|public) )*(?:<.*?> )?(?!assert |import |new |for |if )[\w.]+(?:<.*?>)?(?:\[])* (\w+)(?:\(| =|;|,)|, (\w+) = /gm;
+const MEMBER =
+  /^(?:(?:static|final|public) )*(?:<.*?> )?(?!assert |import |new |for |if )[\w.]+(?:<.*?>)?(?:\[])* (\w+)(?:\(| =|;|,)|, (\w+) = /gm;
 const ALWAYS = /^(?:import |%)/m;
 
 /** Of `cells`, in their order, the last one and those that it needs. */
