@@ -10,8 +10,7 @@
  * does it as the paper says: OM(m)</td></tr>
  * <tr><td>{@link distsys.algo.byzantine.Council}</td><td>carries the letters, round by round, and asks a {@link
  * distsys.algo.byzantine.Council.Traitor} what a traitor writes</td></tr>
- * <tr><td>{@link distsys.algo.byzantine.Signer}, {@link distsys.algo.byzantine.SignedMessages}, {@link
- * distsys.algo.byzantine.SignedCouncil}</td>
+ * <tr><td>{@link distsys.algo.byzantine.Signer}, {@link distsys.algo.byzantine.SignedCouncil}</td>
  * <td>the same with signatures: SM(m)</td></tr>
  * </table>
  *

@@ -5,7 +5,7 @@
  * of ten servers do not give that of all. What can be added up are counts. So each server keeps a small histogram, and they are put
  * together.
  *
- * <p>Cast: {@link distsys.algo.latency.Timings}; {@link distsys.algo.latency.Buckets}, one whose classes grow by the same share.
+ * <p>Cast: {@link distsys.algo.latency.Timings}, which the lesson's exercise implements.
  *
  * <p>Source: J. Hodges, "Notes on distributed systems for young bloods", 2013. Notebook: {@code 11-young-bloods}.
  */
