@@ -14,9 +14,17 @@
     <!-- The kernel's extension API. Central holds only this version; the kernel itself comes from PyPI (tools/requirements/). -->
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><version>1.0-a6</version><scope>provided</scope></dependency>
     <!-- charts -->
-    <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>3.8.8</version></dependency>
+    <dependency>
+      <groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>3.8.8</version>
+      <!-- PDFBox, 4 MB, serves only XChart's export to PDF -->
+      <exclusions><exclusion><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- tables -->
-    <dependency><groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><version>0.44.4</version></dependency>
+    <dependency>
+      <groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><version>0.44.4</version>
+      <!-- 14 MB, of which Table.read() needs only the charset detector: see the execution charset-detector below -->
+      <exclusions><exclusion><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- lists of students in whatever form an office exports them; the version that Tablesaw reads with -->
     <dependency><groupId>com.univocity</groupId><artifactId>univocity-parsers</artifactId><version>2.9.1</version></dependency>
     <!-- without a provider Tablesaw's first use prints three SLF4J lines into a cell -->
@@ -94,6 +102,25 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- In the version that Tablesaw asks for. These classes use nothing else of ICU; TrimmedJarsTest reads a file with them. -->
+            <id>charset-detector</id><phase>generate-resources</phase><goals><goal>unpack</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <markersDirectory>${project.build.outputDirectory}/META-INF/unpacked</markersDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>74.2</version>
+                  <includes>com/ibm/icu/text/Charset*.class,LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^LICENSE$</pattern><replacement>META-INF/LICENSE-icu4j</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <phase>package</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory><includeScope>runtime</includeScope></configuration>

@@ -1,6 +1,7 @@
 """The library's jar, whose manifest also makes it the kernel's launcher, and beside it that of wild/."""
 
 import json
+import shutil
 from pathlib import Path
 
 from . import maven
@@ -41,6 +42,8 @@ def build() -> None:
     if is_current():
         return
     before = json.dumps(source_digests())
+    if not SOURCES.exists() or "lib/pom.xml" in changed_since(SOURCES):
+        shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)
 
