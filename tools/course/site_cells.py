@@ -14,7 +14,7 @@ STRING = r'"(?:[^"\\]|\\.)*"'
 ARGUMENT = rf"\(\s*(\w+|{STRING})"
 PREDICT, REVEAL = re.compile(rf"\bpredict{ARGUMENT}"), re.compile(rf"\breveal{ARGUMENT}")
 ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")  # once its strings are taken out
-# What distsys.Predictions returns when there is no guess yet.
+# What distsys.desk.Predictions returns when there is no guess yet.
 ASKED = re.compile(r"(?P<question>.+)\n  (?P<options>.+)\nPut your guess between the quotes and run this cell again\.")
 COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 LIVE = '<p class="note">This cell uses real time or real processes, so its output differs from run to run and is not shown here.</p>'

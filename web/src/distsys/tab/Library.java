@@ -37,7 +37,7 @@ final class Library {
     }
 
     /** The library asks {@code ./course}, which is written in Python. */
-    @Replaces("distsys/CourseProgress.asked")
+    @Replaces("distsys/desk/CourseProgress.asked")
     static String asked(String verb, Path desk) throws IOException {
         if (!verb.equals("progress")) throw new NeedsInstallation(verb + "()");
         Path file = desk.resolve("progress.json");

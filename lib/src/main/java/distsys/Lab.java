@@ -1,5 +1,9 @@
 package distsys;
 
+import distsys.desk.CourseProgress;
+import distsys.desk.CourseReview;
+import distsys.desk.OwnRuns;
+import distsys.desk.Predictions;
 import distsys.judge.check.Checker;
 import distsys.judge.check.Linearizable;
 import distsys.judge.check.ObjectModels;

@@ -1,5 +1,6 @@
 package distsys;
 
+import distsys.model.Copyable;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.see.Shown;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  *
  * @param <N> the class of the run's nodes
  */
-public final class Touch<N extends Node<?>> implements Shown, Cloneable {
+public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implements Shown {
 
     /** A changed run may take twice as many events as the run had, and at least this many. Retries often go on forever. */
     private static final long LEAST_BUDGET = 500;
@@ -47,17 +47,6 @@ public final class Touch<N extends Node<?>> implements Shown, Cloneable {
         this.run = run;
         this.picture = picture;
         this.java = java;
-    }
-
-    @SuppressWarnings("unchecked")
-    private Touch<N> with(Consumer<Touch<N>> change) {
-        try {
-            var other = (Touch<N>) clone();
-            change.accept(other);
-            return other;
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
     }
 
     /** What the reader should look for. It stays when the run is changed, so a question suits better than a finding. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Fixtures.Chatter;
+import distsys.desk.Predictions;
 import distsys.judge.progress.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;

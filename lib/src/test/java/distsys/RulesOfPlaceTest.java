@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -13,6 +14,15 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import distsys.model.Node;
 import distsys.run.Imports;
+import distsys.run.explore.Asker;
+import distsys.run.explore.Envelope;
+import distsys.run.explore.Label;
+import distsys.run.explore.Monitor;
+import distsys.run.explore.Network;
+import distsys.run.explore.Refused;
+import distsys.run.explore.Scope;
+import distsys.run.explore.Step;
+import distsys.run.explore.Used;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -32,16 +42,21 @@ class RulesOfPlaceTest {
     private static final JavaClasses LIBRARY = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("distsys");
 
+    /** What the explorer's sub-packages may use of their parent. Learners import these from there, so they cannot move further down. */
+    private static final DescribedPredicate<JavaClass> VOCABULARY = JavaClass.Predicates.belongToAnyOf(
+            Asker.class, Envelope.class, Label.class, Monitor.class, Network.class, Refused.class, Scope.class, Step.class, Used.class);
+
     /** Each package sees only what stands left of it, judge and see not each other; algo sees model and trace. */
     private static final List<List<String>> MAY_NOT_SEE = List.of(
-            List.of("distsys.model..", "distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.run..", "distsys.judge..", "distsys.see..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.judge..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.see..", "distsys.judge..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.model..", "distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.judge..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.see..", "distsys.judge..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
             List.of("distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.algo..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.exercise..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.stores..", "distsys.room.."));
+            List.of("distsys.algo..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
+            List.of("distsys.exercise..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.stores..", "distsys.room.."));
 
     @TestFactory
     List<DynamicTest> aPackageSeesOnlyWhatStandsLeftOfIt() {
@@ -71,7 +86,16 @@ class RulesOfPlaceTest {
 
     @Test @DisplayName("no two packages see each other")
     void noCycles() {
-        SlicesRuleDefinition.slices().matching("distsys.(**)").should().beFreeOfCycles().check(LIBRARY);
+        SlicesRuleDefinition.slices().matching("distsys.(**)").should().beFreeOfCycles()
+                .ignoreDependency(JavaClass.Predicates.resideInAPackage("distsys.run.explore.*"), VOCABULARY).check(LIBRARY);
+    }
+
+    /** Otherwise the exception in {@link #noCycles} could hide a cycle. */
+    @Test @DisplayName("the explorer's vocabulary uses nothing else of the explorer")
+    void vocabulary() {
+        noClasses().that(VOCABULARY).should().dependOnClassesThat(
+                JavaClass.Predicates.resideInAPackage("distsys.run.explore..")
+                        .and(DescribedPredicate.not(VOCABULARY.onResultOf(JavaClass::getBaseComponentType)))).check(LIBRARY);
     }
 
     @Test @DisplayName("what engines and algorithms compute with is the same on every processor: StrictMath, our own draws, no clock")

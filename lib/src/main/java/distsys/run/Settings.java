@@ -1,5 +1,6 @@
 package distsys.run;
 
+import distsys.model.Copyable;
 import distsys.model.Machine;
 import distsys.trace.Plural;
 import distsys.trace.Times;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Everything but the program that a simulated run depends on. */
-public final class Settings implements Cloneable {
+public final class Settings extends Copyable<Settings> {
 
     /** Ends every run that would not end by itself. */
     public static final long EVENTS = 1_000_000;
@@ -41,15 +42,7 @@ public final class Settings implements Cloneable {
 
     private Settings() {}
 
-    private Settings copy() {
-        try {
-            return (Settings) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
-    private Settings checked() {
+    @Override protected void validate() {
         probability("loss", loss);
         probability("duplication", duplication);
         if (!(bandwidth >= 0)) throw new IllegalArgumentException("bandwidth is in bytes a second, at least 0; not " + bandwidth);
@@ -59,7 +52,6 @@ public final class Settings implements Cloneable {
             throw new IllegalArgumentException("a run cannot end before it begins: " + Times.text(until));
         }
         if (events < 1) throw new IllegalArgumentException("a run needs a budget of at least one event");
-        return this;
     }
 
     /** Of every draw. */
@@ -68,9 +60,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withSeed(long seed) {
-        Settings copy = copy();
-        copy.seed = seed;
-        return copy.checked();
+        return with(copy -> copy.seed = seed);
     }
 
     /** One-way delay of a message. */
@@ -79,9 +69,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withLatency(Distribution latency) {
-        Settings copy = copy();
-        copy.latency = latency;
-        return copy.checked();
+        return with(copy -> copy.latency = latency);
     }
 
     /** Probability that a message is lost. */
@@ -90,9 +78,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withLoss(double loss) {
-        Settings copy = copy();
-        copy.loss = loss;
-        return copy.checked();
+        return with(copy -> copy.loss = loss);
     }
 
     /** Probability that a message arrives twice. */
@@ -101,9 +87,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withDuplication(double duplication) {
-        Settings copy = copy();
-        copy.duplication = duplication;
-        return copy.checked();
+        return with(copy -> copy.duplication = duplication);
     }
 
     /** Whether messages of one link arrive in the order they were sent. */
@@ -112,9 +96,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withFifo(boolean fifo) {
-        Settings copy = copy();
-        copy.fifo = fifo;
-        return copy.checked();
+        return with(copy -> copy.fifo = fifo);
     }
 
     /** Whether a message that was changed after it was sent arrives as it is now, for a check that judges this itself; else it ends the run. */
@@ -123,9 +105,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withChanging(boolean changing) {
-        Settings copy = copy();
-        copy.changing = changing;
-        return copy.checked();
+        return with(copy -> copy.changing = changing);
     }
 
     /** Bytes a second that a link carries, a message being as long as its canonical text; 0: no limit. */
@@ -134,9 +114,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withBandwidth(double bandwidth) {
-        Settings copy = copy();
-        copy.bandwidth = bandwidth;
-        return copy.checked();
+        return with(copy -> copy.bandwidth = bandwidth);
     }
 
     /** What the nodes run on, by index; those that are not there have a {@link Machine#PLAIN} one. */
@@ -150,9 +128,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withMachines(List<Machine> machines) {
-        Settings copy = copy();
-        copy.machines = List.copyOf(machines);
-        return copy.checked();
+        return with(copy -> copy.machines = List.copyOf(machines));
     }
 
     /** Links that many nodes share. */
@@ -161,9 +137,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withUplinks(List<Uplink> uplinks) {
-        Settings copy = copy();
-        copy.uplinks = List.copyOf(uplinks);
-        return copy.checked();
+        return with(copy -> copy.uplinks = List.copyOf(uplinks));
     }
 
     /** Which nodes are far from which. */
@@ -172,9 +146,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withDistances(List<Distance> distances) {
-        Settings copy = copy();
-        copy.distances = List.copyOf(distances);
-        return copy.checked();
+        return with(copy -> copy.distances = List.copyOf(distances));
     }
 
     /** No two clocks start further apart than this. */
@@ -183,9 +155,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withSkew(Duration skew) {
-        Settings copy = copy();
-        copy.skew = skew;
-        return copy.checked();
+        return with(copy -> copy.skew = skew);
     }
 
     /** Each clock runs faster or slower than true time by at most this share (Lamport's κ). */
@@ -194,9 +164,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withDrift(double drift) {
-        Settings copy = copy();
-        copy.drift = drift;
-        return copy.checked();
+        return with(copy -> copy.drift = drift);
     }
 
     /** What goes wrong, and when. */
@@ -205,9 +173,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withFaults(List<Fault> faults) {
-        Settings copy = copy();
-        copy.faults = List.copyOf(faults);
-        return copy.checked();
+        return with(copy -> copy.faults = List.copyOf(faults));
     }
 
     /** With these faults after those it has. */
@@ -223,9 +189,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withUntil(Duration until) {
-        Settings copy = copy();
-        copy.until = until;
-        return copy.checked();
+        return with(copy -> copy.until = until);
     }
 
     /** The run ends after this many events. */
@@ -234,9 +198,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withEvents(long events) {
-        Settings copy = copy();
-        copy.events = events;
-        return copy.checked();
+        return with(copy -> copy.events = events);
     }
 
     /** How many events the trace keeps, from the start; 0: digest only. */
@@ -250,10 +212,10 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withKeep(int keep, boolean states) {
-        Settings copy = copy();
-        copy.keep = keep;
-        copy.states = states;
-        return copy.checked();
+        return with(copy -> {
+            copy.keep = keep;
+            copy.states = states;
+        });
     }
 
     /** Whether the digest covers payloads. */
@@ -262,9 +224,7 @@ public final class Settings implements Cloneable {
     }
 
     public Settings withStrict(boolean strict) {
-        Settings copy = copy();
-        copy.strict = strict;
-        return copy.checked();
+        return with(copy -> copy.strict = strict);
     }
 
     /** Each kind of machine once, and how many of them there are. */

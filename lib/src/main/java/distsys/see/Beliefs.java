@@ -1,5 +1,6 @@
 package distsys.see;
 
+import distsys.model.Copyable;
 import distsys.model.NodeId;
 import distsys.see.Opinions.Change;
 import distsys.see.Opinions.Status;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Consumer;
 
 /**
  * Who believes what about whom: above, for each member through the whole run, how many of the others suspected it or considered it dead, so
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * a belief says what it rests on, and leads to the event in which it began. Works for any node class with a field that maps nodes to
  * something with a status, since it reads the trace alone. Each method gives a new picture.
  */
-public final class Beliefs implements Shown, Cloneable {
+public final class Beliefs extends Copyable<Beliefs> implements Shown {
 
     /** What the slider stops at: an event, or of a long run some that follow one another, with what they changed. */
     record Step(Event event, List<Change> changes) {}
@@ -80,16 +80,9 @@ public final class Beliefs implements Shown, Cloneable {
         return beliefs;
     }
 
-    private Beliefs with(Consumer<Beliefs> change) {
-        try {
-            var other = (Beliefs) clone();
-            other.steps = null;
-            other.html = null;
-            change.accept(other);
-            return other;
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
+    @Override protected void clearCaches() {
+        steps = null;
+        html = null;
     }
 
     // ------------------------------------------------------------------ what its author says

@@ -1,5 +1,6 @@
 package distsys.see;
 
+import distsys.model.Copyable;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * replicated log if it keeps one. All of it is guessed from the fields' names and values and can be said instead. Works for any node class,
  * since it reads the trace alone. Each method gives a new story.
  */
-public final class RunStory implements Shown, Cloneable {
+public final class RunStory extends Copyable<RunStory> implements Shown {
 
     /** More steps than that no one could tell apart, and they would make an output too large; so would half as many with ten nodes. */
     private static final int MOST = 100, LEAST = 25, CROWD = 5_000;
@@ -86,21 +86,14 @@ public final class RunStory implements Shown, Cloneable {
         return story;
     }
 
-    private RunStory with(Consumer<RunStory> change) {
-        try {
-            var other = (RunStory) clone();
-            other.scenes = null;
-            other.shown = null;
-            other.html = null;
-            other.bands = null;
-            other.names = null;
-            other.columns = null;
-            other.servers = null;
-            change.accept(other);
-            return other;
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
+    @Override protected void clearCaches() {
+        scenes = null;
+        shown = null;
+        html = null;
+        bands = null;
+        names = null;
+        columns = null;
+        servers = null;
     }
 
     // ------------------------------------------------------------------ what its author says

@@ -2,6 +2,7 @@ package distsys.see;
 
 import static java.util.stream.Collectors.joining;
 
+import distsys.model.Copyable;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * message. With an event selected its past, its future and what is neither are told apart by fill and dash as well as by colour. In a
  * running notebook it can be stepped through; elsewhere it is a picture with the list of events under it. Each method gives a new diagram.
  */
-public final class SpaceTime implements Shown, Cloneable {
+public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     /** Something the author points at. */
     record Note(long seq, String label, boolean violation) {}
@@ -56,16 +56,9 @@ public final class SpaceTime implements Shown, Cloneable {
         return new SpaceTime(inOrder ? trace : Abridged.toNodes(trace, trace.nodes()));
     }
 
-    private SpaceTime with(Consumer<SpaceTime> change) {
-        try {
-            var other = (SpaceTime) clone();
-            other.drawn = null;
-            other.diagram = null;
-            change.accept(other);
-            return other;
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
+    @Override protected void clearCaches() {
+        drawn = null;
+        diagram = null;
     }
 
     /** The finding: what the reader should see. */

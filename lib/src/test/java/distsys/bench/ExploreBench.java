@@ -32,7 +32,7 @@ public final class ExploreBench {
 
     private static final int COLD_RUNS = 5, WARM_PAIRS = 5;
     private static final long BUDGET = 1_000_000_000;
-    private static final List<String> WORKLOADS = List.of("2pc-3", "2pc-4", "2pc-5", "2pc-6", "2pc-7", "2pc-8", "2pc-9", "paxos-2", "paxos-3", "paxos-4",
+    private static final List<String> WORKLOADS = List.of("2pc-3", "2pc-4", "2pc-5", "2pc-6", "2pc-7", "2pc-8", "2pc-9", "symmetric-2pc-8", "paxos-2", "paxos-3", "paxos-4",
             "abd-2-2", "abd-2-3", "single-copy-2", "single-copy-3", "single-copy-4");
     /** These take so long that the first run of three tells as much as the median of five. */
     private static final List<String> LONG = List.of("2pc-9", "paxos-4");
@@ -45,6 +45,7 @@ public final class ExploreBench {
         int n = Integer.parseInt(words[words.length - 1]);
         return switch (words[0]) {
             case "2pc" -> explore(1, Coordinator::new).with(n, ResourceManager::new).duplicating().budget(BUDGET);
+            case "symmetric" -> workload(name.substring("symmetric-".length())).symmetric(ResourceManager.class);
             case "paxos" -> explore(3, () -> new Paxos(3)).with(n, () -> new RegisterClient(3)).monitor(Registers.recorded()).budget(BUDGET);
             case "abd" -> explore(2, () -> new Majority(2)).with(n, () -> new RegisterClient(2)).monitor(Registers.recorded()).budget(BUDGET);
             case "single" -> explore(1, SingleCopy::new).with(n, () -> new RegisterClient(1)).monitor(Registers.recorded()).budget(BUDGET);

@@ -1,5 +1,6 @@
 package distsys.algo.raft;
 
+import distsys.model.Copyable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +10,7 @@ import java.util.List;
  * What a server does beyond figure 2 of the paper, and how long it waits. {@link #PAPER} is the start: election, log and persistence,
  * nothing else. Each {@code with…} gives a copy with one thing changed: {@code new Raft(Options.PAPER.withPreVote(true))}.
  */
-public final class Options implements Cloneable {
+public final class Options extends Copyable<Options> {
 
     /** How a {@code Get} is answered. */
     public enum Reads {
@@ -36,14 +37,6 @@ public final class Options implements Cloneable {
 
     private Options() {}
 
-    private Options copy() {
-        try {
-            return (Options) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
     private static void refuse(boolean isWrong, String why) {
         if (isWrong) throw new IllegalArgumentException(why);
     }
@@ -55,9 +48,7 @@ public final class Options implements Cloneable {
 
     public Options withServers(int servers) {
         refuse(servers < 0, "a cluster cannot have " + servers + " servers; 0 means all nodes that were made together");
-        Options copy = copy();
-        copy.servers = servers;
-        return copy;
+        return with(copy -> copy.servers = servers);
     }
 
     /** What the servers' disks hold when they start for the first time: by index, the terms of the entries. */
@@ -82,9 +73,7 @@ public final class Options implements Cloneable {
                 refuse(last.get(i) < (i == 0 ? 1 : last.get(i - 1)), "terms begin at 1 and never fall along a log: not \"" + terms + "\"");
             }
         }
-        Options copy = copy();
-        copy.logs = List.copyOf(all);
-        return copy;
+        return with(copy -> copy.logs = List.copyOf(all));
     }
 
     /** A follower that has heard nothing for this long, at least, stands for election (§5.2). */
@@ -100,10 +89,10 @@ public final class Options implements Cloneable {
     public Options withElectionTimeout(Duration shortest, Duration longest) {
         refuse(shortest.isNegative() || shortest.isZero() || longest.compareTo(shortest) < 0,
                 "an election timeout lies between a shortest, which is more than 0, and a longest: not " + shortest + " and " + longest);
-        Options copy = copy();
-        copy.shortestElectionTimeout = shortest;
-        copy.longestElectionTimeout = longest;
-        return copy;
+        return with(copy -> {
+            copy.shortestElectionTimeout = shortest;
+            copy.longestElectionTimeout = longest;
+        });
     }
 
     /** How often a leader says that it is there (§5.2). */
@@ -113,9 +102,7 @@ public final class Options implements Cloneable {
 
     public Options withHeartbeat(Duration heartbeat) {
         refuse(heartbeat.isNegative() || heartbeat.isZero(), "a leader needs more than " + heartbeat + " between two heartbeats");
-        Options copy = copy();
-        copy.heartbeat = heartbeat;
-        return copy;
+        return with(copy -> copy.heartbeat = heartbeat);
     }
 
     /** Whether a follower asks first if it would be elected, so that one who was cut off disturbs nobody when it is back (thesis, 9.6). */
@@ -124,9 +111,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withPreVote(boolean preVote) {
-        Options copy = copy();
-        copy.preVote = preVote;
-        return copy;
+        return with(copy -> copy.preVote = preVote);
     }
 
     /**
@@ -138,9 +123,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withCheckQuorum(boolean checkQuorum) {
-        Options copy = copy();
-        copy.checkQuorum = checkQuorum;
-        return copy;
+        return with(copy -> copy.checkQuorum = checkQuorum);
     }
 
     /**
@@ -152,9 +135,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withConflictHints(boolean conflictHints) {
-        Options copy = copy();
-        copy.conflictHints = conflictHints;
-        return copy;
+        return with(copy -> copy.conflictHints = conflictHints);
     }
 
     /**
@@ -166,9 +147,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withNoOp(boolean noOp) {
-        Options copy = copy();
-        copy.noOp = noOp;
-        return copy;
+        return with(copy -> copy.noOp = noOp);
     }
 
     /** Whether a change by one server needs no joint configuration (thesis, 4.1); greater ones always go through one (§6). */
@@ -177,9 +156,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withSingleServerChanges(boolean singleServerChanges) {
-        Options copy = copy();
-        copy.singleServerChanges = singleServerChanges;
-        return copy;
+        return with(copy -> copy.singleServerChanges = singleServerChanges);
     }
 
     /** How a {@code Get} is answered. */
@@ -189,10 +166,10 @@ public final class Options implements Cloneable {
 
     /** Leases hold only where a server that hears from a leader elects nobody else, so they switch {@link #checkQuorum} on. */
     public Options withReads(Reads reads) {
-        Options copy = copy();
-        copy.reads = reads;
-        copy.checkQuorum |= reads == Reads.LEASE;
-        return copy;
+        return with(copy -> {
+            copy.reads = reads;
+            copy.checkQuorum |= reads == Reads.LEASE;
+        });
     }
 
     /** How long a leader collects commands before it saves and sends them together; 0: not at all (thesis, 10.2.2). */
@@ -202,9 +179,7 @@ public final class Options implements Cloneable {
 
     public Options withBatching(Duration batching) {
         refuse(batching.isNegative(), "a leader cannot collect commands for " + batching);
-        Options copy = copy();
-        copy.batching = batching;
-        return copy;
+        return with(copy -> copy.batching = batching);
     }
 
     /** After how many applied entries a server takes a snapshot and forgets them; 0: never (§7). */
@@ -214,8 +189,6 @@ public final class Options implements Cloneable {
 
     public Options withSnapshotEvery(int entries) {
         refuse(entries < 0, "a snapshot cannot be taken every " + entries + " entries; 0 means never");
-        Options copy = copy();
-        copy.snapshotEvery = entries;
-        return copy;
+        return with(copy -> copy.snapshotEvery = entries);
     }
 }

@@ -1,12 +1,13 @@
 package distsys.algo.swim;
 
+import distsys.model.Copyable;
 import java.time.Duration;
 
 /**
  * How often members ask, how long they wait, and what they do beyond the paper. Each {@code with…} gives a copy with one thing changed:
  * {@code new Swim(Options.PAPER.withHelpers(3))}.
  */
-public final class Options implements Cloneable {
+public final class Options extends Copyable<Options> {
 
     /**
      * SWIM with suspicion and everything of section 4, as its experiments ran it (§5): one helper, λ = 3, and as many periods for a
@@ -36,14 +37,6 @@ public final class Options implements Cloneable {
 
     private Options() {}
 
-    private Options copy() {
-        try {
-            return (Options) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
     private static int atLeast(int least, int value, String what) {
         if (value < least) throw new IllegalArgumentException(what + " must be at least " + least + ", not " + value);
         return value;
@@ -62,9 +55,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withMembers(int members) {
-        Options copy = copy();
-        copy.members = atLeast(0, members, "the number of members");
-        return copy;
+        return with(copy -> copy.members = atLeast(0, members, "the number of members"));
     }
 
     /** T′: every member pings another once in this time (§3.1). */
@@ -73,10 +64,10 @@ public final class Options implements Cloneable {
     }
 
     public Options withPeriod(Duration period) {
-        Options copy = copy();
-        copy.period = notNegative(period, "a period");
-        if (period.isZero()) throw new IllegalArgumentException("a period takes some time; withPeriod(ms(200)) is short");
-        return copy;
+        return with(copy -> {
+            copy.period = notNegative(period, "a period");
+            if (period.isZero()) throw new IllegalArgumentException("a period takes some time; withPeriod(ms(200)) is short");
+        });
     }
 
     /** After this time without an answer others are asked; less than a period, more than there and back (§3.1). */
@@ -85,9 +76,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withTimeout(Duration timeout) {
-        Options copy = copy();
-        copy.timeout = notNegative(timeout, "a time-out");
-        return copy;
+        return with(copy -> copy.timeout = notNegative(timeout, "a time-out"));
     }
 
     /** k: how many others are asked to ping whoever has not answered (§3.1). */
@@ -96,9 +85,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withHelpers(int helpers) {
-        Options copy = copy();
-        copy.helpers = atLeast(0, helpers, "the number of helpers");
-        return copy;
+        return with(copy -> copy.helpers = atLeast(0, helpers, "the number of helpers"));
     }
 
     /** Whether a member pings all others in turn, each round in another order (§4.3), or each time anybody (§3.1). */
@@ -107,9 +94,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withRoundRobin(boolean roundRobin) {
-        Options copy = copy();
-        copy.roundRobin = roundRobin;
-        return copy;
+        return with(copy -> copy.roundRobin = roundRobin);
     }
 
     /** Whether all periods begin in the same instant, as in the paper's formulas, or each member's at a time of its own. */
@@ -118,9 +103,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withTogether(boolean together) {
-        Options copy = copy();
-        copy.together = together;
-        return copy;
+        return with(copy -> copy.together = together);
     }
 
     /** How many numbers there are for pings before they are used again: few, where every state counts. */
@@ -129,9 +112,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withNumbers(int numbers) {
-        Options copy = copy();
-        copy.numbers = atLeast(1, numbers, "the number of numbers");
-        return copy;
+        return with(copy -> copy.numbers = atLeast(1, numbers, "the number of numbers"));
     }
 
     // ------------------------------------------------------------------ how news spreads
@@ -142,9 +123,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withLambda(int lambda) {
-        Options copy = copy();
-        copy.lambda = atLeast(1, lambda, "λ");
-        return copy;
+        return with(copy -> copy.lambda = atLeast(1, lambda, "λ"));
     }
 
     /** Whether logarithms are memberlist's, to the base 10, or the paper's. */
@@ -153,9 +132,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withDecimal(boolean decimal) {
-        Options copy = copy();
-        copy.decimal = decimal;
-        return copy;
+        return with(copy -> copy.decimal = decimal);
     }
 
     /** How much news a message carries at most (§5). */
@@ -164,9 +141,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withCapacity(int capacity) {
-        Options copy = copy();
-        copy.capacity = atLeast(1, capacity, "what a message can carry");
-        return copy;
+        return with(copy -> copy.capacity = atLeast(1, capacity, "what a message can carry"));
     }
 
     /** How often news goes to {@link #gossipNodes()} others without waiting for a ping; zero: never (memberlist, GossipInterval). */
@@ -179,10 +154,10 @@ public final class Options implements Cloneable {
     }
 
     public Options withGossip(Duration interval, int nodes) {
-        Options copy = copy();
-        copy.gossip = notNegative(interval, "the time between gossip");
-        copy.gossipNodes = atLeast(0, nodes, "the number of those who get gossip");
-        return copy;
+        return with(copy -> {
+            copy.gossip = notNegative(interval, "the time between gossip");
+            copy.gossipNodes = atLeast(0, nodes, "the number of those who get gossip");
+        });
     }
 
     /** For so long the dead still get gossip, to be able to object (memberlist, GossipToTheDeadTime). */
@@ -191,9 +166,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withGossipToTheDead(Duration time) {
-        Options copy = copy();
-        copy.gossipToTheDead = notNegative(time, "the time for which the dead get gossip");
-        return copy;
+        return with(copy -> copy.gossipToTheDead = notNegative(time, "the time for which the dead get gossip"));
     }
 
     /** How often a member exchanges all it knows with another, in clusters of up to 32; zero: never (memberlist, PushPullInterval). */
@@ -202,9 +175,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withExchange(Duration interval) {
-        Options copy = copy();
-        copy.exchange = notNegative(interval, "the time between exchanges");
-        return copy;
+        return with(copy -> copy.exchange = notNegative(interval, "the time between exchanges"));
     }
 
     /** How often a member may call one that it holds for dead; zero: nobody calls the dead (Serf, ReconnectInterval: 30 s). */
@@ -213,9 +184,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withReconnect(Duration interval) {
-        Options copy = copy();
-        copy.reconnect = notNegative(interval, "the time between calls to the dead");
-        return copy;
+        return with(copy -> copy.reconnect = notNegative(interval, "the time between calls to the dead"));
     }
 
     // ------------------------------------------------------------------ suspicion
@@ -226,9 +195,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withSuspicion(int periods) {
-        Options copy = copy();
-        copy.suspicion = atLeast(0, periods, "the time for a suspect");
-        return copy;
+        return with(copy -> copy.suspicion = atLeast(0, periods, "the time for a suspect"));
     }
 
     /** K: how many others must accuse a suspect, too, until its time is the shortest (Lifeguard, §IV-B); 0: its time is fixed. */
@@ -242,10 +209,10 @@ public final class Options implements Cloneable {
     }
 
     public Options withConfirmations(int enough, int longest) {
-        Options copy = copy();
-        copy.confirmations = atLeast(0, enough, "the number of confirmations");
-        copy.longest = atLeast(1, longest, "the longest time over the shortest");
-        return copy;
+        return with(copy -> {
+            copy.confirmations = atLeast(0, enough, "the number of confirmations");
+            copy.longest = atLeast(1, longest, "the longest time over the shortest");
+        });
     }
 
     /** How many times longer than normal the periods of a member become that doubts its own health; 1: it never does (Lifeguard, §IV-A). */
@@ -254,9 +221,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withHealth(int most) {
-        Options copy = copy();
-        copy.health = atLeast(1, most, "the longest period over the normal one");
-        return copy;
+        return with(copy -> copy.health = atLeast(1, most, "the longest period over the normal one"));
     }
 
     /** Whether a suspect is told of it by whoever speaks to it next, before all other news (Lifeguard, §IV-C). */
@@ -265,9 +230,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withBuddy(boolean buddy) {
-        Options copy = copy();
-        copy.buddy = buddy;
-        return copy;
+        return with(copy -> copy.buddy = buddy);
     }
 
     /** Whether nothing overrides a death, as in the paper (§4.2). memberlist lets a later incarnation do so. */
@@ -276,9 +239,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withFinalDeath(boolean finalDeath) {
-        Options copy = copy();
-        copy.finalDeath = finalDeath;
-        return copy;
+        return with(copy -> copy.finalDeath = finalDeath);
     }
 
     // ------------------------------------------------------------------ what follows for n members

@@ -1,5 +1,6 @@
 package distsys.judge.workload;
 
+import distsys.model.Copyable;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.maelstrom.Nemesis;
@@ -9,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** How a workload is run; Maelstrom's options, and their defaults. */
-public final class Options implements Cloneable {
+public final class Options extends Copyable<Options> {
 
     /** A rate without a pause: each client asks again as soon as it is answered. */
     public static final double AS_FAST_AS_ANSWERS_COME = Double.POSITIVE_INFINITY;
@@ -40,18 +41,12 @@ public final class Options implements Cloneable {
 
     /** Maelstrom's defaults. */
     public static Options of(String workload) {
-        return new Options(workload).checked();
+        var options = new Options(workload);
+        options.validate();
+        return options;
     }
 
-    private Options copy() {
-        try {
-            return (Options) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
-    private Options checked() {
+    @Override protected void validate() {
         Workloads.require(workload);
         if (!(rate >= 0)) throw new IllegalArgumentException("rate is in operations a second, at least 0; not " + rate);
         if (time.isNegative() || time.isZero()) throw new IllegalArgumentException("the time limit is more than 0 s");
@@ -71,7 +66,6 @@ public final class Options implements Cloneable {
         }
         distribution(latencyDist, latency);
         Consistency.models(models);
-        return this;
     }
 
     /** Its name. */
@@ -97,9 +91,7 @@ public final class Options implements Cloneable {
 
     /** @throws IllegalArgumentException if nodes cannot be called so */
     public Options withNames(List<String> names) {
-        Options copy = copy();
-        copy.names = Plan.checked(names);
-        return copy.checked();
+        return with(copy -> copy.names = Plan.checked(names));
     }
 
     /** Operations a second, all clients together; 0: none, {@link #AS_FAST_AS_ANSWERS_COME}: no client pauses. */
@@ -108,9 +100,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withRate(double rate) {
-        Options copy = copy();
-        copy.rate = rate;
-        return copy.checked();
+        return with(copy -> copy.rate = rate);
     }
 
     /** How long there is load. */
@@ -119,9 +109,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withTime(Duration time) {
-        Options copy = copy();
-        copy.time = time;
-        return copy.checked();
+        return with(copy -> copy.time = time);
     }
 
     /** How many clients; 0: one a node, or as many as the workload needs. */
@@ -130,9 +118,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withConcurrency(int concurrency) {
-        Options copy = copy();
-        copy.concurrency = concurrency;
-        return copy.checked();
+        return with(copy -> copy.concurrency = concurrency);
     }
 
     /** Of a message between nodes: its mean. */
@@ -146,10 +132,10 @@ public final class Options implements Cloneable {
     }
 
     public Options withLatency(Duration latency, String dist) {
-        Options copy = copy();
-        copy.latency = latency;
-        copy.latencyDist = dist;
-        return copy.checked();
+        return with(copy -> {
+            copy.latency = latency;
+            copy.latencyDist = dist;
+        });
     }
 
     /** What the broadcast workload tells the nodes. */
@@ -158,9 +144,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withTopology(String topology) {
-        Options copy = copy();
-        copy.topology = topology;
-        return copy.checked();
+        return with(copy -> copy.topology = topology);
     }
 
     /** What goes wrong; empty: nothing. */
@@ -179,11 +163,11 @@ public final class Options implements Cloneable {
     }
 
     public Options withNemesis(List<String> nemesis, Duration interval, Nemesis.Rhythm rhythm) {
-        Options copy = copy();
-        copy.nemesis = List.copyOf(nemesis);
-        copy.interval = interval;
-        copy.rhythm = rhythm;
-        return copy.checked();
+        return with(copy -> {
+            copy.nemesis = List.copyOf(nemesis);
+            copy.interval = interval;
+            copy.rhythm = rhythm;
+        });
     }
 
     /** When faults come and go. */
@@ -202,9 +186,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withAvailability(double availability) {
-        Options copy = copy();
-        copy.availability = availability;
-        return copy.checked();
+        return with(copy -> copy.availability = availability);
     }
 
     /** The consistency model that transactions must keep to. */
@@ -213,9 +195,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withModels(String models) {
-        Options copy = copy();
-        copy.models = models;
-        return copy.checked();
+        return with(copy -> copy.models = models);
     }
 
     /** Keys in use at a time; 0: the workload's own number. */
@@ -234,11 +214,11 @@ public final class Options implements Cloneable {
     }
 
     public Options withKeys(int keyCount, int maxTxnLength, int maxWritesPerKey) {
-        Options copy = copy();
-        copy.keyCount = keyCount;
-        copy.maxTxnLength = maxTxnLength;
-        copy.maxWritesPerKey = maxWritesPerKey;
-        return copy.checked();
+        return with(copy -> {
+            copy.keyCount = keyCount;
+            copy.maxTxnLength = maxTxnLength;
+            copy.maxWritesPerKey = maxWritesPerKey;
+        });
     }
 
     /** Of every draw that is ours. */
@@ -247,9 +227,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withSeed(long seed) {
-        Options copy = copy();
-        copy.seed = seed;
-        return copy.checked();
+        return with(copy -> copy.seed = seed);
     }
 
     /** The share of requests, or of the steps of transactions, that only look; negative: the workload's own mix. */
@@ -258,9 +236,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withReads(double reads) {
-        Options copy = copy();
-        copy.reads = reads;
-        return copy.checked();
+        return with(copy -> copy.reads = reads);
     }
 
     /** The load ends after so many, if not before; 0: only time ends it. */
@@ -269,9 +245,7 @@ public final class Options implements Cloneable {
     }
 
     public Options withRequests(int requests) {
-        Options copy = copy();
-        copy.requests = requests;
-        return copy.checked();
+        return with(copy -> copy.requests = requests);
     }
 
     /** The delay of a message. */

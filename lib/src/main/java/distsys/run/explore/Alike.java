@@ -2,6 +2,8 @@ package distsys.run.explore;
 
 import distsys.model.Keyed;
 import distsys.model.Node;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.moves.Symmetry;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;

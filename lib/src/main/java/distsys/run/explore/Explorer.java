@@ -6,6 +6,16 @@ import distsys.run.Heap;
 import distsys.run.explore.Explored.Coverage;
 import distsys.run.explore.Explored.Failure;
 import distsys.run.explore.Finding.Verdict;
+import distsys.run.explore.handlers.Guard;
+import distsys.run.explore.handlers.Unanswered;
+import distsys.run.explore.moves.Early;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.moves.Observer;
+import distsys.run.explore.search.Path;
+import distsys.run.explore.search.Paths;
+import distsys.run.explore.search.Search;
+import distsys.run.explore.search.Settling;
+import distsys.run.explore.search.Table;
 import distsys.trace.Canon;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
@@ -68,7 +78,7 @@ public final class Explorer<N extends Node<?>> {
         scope = program.scope();
         model = known != null ? known : new Model(scope, program.ids(), program.factories(), program.monitor(), program.ignored(), program.symmetric());
         if (program.symmetric() != null && program.monitor() != null) throw new Refused("what a monitor remembers may name nodes: explore with monitor(…) or with symmetric(…), not with both");
-        Settling.check(scope, program.claims());
+        checkSettling(scope, program.claims());
         for (Claim<N> c : program.claims()) {
             if (program.symmetric() != null && c.kind() == Claim.Kind.EVENTUALLY) {
                 throw new Refused("“" + c.name() + "” asks which message is kept waiting, and with symmetric(…) messages have no names of their own: explore it without, or claim alwaysPossibly(…)");
@@ -79,6 +89,26 @@ public final class Explorer<N extends Node<?>> {
         search = new Search(model, Eye::new);
     }
 
+    /** @throws Refused if the scope or a claim asks for what has no meaning with or without {@code settling()} */
+    private static void checkSettling(Scope scope, List<? extends Claim<?>> claims) {
+        if (!scope.settling()) {
+            if (scope.cuts() == Scope.ANY) return;
+            throw new Refused("cuts(" + scope.cuts() + ") cuts links until the network has settled, so it goes with settling();"
+                    + " without that messages are lost one by one: losses(n)");
+        }
+        String stranger = scope.network() == Network.FIFO ? "fifo()" : scope.network() == Network.DUPLICATING ? "duplicating()"
+                : scope.losses() > 0 ? "losses(n), and see cuts(n)" : scope.duplicates() > 0 ? "duplicates(n)" : "";
+        if (!stranger.isEmpty()) {
+            throw new Refused("with settling() every message arrives once, in the order of sending, unless links are cut: leave out "
+                    + stranger);
+        }
+        for (Claim<?> c : claims) {
+            if (c.kind() != Claim.Kind.EVENTUALLY) continue;
+            throw new Refused("“" + c.name() + "” asks what comes about in every fair run, and with settling() not every order of"
+                    + " messages is looked at: claim alwaysPossibly(…), or explore without settling()");
+        }
+    }
+
     /** The same, with every question put so that what goes wrong is told in a sentence. */
     private static <N extends Node<?>> Program<N> guarded(Program<N> p) {
         BiPredicate<Node<?>, Object> ignored = p.ignored();
@@ -86,8 +116,8 @@ public final class Explorer<N extends Node<?>> {
                 .withWithin(Asked.test("within(…)", p.within()))
                 .withIgnored(ignored == null ? null : (node, message) -> {
                     try {
-                        return Asked.ask("ignoring(…)", () -> ignored.test(node, message));
-                    } catch (Asked.Unanswered failed) {
+                        return Guard.ask("ignoring(…)", () -> ignored.test(node, message));
+                    } catch (Unanswered failed) {
                         throw new Refused(failed.getMessage() + ", for " + Canon.text(message));
                     }
                 });
@@ -154,7 +184,7 @@ public final class Explorer<N extends Node<?>> {
                     if (view.messagesSeen()) return true;
                 }
             }
-        } catch (Asked.Unanswered later) {
+        } catch (Unanswered later) {
             return false;                                           // it will be asked again, and told
         }
         return false;
@@ -287,7 +317,7 @@ public final class Explorer<N extends Node<?>> {
         private boolean answer(Predicate<State<N>> property, int source, boolean otherwise) {
             try {
                 return property.test(view);
-            } catch (Asked.Unanswered failed) {
+            } catch (Unanswered failed) {
                 stopsAt(THROWN + failed.getMessage(), source);
                 return otherwise;
             }
@@ -298,7 +328,7 @@ public final class Explorer<N extends Node<?>> {
             try {
                 String names = alike.named(name, view.vector(), property::test, holds -> holds ? "it holds" : "it does not hold");
                 if (names != null) note(named, names, position);
-            } catch (Asked.Unanswered failed) {
+            } catch (Unanswered failed) {
                 note(thrown, failed.getMessage(), position);
             }
         }
@@ -306,7 +336,7 @@ public final class Explorer<N extends Node<?>> {
         private boolean test(Predicate<State<N>> property, int position, boolean otherwise) {
             try {
                 return property.test(view);
-            } catch (Asked.Unanswered failed) {
+            } catch (Unanswered failed) {
                 note(thrown, failed.getMessage(), position);
                 return otherwise;
             }
@@ -333,7 +363,7 @@ public final class Explorer<N extends Node<?>> {
     // ------------------------------------------------------------------ the result
 
     private Explored<N> result() {
-        var counts = new Explored.Counts(model.localCount(), model.envelopeCount(), model.placeCount(), model.calls, model.memoryCount(), search.table.bytes());
+        var counts = new Explored.Counts(model.localCount(), model.parcelCount(), model.placeCount(), model.calls, model.memoryCount(), search.table.bytes());
         StateSpace<N> space = space();
         if (search.overflown()) stopped = String.format(Locale.ROOT, "the next level would go far beyond its budget of %,d states", scope.states());
         Failure failure = refused != null ? refused : failure();
@@ -367,7 +397,7 @@ public final class Explorer<N extends Node<?>> {
         String why = stopped;
         if (why.isEmpty() && !levels) why = "runs of more than " + scope.depth() + " steps were not looked at";
         if (why.isEmpty() && !all) why = "states outside within(…) were not gone on from";
-        if (why.startsWith("its budget")) why += model.profile().suspect();
+        if (why.startsWith("its budget")) why += Profile.of(model).suspect();
         int depths = search.levels().size() + (search.rest().isEmpty() ? 0 : 1);
         Coverage coverage = all ? Coverage.EXHAUSTIVE : sampler != null ? Coverage.SAMPLED : Coverage.BOUNDED;
         return new Explored<>(search.states(), search.generated(), depths, words(program) + early, coverage, why, List.copyOf(findings), failure, counts, space);
@@ -411,7 +441,7 @@ public final class Explorer<N extends Node<?>> {
             for (Claim<N> c : safety) c.holds().test(state);
             for (Claim<N> c : reach) c.holds().test(state);
             return false;
-        } catch (Asked.Unanswered failed) {
+        } catch (Unanswered failed) {
             return true;
         }
     }
@@ -423,7 +453,7 @@ public final class Explorer<N extends Node<?>> {
 
     /** A claim did not answer when it was asked of all states in the end. */
     private Failure failure(RuntimeException thrown, StateSpace<N> space) {
-        if (!(thrown instanceof Asked.Unanswered failed)) return new Failure("the explorer itself failed: " + thrown);
+        if (!(thrown instanceof Unanswered failed)) return new Failure("the explorer itself failed: " + thrown);
         int position = failed.state == null ? -1 : search.find(failed.state);
         if (position < 0) return new Failure(failed.getMessage());
         var there = new BitSet();

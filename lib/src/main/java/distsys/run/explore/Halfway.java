@@ -1,6 +1,11 @@
 package distsys.run.explore;
 
 import distsys.model.Node;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.search.Path;
+import distsys.run.explore.search.Paths;
+import distsys.run.explore.search.Search;
+import distsys.run.explore.search.Settling;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

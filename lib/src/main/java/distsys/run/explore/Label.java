@@ -18,7 +18,7 @@ import java.util.List;
 public record Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws, String wrong, int halt) implements Comparable<Label> {
 
     /** The handler runs to its end. */
-    static final int WHOLE = 0;
+    public static final int WHOLE = 0;
 
     /** The kinds of steps, in the order in which counterexamples prefer them. */
     public enum Kind {
@@ -38,28 +38,21 @@ public record Label(Kind kind, NodeId node, NodeId from, String payload, List<In
         }
     }
 
-    Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws) {
+    public Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws) {
         this(kind, node, from, payload, draws, "");
     }
 
-    Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws, String wrong) {
+    public Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws, String wrong) {
         this(kind, node, from, payload, draws, wrong, WHOLE);
     }
 
     /** The same step, but the node crashes in the middle of it. @param before see {@link distsys.run.Halt} */
-    Label halted(int effects, String before) {
+    public Label halted(int effects, String before) {
         return new Label(kind, node, from, payload, draws, before, effects);
     }
 
     boolean isHalted() {
         return halt != WHOLE;
-    }
-
-    /** Equal ones have equal bytes. */
-    byte[] bytes(Encoder encoder) {
-        encoder.clear().number(kind.ordinal()).number(node.index()).number(from == null ? -1 : from.index()).put(payload).put(wrong).number(halt);
-        for (int draw : draws) encoder.number(draw);
-        return encoder.bytes();
     }
 
     @Override public int compareTo(Label other) {

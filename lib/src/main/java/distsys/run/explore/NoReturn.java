@@ -1,6 +1,8 @@
 package distsys.run.explore;
 
 import distsys.model.Node;
+import distsys.run.explore.search.Path;
+import distsys.run.explore.search.Paths;
 import distsys.trace.Trace;
 import java.util.BitSet;
 import java.util.function.Predicate;

@@ -1,5 +1,12 @@
 package distsys.run.explore;
 
+import distsys.run.explore.handlers.Local;
+import distsys.run.explore.handlers.Parcel;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.moves.Place;
+import distsys.run.explore.values.Encoder;
+import distsys.run.explore.values.Member;
+import distsys.run.explore.values.Shape;
 import distsys.trace.Canon;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,26 +46,26 @@ public record Profile(List<FieldLine> fields, List<MessageLine> messages) {
     /** So many of one type on their way to one node are no accident. */
     private static final int PILE = 20;
 
-    static Profile of(List<Local> locals, Envelopes envelopes, List<Place> places) {
+    static Profile of(Model model) {
         var byClass = new LinkedHashMap<Class<?>, List<Local>>();
-        for (Local l : locals) byClass.computeIfAbsent(l.node.getClass(), c -> new ArrayList<>()).add(l);
+        for (Local l : model.locals()) byClass.computeIfAbsent(l.node.getClass(), c -> new ArrayList<>()).add(l);
         var fields = new ArrayList<FieldLine>();
         byClass.forEach((type, all) -> fields.addAll(lines(type, all)));
         fields.sort(Comparator.comparingInt(FieldLine::values).reversed().thenComparing(FieldLine::name));
         var types = new TreeMap<String, Integer>();
-        for (Envelope e : envelopes.all()) types.merge(Canon.name(e.message().getClass()), 1, Integer::sum);
+        for (Parcel e : model.parcels()) types.merge(Canon.name(e.message().getClass()), 1, Integer::sum);
         var messages = new ArrayList<MessageLine>();
-        Map<String, Integer> most = most(places, envelopes);
+        Map<String, Integer> most = most(model);
         types.forEach((type, n) -> messages.add(new MessageLine(type, n, most.getOrDefault(type, 0))));
         messages.sort(Comparator.comparingInt(MessageLine::different).reversed().thenComparing(MessageLine::type));
         return new Profile(List.copyOf(fields), List.copyOf(messages));
     }
 
-    private static Map<String, Integer> most(List<Place> places, Envelopes envelopes) {
+    private static Map<String, Integer> most(Model model) {
         var most = new HashMap<String, Integer>();
-        for (Place p : places) {
+        for (Place p : model.places()) {
             var here = new HashMap<String, Integer>();
-            for (int slot : p.inbox) here.merge(Canon.name(envelopes.get(p.local.index, slot).message().getClass()), 1, Integer::sum);
+            for (int slot : p.inbox) here.merge(Canon.name(model.parcel(p.local.index, slot).message().getClass()), 1, Integer::sum);
             here.forEach((type, n) -> most.merge(type, n, Math::max));
         }
         return most;

@@ -1,5 +1,6 @@
 package distsys.run.explore;
 
+import distsys.model.Copyable;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** What is explored, and what is claimed of it. */
-public final class Program<N extends Node<?>> implements Cloneable {
+public final class Program<N extends Node<?>> extends Copyable<Program<N>> {
 
     private Scope scope;
     private List<NodeId> ids;
@@ -23,21 +24,11 @@ public final class Program<N extends Node<?>> implements Cloneable {
         this.scope = scope;
         this.ids = List.copyOf(ids);
         this.factories = List.copyOf(factories);
-        checked();
+        validate();
     }
 
-    @SuppressWarnings("unchecked")
-    private Program<N> copy() {
-        try {
-            return (Program<N>) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
-    private Program<N> checked() {
+    @Override protected void validate() {
         if (ids.size() != factories.size()) throw new IllegalArgumentException(ids.size() + " ids for " + factories.size() + " nodes");
-        return this;
     }
 
     public Scope scope() {
@@ -46,9 +37,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
 
     /** The same in another scope. */
     public Program<N> withScope(Scope scope) {
-        Program<N> copy = copy();
-        copy.scope = scope;
-        return copy.checked();
+        return with(copy -> copy.scope = scope);
     }
 
     /** The nodes, by index. */
@@ -57,9 +46,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withIds(List<NodeId> ids) {
-        Program<N> copy = copy();
-        copy.ids = List.copyOf(ids);
-        return copy.checked();
+        return with(copy -> copy.ids = List.copyOf(ids));
     }
 
     /** How to make each, by index. */
@@ -73,9 +60,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withMonitor(Monitor<?, ?> monitor) {
-        Program<N> copy = copy();
-        copy.monitor = monitor;
-        return copy.checked();
+        return with(copy -> copy.monitor = monitor);
     }
 
     /** What must be so. */
@@ -84,9 +69,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withClaims(List<Claim<N>> claims) {
-        Program<N> copy = copy();
-        copy.claims = List.copyOf(claims);
-        return copy.checked();
+        return with(copy -> copy.claims = List.copyOf(claims));
     }
 
     /** States in which this is false are counted and not gone on from; null: go on from all. */
@@ -95,9 +78,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withWithin(Predicate<State<N>> within) {
-        Program<N> copy = copy();
-        copy.within = within;
-        return copy.checked();
+        return with(copy -> copy.within = within);
     }
 
     /** Which messages their receiver will never look at again; they are thrown away; null: none. */
@@ -106,9 +87,7 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withIgnored(BiPredicate<Node<?>, Object> ignored) {
-        Program<N> copy = copy();
-        copy.ignored = ignored;
-        return copy.checked();
+        return with(copy -> copy.ignored = ignored);
     }
 
     /** The classes whose nodes are interchangeable; empty: every class; null: every node is itself. */
@@ -117,11 +96,11 @@ public final class Program<N extends Node<?>> implements Cloneable {
     }
 
     public Program<N> withSymmetric(List<Class<?>> kinds) {
-        Program<N> copy = copy();
-        copy.symmetric = kinds;
-        // Messages to several nodes are sent in the order of their ids, so a crash between two of them treats the nodes differently.
-        if (kinds != null) copy.scope = scope.withCrashesBetween(true);
-        return copy.checked();
+        return with(copy -> {
+            copy.symmetric = kinds;
+            // Messages to several nodes are sent in the order of their ids, so a crash between two of them treats the nodes differently.
+            if (kinds != null) copy.scope = scope.withCrashesBetween(true);
+        });
     }
 
     /** These nodes, every one itself, all that can happen to them, and no claim yet. */

@@ -4,7 +4,7 @@ package distsys.run.explore;
 public final class Refused extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
-    Refused(String sentence) {
+    public Refused(String sentence) {
         super(sentence);
     }
 }

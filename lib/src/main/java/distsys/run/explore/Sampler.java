@@ -3,6 +3,11 @@ package distsys.run.explore;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.Steps;
+import distsys.run.explore.handlers.Unanswered;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.moves.Observer;
+import distsys.run.explore.search.Path;
+import distsys.run.explore.search.Search;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +103,7 @@ final class Sampler<N extends Node<?>> {
                 return false;
             }
             return program.within() == null || program.within().test(state);
-        } catch (Asked.Unanswered none) {
+        } catch (Unanswered none) {
             hit = new Hit<>(null, path, none.getMessage(), false);
             return false;
         }

@@ -1,11 +1,12 @@
 package distsys.run.explore;
 
+import distsys.model.Copyable;
 import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What an exploration covers: the verdict holds for this and no more. */
-public final class Scope implements Cloneable {
+public final class Scope extends Copyable<Scope> {
 
     /** No limit, or for the clock: none. */
     public static final int ANY = -1;
@@ -15,6 +16,9 @@ public final class Scope implements Cloneable {
 
     /** Bytes of heap per state of the budget: a state takes up to 100, a level may triple their number, and the notebook needs room. */
     private static final long BYTES = 400;
+
+    /** How a result describes an exploration with {@link #settling}. */
+    private static final String SETTLING = "each step is one timer, command or fault, then the network settles; reorderings are not explored";
 
     /** A network that loses and doubles nothing, and nodes that do not crash. */
     public static final Scope DEFAULT = new Scope();
@@ -37,15 +41,7 @@ public final class Scope implements Cloneable {
         return Math.clamp(heap / BYTES / 100_000 * 100_000, 100_000, STATES);
     }
 
-    private Scope copy() {
-        try {
-            return (Scope) clone();
-        } catch (CloneNotSupportedException impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
-    private Scope checked() {
+    @Override protected void validate() {
         atLeast(0, crashes, "crashes");
         atLeast(0, restarts, "restarts");
         atLeast(0, losses, "losses");
@@ -57,7 +53,6 @@ public final class Scope implements Cloneable {
         atLeast(0, samples, "random runs");
         if (states < 1) throw new IllegalArgumentException("an exploration needs a budget of at least one state, not " + states);
         if (threads < 1 || threads > 64) throw new IllegalArgumentException("an exploration has 1 to 64 threads, not " + threads);
-        return this;
     }
 
     /** What may happen to messages. */
@@ -66,20 +61,16 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withNetwork(Network network) {
-        Scope copy = copy();
-        copy.network = network;
-        return copy.checked();
+        return with(copy -> copy.network = network);
     }
 
-    /** Whether each step is one timer, command or fault, after which all messages arrive in one order; see {@link Settling}. */
+    /** Whether each step is one timer, command or fault, after which all messages arrive in one order; see {@code Settling}. */
     public boolean settling() {
         return settling;
     }
 
     public Scope withSettling(boolean settling) {
-        Scope copy = copy();
-        copy.settling = settling;
-        return copy.checked();
+        return with(copy -> copy.settling = settling);
     }
 
     /** In how many steps links may be cut, where the network settles after each step; {@link #ANY}: no limit. */
@@ -88,9 +79,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withCuts(int cuts) {
-        Scope copy = copy();
-        copy.cuts = cuts;
-        return copy.checked();
+        return with(copy -> copy.cuts = cuts);
     }
 
     /** Whether a delivery or timer that changes nothing and sends nothing counts as a step. */
@@ -99,9 +88,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withNoOps(boolean noOps) {
-        Scope copy = copy();
-        copy.noOps = noOps;
-        return copy.checked();
+        return with(copy -> copy.noOps = noOps);
     }
 
     /** Whether a timer waits for those that were set earlier and for no longer; otherwise timers fire in any order. */
@@ -110,9 +97,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withTimersFifo(boolean timersFifo) {
-        Scope copy = copy();
-        copy.timersFifo = timersFifo;
-        return copy.checked();
+        return with(copy -> copy.timersFifo = timersFifo);
     }
 
     /** How many crashes there may be in one run. */
@@ -121,9 +106,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withCrashes(int crashes) {
-        Scope copy = copy();
-        copy.crashes = crashes;
-        return copy.checked();
+        return with(copy -> copy.crashes = crashes);
     }
 
     /**
@@ -136,9 +119,7 @@ public final class Scope implements Cloneable {
 
     /** @param between whether crashes fall between handlers only */
     public Scope withCrashesBetween(boolean between) {
-        Scope copy = copy();
-        copy.crashesBetween = between;
-        return copy.checked();
+        return with(copy -> copy.crashesBetween = between);
     }
 
     /** How many of the crashed nodes may start again. */
@@ -147,9 +128,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withRestarts(int restarts) {
-        Scope copy = copy();
-        copy.restarts = restarts;
-        return copy.checked();
+        return with(copy -> copy.restarts = restarts);
     }
 
     /** How many messages may be lost. */
@@ -158,9 +137,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withLosses(int losses) {
-        Scope copy = copy();
-        copy.losses = losses;
-        return copy.checked();
+        return with(copy -> copy.losses = losses);
     }
 
     /** How many messages may be doubled. */
@@ -169,9 +146,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withDuplicates(int duplicates) {
-        Scope copy = copy();
-        copy.duplicates = duplicates;
-        return copy.checked();
+        return with(copy -> copy.duplicates = duplicates);
     }
 
     /** How many timers may fire; {@link #ANY}: no limit. */
@@ -180,9 +155,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withTimeouts(int timeouts) {
-        Scope copy = copy();
-        copy.timeouts = timeouts;
-        return copy.checked();
+        return with(copy -> copy.timeouts = timeouts);
     }
 
     /** How many steps each node's clock may advance; {@link #ANY}: {@code now()} is refused. */
@@ -191,9 +164,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withClock(int clock) {
-        Scope copy = copy();
-        copy.clock = clock;
-        return copy.checked();
+        return with(copy -> copy.clock = clock);
     }
 
     /** How many steps a run may have; {@link #ANY}: no limit. */
@@ -202,9 +173,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withDepth(int depth) {
-        Scope copy = copy();
-        copy.depth = depth;
-        return copy.checked();
+        return with(copy -> copy.depth = depth);
     }
 
     /** The budget: no new level is begun with more states than that. */
@@ -213,9 +182,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withStates(long states) {
-        Scope copy = copy();
-        copy.states = states;
-        return copy.checked();
+        return with(copy -> copy.states = states);
     }
 
     /** How many explore; the result does not depend on it. */
@@ -224,9 +191,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withThreads(int threads) {
-        Scope copy = copy();
-        copy.threads = threads;
-        return copy.checked();
+        return with(copy -> copy.threads = threads);
     }
 
     /** How many random runs are made once the budget is used up. */
@@ -235,9 +200,7 @@ public final class Scope implements Cloneable {
     }
 
     public Scope withSamples(int samples) {
-        Scope copy = copy();
-        copy.samples = samples;
-        return copy.checked();
+        return with(copy -> copy.samples = samples);
     }
 
     private static void atLeast(int least, int n, String what) {
@@ -249,7 +212,7 @@ public final class Scope implements Cloneable {
 
     /** What may happen, in words. */
     public String words() {
-        var words = new ArrayList<String>(settling ? List.of(Settling.WORDS, cuts == ANY ? "links cut in any step" : "links cut in at most " + Plural.of(cuts, "step")) : List.of(network.words()));
+        var words = new ArrayList<String>(settling ? List.of(SETTLING, cuts == ANY ? "links cut in any step" : "links cut in at most " + Plural.of(cuts, "step")) : List.of(network.words()));
         if (crashes > 0) {
             words.add("at most " + Plural.of(crashes, "crash") + (crashesInside() ? ", also inside a handler," : restarts > 0 ? "" : ",")
                     + (restarts > 0 ? " and " + Plural.of(restarts, "restart") : " no restart"));

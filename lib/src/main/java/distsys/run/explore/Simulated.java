@@ -40,7 +40,7 @@ final class Simulated<N extends Node<?>> extends State<N> {
     }
 
     @Override public List<Envelope> messages() {
-        return now.messages().stream().map(one -> new Envelope(0, 0, one.from(), one.to(), one.message(), Canon.text(one.message()), null))
+        return now.messages().stream().map(one -> new Envelope(one.from(), one.to(), one.message(), Canon.text(one.message())))
                 .toList();
     }
 

@@ -3,6 +3,11 @@ package distsys.run.explore;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Glimpse;
+import distsys.run.explore.handlers.Local;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.moves.Place;
+import distsys.run.explore.search.Settling;
+import distsys.run.explore.search.Table;
 import distsys.run.world.Deletion;
 import distsys.trace.Canon;
 import java.util.AbstractList;
@@ -137,7 +142,7 @@ public sealed class State<N extends Node<?>> permits Simulated {
         if (run != null) return run.underway();
         var all = new ArrayList<Envelope>();
         for (int i = 0; i < places.length; i++) {
-            for (int slot : places[i].inbox) all.add(model.envelope(i, slot));
+            for (int slot : places[i].inbox) all.add(model.parcel(i, slot).envelope);
         }
         return all;
     }

@@ -2,6 +2,11 @@ package distsys.run.explore;
 
 import distsys.model.Node;
 import distsys.model.Steps;
+import distsys.run.explore.handlers.Unanswered;
+import distsys.run.explore.moves.Early;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.search.Paths;
+import distsys.run.explore.search.Search;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -371,15 +376,15 @@ public final class StateSpace<N extends Node<?>> {
     private <T> T located(Supplier<T> analysis) {
         try {
             return analysis.get();
-        } catch (Asked.Unanswered failed) {
+        } catch (Unanswered failed) {
             StateSpace<N> all = whole == null ? this : whole;
-            throw failed.after(all.depth(all.number(search.find(failed.state))));
+            throw Asked.after(failed, all.depth(all.number(search.find(failed.state))));
         }
     }
 
     /** What makes the states many. */
     public Profile profile() {
-        return model.profile();
+        return Profile.of(model);
     }
 
     /** What can be decided from each state: {@code decision} says what is decided in a state, null while nothing is. */

@@ -3,6 +3,17 @@ package distsys.run.explore;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultPlan;
+import distsys.run.explore.handlers.Cause;
+import distsys.run.explore.handlers.Journal;
+import distsys.run.explore.handlers.Local;
+import distsys.run.explore.handlers.Outcome;
+import distsys.run.explore.handlers.Parcel;
+import distsys.run.explore.handlers.Stage;
+import distsys.run.explore.moves.Model;
+import distsys.run.explore.search.Path;
+import distsys.run.explore.search.Search;
+import distsys.run.explore.search.Settling;
+import distsys.run.explore.search.Turns;
 import distsys.trace.Canon;
 import distsys.trace.Digest;
 import distsys.trace.Event;
@@ -73,7 +84,7 @@ final class Tracer implements Journal {
     }
 
     private Trace walk(Path path, String explored) {
-        List<Model.Outcome> started = model.starts().get(path.start()).started();
+        List<Outcome> started = model.starts().get(path.start()).started();
         for (int i = 0; i < locals.length; i++) handle(i, Kind.START, null, null, null, Event.NONE, new Cause.Start(), started.get(i).draws());
         if (settling != null) {
             settle(path);
@@ -136,7 +147,7 @@ final class Tracer implements Journal {
         Local local = locals[at];
         switch (label.kind()) {
             case DELIVER -> {
-                Envelope e = model.find(label);
+                Parcel e = model.find(label);
                 handle(label, Kind.DELIVER, e.from(), e.to(), e.message(), arrives(label), new Cause.Arrival(e));
             }
             case FIRE -> {
@@ -151,7 +162,7 @@ final class Tracer implements Journal {
             }
             case RESTART -> handle(label, Kind.RESTART, null, null, null, Event.NONE, new Cause.Restart());
             case LOSE -> {
-                Envelope e = model.find(label);
+                Parcel e = model.find(label);
                 add(Kind.DROP, label.node(), e.from(), e.to(), arrives(label), e.message(), e.text());
             }
             case DOUBLE -> {
@@ -177,7 +188,7 @@ final class Tracer implements Journal {
             return;
         }
         long seq = add(kind, label.node(), from, to, cause == null ? Event.NONE : cause, msg, msg == null ? "" : Canon.text(msg));
-        Model.Outcome outcome = model.outcome(at, locals[at], why, label.draws(), label.halt());
+        Outcome outcome = model.outcome(at, locals[at], why, label.draws(), label.halt());
         left = label.halt();
         Stage.Result r = model.rerun(at, locals[at], why, label.draws(), this);
         left = ALL;
@@ -211,7 +222,7 @@ final class Tracer implements Journal {
     private void handle(int at, Kind kind, NodeId from, NodeId to, Object msg, Long cause, Cause why, List<Integer> drawn) {
         long seq = add(kind, model.ids.get(at), from, to, cause == null ? Event.NONE : cause, msg, msg == null ? "" : Canon.text(msg));
         Stage.Result r = model.rerun(at, locals[at], why, drawn, this);
-        Model.Outcome outcome = model.outcome(at, locals[at], why, drawn);
+        Outcome outcome = model.outcome(at, locals[at], why, drawn);
         if (outcome.sentence() != null) {
             add(Kind.FAIL, model.ids.get(at), null, null, seq, null, Canon.text(outcome.sentence()));
             return;
@@ -239,7 +250,7 @@ final class Tracer implements Journal {
         if (isOver(true)) return;
         String text = Canon.text(message);
         long seq = add(Kind.SEND, from, from, to, Event.NONE, message, text);
-        underway.computeIfAbsent(link(from, to, model.envelope(from, to, message).text()), k -> new ArrayDeque<>()).addLast(seq);
+        underway.computeIfAbsent(link(from, to, model.parcel(from, to, message).text()), k -> new ArrayDeque<>()).addLast(seq);
     }
 
     @Override public void set(NodeId node, Object timer) {

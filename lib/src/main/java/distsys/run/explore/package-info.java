@@ -10,13 +10,10 @@
  * small numbers: a state is a vector with one number for each node, standing for the node's own state and all that is on its way to
  * it, and one number for what belongs to nobody, such as how many crashes were used up.
  *
- * <p>Cast: {@link distsys.run.explore.Explorer} and {@link distsys.run.explore.Program}, what is asked; {@link distsys.run.explore.Explored}
- * and {@link distsys.run.explore.Finding}, what is answered; inside, {@code Model}, the program as a table, {@code Stage}, where
- * handlers run, {@code Encoder} and {@code Copier}, which ask nothing of the learner's classes, {@code Search} and {@code Table}, the
- * states, {@code Early}, which messages may come too early, {@code Symmetry}, which takes states for one that differ in names only, {@code Alike}, which sees that nobody asks for such a name,
- * {@code Asked} and {@code Observer}, which ask what a learner wrote about states; {@code Settling}, in which a step is a fault and all that
- * follows from it, with {@code Cuts}, {@code Asker}, {@code Turns} and {@code Halfway}; afterwards, {@code Paths} and {@code Tracer}, which find and write down shortest runs, {@code Liveness},
- * {@link distsys.run.explore.StateSpace} and {@link distsys.run.explore.Valence}.
+ * <p>This package holds the questions ({@link distsys.run.explore.Program}) and the answers ({@link distsys.run.explore.Explored},
+ * {@link distsys.run.explore.StateSpace}); {@link distsys.run.explore.Explorer} leads from one to the other. The machinery is in four
+ * sub-packages, each of which uses only those before it: {@code values}, {@code handlers}, {@code moves}, {@code search}.
+ * <b>Start with {@code docs/explorer-inside.md}</b>, which follows one step through all of them.
  *
  * <p>Sources: G. Holzmann, "The SPIN model checker", 2004, ch. 7–9 (state vectors and their compression); A. Laarman et al.,
  * "Boosting multi-core reachability performance with shared hash tables", FMCAD 2010 (the table); A. Zobrist, "A new hashing method
