@@ -41,6 +41,7 @@ public final class Evaluation {
     private static final Map<String, DeclarationSnippet> UNRESOLVED = new TreeMap<>();     // name -> snippet
     private static final Set<String> DEFINED = new TreeSet<>();                            // classes, by the cell that runs
     private static final MadeWith MADE = new MadeWith();
+    private static final Discarded DISCARDED = new Discarded();
     private static final Update UPDATE = Update.ofThisLibrary();
     private static Explain explain;
     private static Method evaluate;
@@ -124,6 +125,7 @@ public final class Evaluation {
             cappedOut.finish();
             definitions(jshell);
             MADE.cellEnds();
+            DISCARDED.cellEnds();
             String update = UPDATE.note();
             if (!update.isEmpty()) Notes.add("update", update);
             cappedErr.finish();
@@ -184,6 +186,7 @@ public final class Evaluation {
         Blame.lines(SOURCES::line);
         jshell.onSnippetEvent(event -> heard(event));
         jshell.onSnippetEvent(MADE::heard);
+        jshell.onSnippetEvent(event -> DISCARDED.heard(jshell, event));
         Drafts.uses(MADE::used);
     }
 
