@@ -51,6 +51,22 @@ public interface Context {
         return delay;
     }
 
+    /** One other member, each equally likely. */
+    default NodeId anyPeer() {
+        return members().get(drawPeer(members().size(), id().index()));
+    }
+
+    /**
+     * The index of one other member, drawn without building the list of peers: gossip asks a million times.
+     *
+     * @throws IllegalStateException if there is no other member
+     */
+    default int drawPeer(int members, int ownIndex) {
+        if (members < 2) throw new IllegalStateException("anyPeer() needs at least two nodes; " + id() + " is alone");
+        int drawn = random().nextInt(members - 1);
+        return drawn < ownIndex ? drawn : drawn + 1;
+    }
+
     /** Hands {@code msg}, which is not null, to the network. */
     void send(NodeId to, Object msg);
 

@@ -357,6 +357,7 @@ public sealed interface Fault {
     }
 
     private static Duration notNegative(Duration d) {
+        if (d == null) throw new IllegalArgumentException("a delay is missing; give one such as ms(50)");
         if (d.isNegative()) throw new IllegalArgumentException("a delay cannot be negative: " + Times.text(d));
         return d;
     }

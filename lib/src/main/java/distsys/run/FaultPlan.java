@@ -10,14 +10,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -92,6 +95,10 @@ public final class FaultPlan {
 
     private static String what(JsonProcessingException e) {
         if (e.getCause() != null) return e.getCause().getMessage();                 // what the record's constructor refused
+        if (e instanceof UnrecognizedPropertyException unknown) {
+            var fields = Arrays.stream(unknown.getReferringClass().getRecordComponents()).map(RecordComponent::getName);
+            return "it has no field \"" + unknown.getPropertyName() + "\"; its fields are " + String.join(", ", fields.toList());
+        }
         String message = e.getOriginalMessage();
         if (!(e instanceof JsonMappingException mapping) || mapping.getPath().isEmpty()) return message;
         String field = mapping.getPath().getLast().getFieldName();

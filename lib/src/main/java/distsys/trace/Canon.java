@@ -49,16 +49,27 @@ public final class Canon {
         }
     };
 
-    /** A record's accessors, in order. Looking them up takes ten times as long as calling them. */
-    private static final ClassValue<List<Method>> COMPONENTS = new ClassValue<>() {
-        @Override protected List<Method> computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).peek(m -> m.setAccessible(true)).toList();
+    /** A record's accessors, in order, and the text before each value and after the last: {@code Vote(term=}, {@code , for=}, {@code )}. */
+    private record Components(Method[] accessors, String[] texts) {}
+
+    /** Looking a record's accessors up takes ten times as long as calling them. */
+    private static final ClassValue<Components> COMPONENTS = new ClassValue<>() {
+        @Override protected Components computeValue(Class<?> type) {
+            Method[] accessors = Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).toArray(Method[]::new);
+            var texts = new String[accessors.length + 1];
+            for (int i = 0; i < accessors.length; i++) {
+                accessors[i].setAccessible(true);
+                texts[i] = (i == 0 ? name(type) + "(" : ", ") + accessors[i].getName() + "=";
+            }
+            texts[accessors.length] = accessors.length == 0 ? name(type) : ")";
+            return new Components(accessors, texts);
         }
     };
 
     private static final ClassValue<List<String>> PARTS = new ClassValue<>() {
         @Override protected List<String> computeValue(Class<?> type) {
-            return type.isRecord() ? COMPONENTS.get(type).stream().map(Method::getName).toList() : FIELDS.get(type).stream().map(Field::getName).toList();
+            return type.isRecord() ? Arrays.stream(COMPONENTS.get(type).accessors).map(Method::getName).toList()
+                    : FIELDS.get(type).stream().map(Field::getName).toList();
         }
     };
 
@@ -127,7 +138,7 @@ public final class Canon {
     static Object[] parts(Object value) {
         var parts = new Object[names(value.getClass()).size()];
         for (int i = 0; i < parts.length; i++) {
-            parts[i] = value instanceof Record r ? component(COMPONENTS.get(r.getClass()).get(i), r) : value(FIELDS.get(value.getClass()).get(i), value);
+            parts[i] = value instanceof Record r ? component(COMPONENTS.get(r.getClass()).accessors[i], r) : value(FIELDS.get(value.getClass()).get(i), value);
         }
         return parts;
     }
@@ -214,10 +225,12 @@ public final class Canon {
     }
 
     private void components(Record r, int depth) {
-        out.append(name(r.getClass()));
-        char before = '(';
-        for (Method m : COMPONENTS.get(r.getClass())) before = part(before, m.getName(), component(m, r), depth);
-        if (before != '(') out.append(')');
+        Components all = COMPONENTS.get(r.getClass());
+        for (int i = 0; i < all.accessors.length; i++) {
+            out.append(all.texts[i]);
+            put(component(all.accessors[i], r), depth + 1);
+        }
+        out.append(all.texts[all.accessors.length]);
     }
 
     private void object(Object value, int depth) {

@@ -35,12 +35,12 @@ public final class Digest {
     /**
      * The same for a caller that knows more.
      *
-     * @param type    the payload's {@link #type}; 0 if there is no payload
+     * @param type    the payload's {@link #type}; 0 if there is no payload. A caller that has added the {@link #content} passes no payload
      * @param written the payload's canonical text as it is now, or null if the caller doesn't have it
      */
     public void add(long time, Kind kind, int node, int from, int to, long type, Object payload, String written) {
         long where = (kind.ordinal() * 31L + node) * 0x1_0000_0001L + from * 0x9E37_79B9L + to;
-        long what = strict && payload != null ? type + text(written == null ? Canon.text(payload) : written) : type;
+        long what = strict && payload != null ? type + content(written == null ? Canon.text(payload) : written) : type;
         // Multiply and rotate after each word: the order of the events counts, not only their set.
         state = Long.rotateLeft((state ^ Keyed.mix(time + where * 0xD6E8FEB86659FD93L)) * 0x9FB21C651E98DF25L + what, 29);
     }
@@ -55,7 +55,8 @@ public final class Digest {
         return java.util.HexFormat.of().toHexDigits(value).substring(0, digits);
     }
 
-    private static long text(String s) {
+    /** What a strict digest adds to the {@link #type} for a payload with this canonical text. */
+    public static long content(String s) {
         long h = s.length();
         for (int i = 0; i < s.length(); i++) h = h * 0x100000001B3L + s.charAt(i);
         return Keyed.mix(h);

@@ -44,7 +44,8 @@ class FaultPlanTest {
                 message("[{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0}, {\"fault\": \"crash\", \"at\": \"2 ms\", \"until\": \"1 ms\", \"node\": 0}]"));
         assertTrue(message("[{\"fault\": \"crash\", \"at\": \"soon\", \"node\": 0}]").contains("\"soon\" is no time; write it like 12.5 ms"));
         assertTrue(message("[{\"fault\": \"crash\", \"at\": \"1 s\"}]").contains("it lacks \"node\""));
-        assertTrue(message("[{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0, \"colour\": 1}]").contains("colour"));
+        assertTrue(message("[{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0, \"colour\": 1}]")
+                .endsWith("it has no field \"colour\"; its fields are at, until, node"));
     }
 
     @Test @DisplayName("travels in the trace of its run, as text and as JSON, and a replay takes it from there")

@@ -350,7 +350,7 @@ public final class LiveRun<N extends Node<?>> {
     private void transmit(int from, int to, Job job, boolean cut) {
         long arrival = links.arrival(from, to, now(), hosts[from].slowBy + hosts[to].slowBy, job.key(), job.what());
         plan(arrival, () -> {
-            if (cut || !hosts[to].up || links.cut(from, to)) lose(hosts[to], job);
+            if (cut || !hosts[to].up || links.dropsOnArrival(from, to)) lose(hosts[to], job);
             else arrive(hosts[to], job);
         });
     }

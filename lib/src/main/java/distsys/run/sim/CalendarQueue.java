@@ -1,13 +1,17 @@
 package distsys.run.sim;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.List;
 
 /**
  * A calendar queue (Brown, "Calendar queues: a fast O(1) priority queue implementation for the simulation event set problem", CACM
  * 1988). Time is cut into days of equal length; each day of the coming year has a list to which items are appended; what lies
- * beyond the year waits in a heap. Only the day at hand is sorted, so both operations cost O(1) as long as a day holds a handful of
- * items; the length of a day follows the items' density.
+ * beyond the year waits in a heap. Only the day at hand is sorted, by a {@link DaySorter}, so both operations cost O(1) as long as a day
+ * holds a bounded number of items; the length of a day follows the items' density.
+ *
+ * <p>The lists are arrays, and a large queue has longer days. Its items are in no cache: linked, they would be fetched one after the
+ * other, whereas the misses for a whole array overlap.
  *
  * <p>Ties: an item enters its day's list at its end, or from the heap at the moment the year reaches that day, which is before any
  * item can be appended to it. So lists are in order of insertion, and a stable sort by time gives (time, order of insertion).
@@ -16,14 +20,17 @@ final class CalendarQueue implements EventQueue {
 
     /** Up to so many items one sorted list beats a calendar. */
     private static final int FEW = 16;
-    /** How many items a day should hold. */
-    private static final int CROWD = 6;
+    /** How many items a day should hold: one in {@link #SHARE} of all, within these limits. Tuned on {@code ./course bench sim}. */
+    private static final int LEAST_CROWD = 6, MOST_CROWD = 256, SHARE = 128;
     private static final int MIN_DAYS = 64, MAX_DAYS = 1 << 18;
-    /** Up to here insertion sort beats everything else. */
-    private static final int SMALL = 40;
-    private static final Comparator<Item> BY_TIME = (a, b) -> Long.compare(a.time, b.time);
 
-    private Item[] first = new Item[MIN_DAYS], last = new Item[MIN_DAYS];
+    /** By day, its items and how many they are; null for a day without any. */
+    private Item[][] lists = new Item[MIN_DAYS][];
+    private int[] counts = new int[MIN_DAYS];
+    /** Empty lists to be used again. */
+    private final ArrayDeque<Item[]> spare = new ArrayDeque<>();
+    private final DaySorter sorter = new DaySorter();
+    private int crowd = LEAST_CROWD;
     /** One bit a day: whether it holds anything. */
     private long[] busy = new long[MIN_DAYS / 64];
     private int mask = MIN_DAYS - 1;
@@ -42,7 +49,7 @@ final class CalendarQueue implements EventQueue {
     private int size, inYear;
     /** Where {@link #soon} is in the day at hand. */
     private int shown;
-    private int sizeAtLayout = MIN_DAYS * CROWD;
+    private int sizeAtLayout = MIN_DAYS * LEAST_CROWD;
     private long removedSinceLayout, crowds, days, placed, placedBeyond;
 
     @Override public int size() {
@@ -106,22 +113,38 @@ final class CalendarQueue implements EventQueue {
 
     private void append(Item item, int slot) {
         inYear++;
-        if (first[slot] == null) {
-            first[slot] = last[slot] = item;
-            busy[slot >>> 6] |= 1L << slot;
-        } else {
-            last[slot] = last[slot].next = item;
-        }
+        int count = counts[slot]++;
+        Item[] list = lists[slot];
+        if (list == null || count == list.length) list = lengthen(slot);
+        list[count] = item;
+    }
+
+    private Item[] lengthen(int slot) {
+        busy[slot >>> 6] |= 1L << slot;
+        Item[] list = lists[slot];
+        lists[slot] = list != null ? Arrays.copyOf(list, 2 * list.length) : spare.isEmpty() ? new Item[LEAST_CROWD] : spare.pop();
+        return lists[slot];
     }
 
     /** After all items of the same time. */
     private void insertToday(Item item) {
+        if (end - head > FEW && head > 0 && item.time < today[(head + end) >>> 1].time) {
+            insertEarly(item);
+            return;
+        }
         if (end == today.length) makeRoom();
         int at = end++;
         while (at > head && today[at - 1].time > item.time) {
             today[at] = today[at - 1];
             at--;
         }
+        today[at] = item;
+    }
+
+    /** Moves the earlier items instead of the later ones. Otherwise a quick exchange among many slow timers would move a whole long day. */
+    private void insertEarly(Item item) {
+        int at = --head;
+        for (; today[at + 1].time <= item.time; at++) today[at] = today[at + 1];
         today[at] = item;
     }
 
@@ -166,41 +189,25 @@ final class CalendarQueue implements EventQueue {
         return day + 1 + ((slot - from) & mask);
     }
 
+    /** Makes this day's items, sorted, those of the day at hand, which must be empty. */
     private void unfold(int slot) {
-        Item item = first[slot];
-        first[slot] = last[slot] = null;
+        Item[] list = lists[slot];
+        if (list == null) return;
+        end = counts[slot];
+        inYear -= end;
+        lists[slot] = null;
+        counts[slot] = 0;
         busy[slot >>> 6] &= ~(1L << slot);
-        while (item != null) {
-            if (end == today.length) today = Arrays.copyOf(today, today.length * 2);
-            today[end++] = item;
-            Item next = item.next;
-            item.next = null;
-            item = next;
-            inYear--;
-        }
-        sort();
-    }
-
-    private void sort() {
-        if (end > SMALL) {
-            Arrays.sort(today, 0, end, BY_TIME);            // stable
-            return;
-        }
-        for (int i = 1; i < end; i++) {
-            Item item = today[i];
-            int at = i;
-            while (at > 0 && today[at - 1].time > item.time) {
-                today[at] = today[at - 1];
-                at--;
-            }
-            today[at] = item;
-        }
+        if (end > today.length) today = new Item[list.length];
+        sorter.sort(list, end, shift, today);
+        Arrays.fill(list, 0, end, null);
+        spare.push(list);
     }
 
     private boolean tooCrowdedOrTooEmpty() {
         if (removedSinceLayout < Math.max(1_024, 2L * size) || days == 0) return false;
         long average = crowds / days;
-        return average > 4 * CROWD && shift > 0 || average < 2 && size > MIN_DAYS;
+        return average > 4 * crowd && shift > 0 || average < 2 && size > MIN_DAYS;
     }
 
     /** Chooses the number of days and their length anew, from the items there are, and places them all again, in order. */
@@ -208,30 +215,31 @@ final class CalendarQueue implements EventQueue {
         Item[] all = drain();
         few = all.length <= FEW;
         if (!few) {
+            crowd = Math.clamp(all.length / SHARE, LEAST_CROWD, MOST_CROWD);
             shift = dayLength(all);
             makeDays(numberOfDays(all));
         }
         day = all.length == 0 ? day : all[0].time >>> shift;
-        sizeAtLayout = Math.max(size, MIN_DAYS * CROWD);
+        sizeAtLayout = Math.max(size, MIN_DAYS * LEAST_CROWD);
         removedSinceLayout = crowds = days = 0;
         for (Item item : all) place(item);
         placed = placedBeyond = 0;
     }
 
     private void makeDays(int number) {
-        if (number == first.length) return;                 // they are empty
-        first = new Item[number];
-        last = new Item[number];
+        if (number == lists.length) return;                 // they are empty
+        lists = new Item[number][];
+        counts = new int[number];
         busy = new long[number / 64];
         mask = number - 1;
     }
 
-    /** The shift that puts {@link #CROWD} items into a day, judged by the earlier half: a few far timers must not stretch it. */
+    /** The shift that puts {@link #crowd} items into a day, judged by the earlier half: a few far timers must not stretch it. */
     private int dayLength(Item[] sorted) {
         if (sorted.length < 2) return shift;
         int half = sorted.length / 2;
         long span = sorted[half].time - sorted[0].time;
-        long length = Math.max(1, span * CROWD / half);
+        long length = Math.max(1, span * crowd / half);
         return Math.min(40, 63 - Long.numberOfLeadingZeros(length));
     }
 
@@ -256,5 +264,12 @@ final class CalendarQueue implements EventQueue {
         }
         while (beyond.size() > 0) all[n++] = beyond.remove();
         return all;
+    }
+
+    /** For a debugger. Unlike {@link #nextTime} it changes nothing. */
+    @Override public String toString() {
+        List<Item> sorted = sole != null ? List.of(sole) : Arrays.asList(today).subList(head, end);
+        return size + " queued: " + sorted + ", then " + inYear + " in " + lists.length + " days of " + (1L << shift) + " ns, and "
+                + beyond.size() + " beyond";
     }
 }

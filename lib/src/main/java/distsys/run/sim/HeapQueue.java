@@ -80,4 +80,9 @@ final class HeapQueue implements EventQueue {
         orders = Arrays.copyOf(orders, size * 2);
         items = Arrays.copyOf(items, size * 2);
     }
+
+    /** For a debugger. */
+    @Override public String toString() {
+        return size + " queued" + (size == 0 ? "" : ", next " + items[0]);
+    }
 }

@@ -1,6 +1,7 @@
 package distsys.run.sim;
 
 import distsys.trace.Event;
+import distsys.trace.Times;
 
 /**
  * Something that will happen. One mutable class for all kinds: it is made for every message, and nothing is allocated beside it. Its
@@ -29,8 +30,6 @@ final class Item {
     final Said said;
     /** What its draws, and those of all it causes, are made from; see {@link distsys.run.world.Purpose}. */
     final long key;
-    /** The next item of the same day in a {@link CalendarQueue}. */
-    Item next;
     /** A timer that was stopped or re-armed stays in the queue and is passed over when its time comes. */
     boolean cancelled;
     /** How far the message is. */
@@ -61,5 +60,14 @@ final class Item {
         copy.way = way;
         copy.open = open;
         return copy;
+    }
+
+    /** For a debugger, with nodes by index: {@code 3 ms: deliver Ping[n=1] from 0 to 1}. */
+    @Override public String toString() {
+        return Times.text(time) + ": " + switch (kind) {
+            case DELIVER -> (way == LOST ? "drop " : "deliver ") + what + " from " + from + " to " + node;
+            case FIRE -> (cancelled ? "cancelled timer " : "timer ") + what + " of " + node;
+            default -> "a fault begins or ends";
+        };
     }
 }

@@ -8,18 +8,20 @@ import distsys.trace.Immutable;
  * What the engine needs to know of a message or a timer's value beside the value itself. It is asked for several times an event,
  * and what its class says is looked up once a run: a {@link ClassValue} takes as long as the rest of a delivery.
  *
- * @param type    what the digest takes in for its class
- * @param isFixed its class says that it can never change
- * @param text    its canonical text when it was sent, or null if the trace is not kept and it cannot change
+ * @param digested what the digest takes in for its class and, if {@code isWhole}, for its content
+ * @param isWhole  the digest needs nothing more of the value
+ * @param isFixed  its class says that it can never change
+ * @param text     its canonical text when it was sent, or null if neither the trace nor the digest needs it and it cannot change
  */
-record Said(long type, boolean isFixed, String text) {
+record Said(long digested, boolean isWhole, boolean isFixed, String text) {
 
     /** Of a fault, which is nothing that is said. */
-    static final Said NOTHING = new Said(0, true, null);
+    static final Said NOTHING = new Said(0, true, true, null);
 
-    /** The same with the text that {@code what} has now. */
-    Said written(Object what) {
-        return new Said(type, isFixed, Canon.text(what));
+    /** The same with the text that {@code what} has now. If that cannot change, a strict digest hashes it here, once for all its events. */
+    Said written(Object what, boolean strict) {
+        String now = Canon.text(what);
+        return strict && isFixed ? new Said(digested + Digest.content(now), true, true, now) : new Said(digested, false, isFixed, now);
     }
 
     /** What one run has looked up: a class finds its place in a small table, and two that share one take turns. */
@@ -35,7 +37,7 @@ record Said(long type, boolean isFixed, String text) {
             Class<?> type = what.getClass();
             int place = type.hashCode() & PLACES - 1;
             if (classes[place] != type) {
-                known[place] = new Said(Digest.type(type), Immutable.type(type), null);
+                known[place] = new Said(Digest.type(type), false, Immutable.type(type), null);
                 classes[place] = type;
             }
             return known[place];

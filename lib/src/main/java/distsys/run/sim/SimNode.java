@@ -15,7 +15,10 @@ import distsys.run.world.Keyring;
 import distsys.run.world.NodeClock;
 import distsys.run.world.NodeDisk;
 import distsys.run.world.Peers;
+import distsys.trace.Times;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -75,6 +78,11 @@ final class SimNode implements Context, Host {
     @Override public List<NodeId> peers() {
         if (peers == null) peers = index < simulation.members.size() ? new Peers(simulation.members, index) : simulation.members;
         return peers;
+    }
+
+    @Override public NodeId anyPeer() {
+        Roster roster = simulation.roster;
+        return roster.drawn(drawPeer(roster.members, index));
     }
 
     @Override public List<NodeId> group() {
@@ -225,9 +233,9 @@ final class SimNode implements Context, Host {
         moreTimers = null;
     }
 
-    /** Of no interest but to touch what a handler will: this object, the id, and the first timer with its value. */
-    boolean isFetched() {
-        return id.index() == index & timer != null && timer.what.getClass() != SimNode.class;
+    /** Prefetches this object, which may span two cache lines. The result means nothing. */
+    boolean prefetch() {
+        return index < 0 | units == null;
     }
 
     // ------------------------------------------------------------------ its troubles
@@ -309,5 +317,15 @@ final class SimNode implements Context, Host {
     private Trouble trouble() {
         if (trouble == null) trouble = new Trouble();
         return trouble;
+    }
+
+    /** For a debugger: {@code n1, up, timers [5 ms: timer Tick[] of 1]}. */
+    @Override public String toString() {
+        List<Item> timers = new ArrayList<>(moreTimers == null ? List.of() : moreTimers.all());
+        if (timer != null) timers.add(timer);
+        if (second != null) timers.add(second);
+        timers.sort(Comparator.comparingLong(item -> item.time));
+        String state = !up ? "down" : busyUntil > simulation.now() ? "held until " + Times.text(busyUntil) : "up";
+        return id + ", " + state + ", timers " + timers;
     }
 }

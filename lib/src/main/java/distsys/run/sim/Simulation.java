@@ -57,7 +57,7 @@ public final class Simulation<N extends Node<?>> {
 
     /** Events between two looks at the stop button. */
     private static final int POLL_MASK = 0xFF;
-    /** So many nodes are in the cache anyway. */
+    /** Up to this many nodes fit in the processor's cache, so prefetching gains nothing. */
     private static final int CACHED = 4_096;
     /** In place of a node's index where there is none. */
     static final int NOBODY = Recorder.NOBODY;
@@ -68,6 +68,7 @@ public final class Simulation<N extends Node<?>> {
     final List<NodeId> ids;
     /** Those of them whom nodes see as members; beside them there may be services and clients. */
     final List<NodeId> members;
+    final Roster roster;
     private final List<? extends Supplier<? extends N>> factories;
     /** By factory, who was made by it: worked out once, for in a large run every node may ask. */
     private final Map<Object, List<NodeId>> groups = new IdentityHashMap<>();
@@ -173,6 +174,7 @@ public final class Simulation<N extends Node<?>> {
         this.queue = picks == null ? queue : picks;
         this.ids = List.copyOf(ids);
         this.members = members == ids.size() ? this.ids : this.ids.subList(0, members);
+        roster = new Roster(this.ids, members);
         this.factories = factories;
         if (ids.size() != factories.size()) throw new IllegalArgumentException(ids.size() + " ids for " + factories.size() + " nodes");
         for (int i = 0; i < ids.size(); i++) {
@@ -292,7 +294,7 @@ public final class Simulation<N extends Node<?>> {
             if (n.up) ready[n.index] = n.node;
             return false;
         }
-        if (item.kind == Item.DELIVER && item.way == Item.UNDER_WAY && !links.cut(item.from, item.node)) item.way = Item.HERE;
+        if (item.kind == Item.DELIVER && item.way == Item.UNDER_WAY && !links.dropsOnArrival(item.from, item.node)) item.way = Item.HERE;
         item.time = n.busyUntil;
         queue.add(item);
         return true;
@@ -304,14 +306,14 @@ public final class Simulation<N extends Node<?>> {
     }
 
     /**
-     * Looks at what the next handlers will need. In a large run it is in no cache, and what is asked for by one after the other is
-     * waited for each time; asked for together, all of it comes in the time of one.
+     * Prefetches what the next handlers will need. In a large run none of it is in a cache, and misses that are issued together overlap.
+     * Java has no prefetch instruction, so this reads fields. Workload B-100000 of {@code ./course bench sim} shows the effect.
      */
     private void fetch() {
         for (Item soon = queue.soon(); soon != null; soon = queue.soon()) {
-            if (soon.node == NOBODY || soon.cancelled) continue;
+            if (soon.node == NOBODY) continue;
             Node<?> node = ready[soon.node];
-            fetched |= node != null && Lifecycle.isAttached(node) & nodes[soon.node].isFetched();
+            fetched |= node != null && Lifecycle.isAttached(node) & nodes[soon.node].prefetch() & soon.what.getClass() == Item.class;
         }
     }
 
@@ -336,13 +338,12 @@ public final class Simulation<N extends Node<?>> {
 
     void send(SimNode from, NodeId to, Object msg) {
         // Nothing of the receiver is looked at before the message arrives: in a large run that would be a cache miss a message.
-        if (to == null || to.index() >= nodes.length) {
-            throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
-        }
+        int receiver = roster.index(to);
+        if (receiver == NOBODY) throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
         long messageKey = nextKey();
-        if (picks != null && from.up) picks.beforeSending(from.index, to.index(), msg);
+        if (picks != null && from.up) picks.beforeSending(from.index, receiver, msg);
         if (from.hasTrouble()) effect(from, () -> Halt.beforeSending(msg, to));
-        if (from.lie() == null) send(from, from.index, to.index(), msg, messageKey);
+        if (from.lie() == null) send(from, from.index, receiver, msg, messageKey);
         else Liar.send(stage, from, to, msg, messageKey);
     }
 
@@ -350,8 +351,8 @@ public final class Simulation<N extends Node<?>> {
     private void send(SimNode from, int sender, int receiver, Object msg, long messageKey) {
         Said said = classes.of(msg);
         boolean open = !said.isFixed() && !settings.changing() && !Immutable.is(msg);
-        if (recorder.keeps() || open) said = said.written(msg);
-        long seq = recorder.add(now, Kind.SEND, from.index, sender, receiver, Event.NONE, said.type(), msg, said.text());
+        if (recorder.needsText() || open) said = said.written(msg, settings.strict());
+        long seq = record(Kind.SEND, from.index, sender, receiver, Event.NONE, said, msg);
         sent++;
         boolean mayFail = !links.isCalm() && !links.near(from.index, receiver);
         boolean cut = mayFail && (links.loses(messageKey) || links.cut(from.index, receiver));
@@ -372,21 +373,26 @@ public final class Simulation<N extends Node<?>> {
 
     private void deliver(Item item) {
         int to = item.node;
-        if (item.way == Item.LOST || ready[to] == null || item.way == Item.UNDER_WAY && !links.isCalm() && links.cut(item.from, to)) {
+        if (item.way == Item.LOST || ready[to] == null || item.way == Item.UNDER_WAY && links.dropsOnArrival(item.from, to)) {
             lose(item);
             return;
         }
         delivered++;
         if (item.open && hasChanged(item)) return;
         if (suppressed != null) deliveredKeys.add(item.key);
-        long seq = recorder.add(now, Kind.DELIVER, to, item.sender, to, item.cause, item.said.type(), item.what, item.said.text());
-        handle(to, seq, ids.get(item.sender), item.what);
+        long seq = record(Kind.DELIVER, to, item.sender, to, item.cause, item.said, item.what);
+        handle(to, seq, roster.id(item.sender), item.what);
+    }
+
+    /** Records an event of a message or a timer, and returns its number. */
+    private long record(Kind kind, int node, int from, int to, long cause, Said said, Object what) {
+        return recorder.add(now, kind, node, from, to, cause, said.digested(), said.isWhole() ? null : what, said.text());
     }
 
     private void lose(Item item) {
         if (item.open && hasChanged(item)) return;                  // a view of a list that has changed since cannot even be written down
         lost++;
-        recorder.add(now, Kind.DROP, item.node, item.sender, item.node, item.cause, item.said.type(), item.what, item.said.text());
+        record(Kind.DROP, item.node, item.sender, item.node, item.cause, item.said, item.what);
     }
 
     /** Ends the run if the message is another than the one that was sent; true if so. */
@@ -401,9 +407,13 @@ public final class Simulation<N extends Node<?>> {
 
     // ------------------------------------------------------------------ timers
 
+    private Said timer(Object msg) {
+        return recorder.needsText() ? classes.of(msg).written(msg, settings.strict()) : classes.of(msg);
+    }
+
     void set(SimNode node, Duration delay, Object msg) {
-        Said said = recorder.keeps() ? classes.of(msg).written(msg) : classes.of(msg);
-        long seq = recorder.add(now, Kind.SET, node.index, NOBODY, NOBODY, Event.NONE, said.type(), msg, said.text());
+        Said said = timer(msg);
+        long seq = record(Kind.SET, node.index, NOBODY, NOBODY, Event.NONE, said, msg);
         var item = new Item(Item.FIRE, Math.addExact(now, evenClocks ? delay.toNanos() : node.ownClock().real(delay.toNanos())), node.index, NOBODY, NOBODY, msg, seq, said, nextKey());
         Item earlier = node.put(item);
         if (earlier != null) earlier.cancelled = true;
@@ -412,8 +422,8 @@ public final class Simulation<N extends Node<?>> {
 
     /** A timer whose time the node's machine decides. */
     void work(SimNode node, Work work, Object msg) {
-        Said said = recorder.keeps() ? classes.of(msg).written(msg) : classes.of(msg);
-        long seq = recorder.add(now, Kind.SET, node.index, NOBODY, NOBODY, Event.NONE, said.type(), msg, said.text());
+        Said said = timer(msg);
+        long seq = record(Kind.SET, node.index, NOBODY, NOBODY, Event.NONE, said, msg);
         var item = new Item(Item.FIRE, now, node.index, NOBODY, NOBODY, msg, seq, said, nextKey());
         if (node.put(item) != null) throw new IllegalStateException(Work.twice(Canon.text(msg)));
         if (uses.isEmpty()) uses = new ArrayList<>();                // most runs have none
@@ -454,7 +464,8 @@ public final class Simulation<N extends Node<?>> {
         Item pending = node.remove(msg);
         if (pending == null) return;
         pending.cancelled = true;
-        recorder.add(now, Kind.CANCEL, node.index, NOBODY, NOBODY, pending.cause, pending.said.type(), msg, pending.said.text());
+        // msg equals the timer's value, but it may read differently, and the digest has always taken in msg.
+        recorder.add(now, Kind.CANCEL, node.index, NOBODY, NOBODY, pending.cause, classes.of(pending.what).digested(), msg, pending.said.text());
         if (!node.hasUnits()) return;
         for (Units.Job next : node.units().without(pending, now, job -> giveUp(node, job))) {
             Item later = next.item;                                  // it stays in the queue, and is passed over
@@ -468,7 +479,7 @@ public final class Simulation<N extends Node<?>> {
     private void fire(Item item) {
         SimNode n = nodes[item.node];
         n.fired(item);
-        long seq = recorder.add(now, Kind.FIRE, n.index, NOBODY, NOBODY, item.cause, item.said.type(), item.what, item.said.text());
+        long seq = record(Kind.FIRE, n.index, NOBODY, NOBODY, item.cause, item.said, item.what);
         handle(n.index, seq, n.id, item.what);
     }
 
@@ -502,7 +513,7 @@ public final class Simulation<N extends Node<?>> {
         } finally {
             if (!lasting) meter.end();
         }
-        if (!nodes[node].up) nodes[node].forget();
+        if (crashes > 0 && !nodes[node].up) nodes[node].forget();
         if (states || watched) observe(nodes[node], seq, msg);
     }
 
@@ -711,6 +722,12 @@ public final class Simulation<N extends Node<?>> {
         var all = new ArrayList<N>();
         for (SimNode n : nodes) all.add((N) n.node);
         return java.util.Collections.unmodifiableList(all);         // holds null for a node that never came to life
+    }
+
+    /** For a debugger. */
+    @Override public String toString() {
+        return "seed " + settings.seed() + " at " + Times.text(now) + ": " + handled + " events handled, " + queue.size() + " queued"
+                + (failure == null ? "" : "; " + failure.sentence());
     }
 
     /** This run, as its faults see it. */

@@ -1,6 +1,7 @@
 package distsys.run.sim;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -62,10 +63,18 @@ final class Timers {
         }
     }
 
+    /** Every pending timer, in no particular order. */
+    Collection<Item> all() {
+        return many != null ? many.values() : Arrays.asList(few).subList(0, count);
+    }
+
+    @Override public String toString() {
+        return all().toString();
+    }
+
     /** Hands over every timer and forgets them all. */
     void clear(Consumer<Item> each) {
-        if (many != null) many.values().forEach(each);
-        else for (int i = 0; i < count; i++) each.accept(few[i]);
+        all().forEach(each);
         few = NONE;
         count = 0;
         many = null;

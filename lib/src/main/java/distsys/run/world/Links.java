@@ -147,6 +147,11 @@ public final class Links {
         return ((long) from << 32) | to;
     }
 
+    /** Whether the network drops a message that would arrive now. Simulated and live runs both ask this, and nothing else. */
+    public boolean dropsOnArrival(int from, int to) {
+        return !calm && cut(from, to);
+    }
+
     /** Whether a message cannot pass from one node to another now. */
     public boolean cut(int from, int to) {
         if (cuts.isEmpty()) return false;

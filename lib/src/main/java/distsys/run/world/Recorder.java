@@ -27,6 +27,7 @@ public final class Recorder {
     private final Settings settings;
     private final List<NodeId> ids;
     private final Digest digest;
+    private final boolean strict;
     private final List<Event> events = new ArrayList<>();
     private final Map<Long, Map<String, String>> changes = new HashMap<>();
     private final Map<NodeId, FieldReader> readers = new HashMap<>();
@@ -37,13 +38,19 @@ public final class Recorder {
     public Recorder(Settings settings, List<NodeId> ids) {
         this.settings = settings;
         this.ids = ids;
-        this.digest = new Digest(settings.strict());
+        this.strict = settings.strict();
+        this.digest = new Digest(strict);
         this.room = settings.keep();
     }
 
     /** Whether the next event will be kept, so that its payload's text is needed. */
     public boolean keeps() {
         return room > 0;
+    }
+
+    /** Whether the next event's payload is needed as text: to keep it, or for a strict digest, which can then use it again on arrival. */
+    public boolean needsText() {
+        return room > 0 || strict;
     }
 
     /** Takes in one event and returns its number. Nodes go by index; {@code text} is the payload's, if the event is kept. */
@@ -64,7 +71,7 @@ public final class Recorder {
 
     /** Whether the text from when the payload was sent or set still holds, so that a strict digest need not write it again. */
     private boolean isCurrent(Kind kind, Object payload) {
-        return settings.strict() && switch (kind) {
+        return strict && switch (kind) {
             case SEND, SET, LOG -> true;
             case DELIVER, DROP -> !settings.changing() || Immutable.is(payload);       // the engine has compared it on arrival
             default -> Immutable.is(payload);

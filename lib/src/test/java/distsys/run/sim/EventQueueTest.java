@@ -2,6 +2,7 @@ package distsys.run.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Fixtures.Chatter;
 import distsys.model.Keyed;
@@ -62,6 +63,34 @@ class EventQueueTest {
             calendar.add(item);
         }
         while (heap.size() > 0) assertSame(heap.remove(), calendar.remove());
+    }
+
+    /** Long days, with items that fall into the day at hand, ties, and clusters that defeat the bucket sort. */
+    @Property(tries = 12, seed = "1")
+    void giveTheSameOrderWhenLarge(@ForAll long seed, @ForAll @IntRange(min = 0, max = 26) int grain) {
+        var draws = Keyed.stream(seed, 0, 0);
+        var heap = new HeapQueue();
+        var calendar = new CalendarQueue();
+        long now = 0;
+        for (int i = 0; i < 120_000; i++) {
+            if (i >= 40_000) {
+                Item next = heap.remove();
+                assertSame(next, calendar.remove());
+                now = next.time;
+            }
+            long time = draws.chance(0.3) ? now + draws.nextInt(3) * draws.nextInt(1 << 21)
+                    : ((now + draws.nextInt(1 << 30) >> grain) + 1 << grain) + draws.nextInt(50);
+            Item item = Item.action(time, 0, null);
+            heap.add(item);
+            calendar.add(item);
+        }
+    }
+
+    @Test @DisplayName("show a debugger what is due")
+    void text() {
+        var calendar = new CalendarQueue();
+        calendar.add(new Item(Item.DELIVER, 3_000_000, 1, 0, 0, "hello", 0, Said.NOTHING, 0));
+        assertTrue(calendar.toString().startsWith("1 queued: [3 ms: deliver hello from 0 to 1]"), calendar.toString());
     }
 
     @Test @DisplayName("give runs of equal digest")
