@@ -1,4 +1,5 @@
 import java.io.IOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ConstantPoolSharingOption;
 import java.lang.classfile.ClassFile.DebugElementsOption;
@@ -6,14 +7,18 @@ import java.lang.classfile.ClassFile.LineNumbersOption;
 import java.lang.classfile.ClassFile.StackMapsOption;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.InnerClassesAttribute;
+import java.lang.classfile.constantpool.MethodRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -21,49 +26,125 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What depends on what in compiled code, for {@code ./course test}: {@code java tools/Classes.java FOLDER...} prints a line for each top-level class,
- * tab by tab: its name, a digest of what it does, the classes of the library that it names, and the words in it that look like ids of exercises.
- * Comments and line numbers do not count.
+ * What depends on what in compiled code, for {@code ./course test}. Comments and line numbers do not count.
+ *
+ * <p>{@code java tools/Classes.java FOLDER...} prints a line for each top-level class, with tabs between: its name, a digest of what it
+ * does, the library classes that it names, the words in it that look like exercise ids, and the names of the methods that it may call.
+ * Methods that only a call by name can reach are not part of that digest or of those calls. Each gets a line of its own, which begins with
+ * a tab: its name, its digest, and what it may call. Overloads share a line.
  */
 final class Classes {
 
     private static final Pattern OURS = Pattern.compile("distsys[/.]([\\w/.]*[/.])?[A-Z]\\w*");
     private static final Pattern EXERCISE = Pattern.compile("\\b\\d\\d-[a-z][a-z-]*[a-z]\\b");
+    /** The JVM, serialization and Jackson call these without any code of ours naming them. */
+    private static final Pattern IMPLICIT = Pattern.compile("<.*|(pre|agent)?main|values|valueOf|toString|equals|hashCode|clone|finalize"
+            + "|(read|write)(Object|Resolve|Replace)|\\$deserializeLambda\\$|(get|set|is)[A-Z].*");
+    /** A string may name a method for reflection, or be source code that is compiled later. */
+    private static final Pattern CALLED_IN_TEXT = Pattern.compile("\\A\\w+\\z|\\w+(?=\\s*\\()|(?<=::)\\w+");
+    /** Messages mention methods, too: {@code now() needs clock(n)}. Outside tests, only strings like these are searched for calls. */
+    private static final Pattern CODE = Pattern.compile("\\w+|.*[;}]\\s*", Pattern.DOTALL);
 
-    private final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-    private final TreeSet<String> names = new TreeSet<>(), exercises = new TreeSet<>();
+    // With a shared constant pool, methods are copied as they are, line numbers included: see ConstantPoolSharingOption.
+    private static final ClassFile READER = ClassFile.of(DebugElementsOption.DROP_DEBUG, LineNumbersOption.DROP_LINE_NUMBERS,
+            ConstantPoolSharingOption.NEW_POOL, StackMapsOption.DROP_STACK_MAPS);
 
-    private Classes() throws NoSuchAlgorithmException {}
+    /** Code that counts or does not count as a whole. */
+    private final class Part {
+        private final MessageDigest digest = sha256();
+        private final TreeSet<String> calls = new TreeSet<>();
 
-    public static void main(String[] folders) throws Exception {
-        // With a shared constant pool, methods are copied as they are, line numbers included: see ConstantPoolSharingOption.
-        ClassFile reader = ClassFile.of(DebugElementsOption.DROP_DEBUG, LineNumbersOption.DROP_LINE_NUMBERS,
-                ConstantPoolSharingOption.NEW_POOL, StackMapsOption.DROP_STACK_MAPS);
-        for (String folder : folders) {
-            var found = new TreeMap<String, Classes>();
-            try (Stream<Path> files = Files.walk(Path.of(folder))) {
-                for (Path file : files.filter(f -> f.toString().endsWith(".class")).sorted().toList()) {
-                    String name = Path.of(folder).relativize(file).toString().replaceAll("(\\$.*)?\\.class$", "").replace('\\', '/');
-                    if (!found.containsKey(name)) found.put(name, new Classes());
-                    found.get(name).add(reader, file);
+        /** @param code a class file that holds nothing else */
+        void add(byte[] code) {
+            digest.update(code);
+            for (PoolEntry entry : READER.parse(code).constantPool()) {
+                switch (entry) {
+                    case MethodRefEntry call when call.owner().asInternalName().startsWith("distsys/") ->
+                            calls.add(call.name().stringValue());
+                    case StringEntry text when isTest || CODE.matcher(text.stringValue()).matches() ->
+                            CALLED_IN_TEXT.matcher(text.stringValue()).results().forEach(word -> calls.add(word.group()));
+                    default -> { }
                 }
             }
-            found.forEach((name, c) -> System.out.println(c.line(name)));
+        }
+
+        String digest() {
+            return HexFormat.of().formatHex(digest.digest(), 0, 8);
         }
     }
 
-    private String line(String name) {
-        String code = HexFormat.of().formatHex(digest.digest(), 0, 8);
-        return String.join("\t", List.of(name, code, String.join(" ", names), String.join(" ", exercises)));
+    private final boolean isTest;
+    private final Part always = new Part();
+    private final TreeMap<String, Part> methods = new TreeMap<>();
+    private final TreeSet<String> names = new TreeSet<>(), exercises = new TreeSet<>();
+
+    private Classes(boolean isTest) {
+        this.isTest = isTest;
     }
 
-    private void add(ClassFile reader, Path file) throws IOException {
-        ClassModel model = reader.parse(file);
-        digest.update(reader.transformClass(model, ClassTransform.ACCEPT_ALL));
-        for (PoolEntry entry : model.constantPool()) {
+    public static void main(String[] folders) throws IOException {
+        for (String folder : folders) {
+            var found = new TreeMap<String, Classes>();
+            try (Stream<Path> files = Files.walk(Path.of(folder, "distsys"))) {
+                for (Path file : files.filter(f -> f.toString().endsWith(".class")).sorted().toList()) {
+                    String name = Path.of(folder).relativize(file).toString().replaceAll("(\\$.*)?\\.class$", "").replace('\\', '/');
+                    found.computeIfAbsent(name, _ -> new Classes(folder.endsWith("test-classes"))).add(READER.parse(file));
+                }
+            }
+            found.forEach((name, c) -> System.out.print(c.lines(name)));
+        }
+    }
+
+    private String lines(String name) {
+        var lines = new StringBuilder(line(name, always.digest(), words(names), words(exercises), words(always.calls)));
+        methods.forEach((method, part) -> lines.append(line("", method, part.digest(), words(part.calls))));
+        return lines.toString();
+    }
+
+    private static String line(String... fields) {
+        return String.join("\t", fields) + "\n";
+    }
+
+    private static String words(TreeSet<String> words) {
+        return String.join(" ", words);
+    }
+
+    private void add(ClassModel type) {
+        // InnerClasses lists every nested class that any method uses, so an unused method would show in it.
+        always.add(READER.transformClass(type, ClassTransform.dropping(element -> element instanceof InnerClassesAttribute
+                || element instanceof MethodModel method && isCalledByName(type, method))));
+        for (MethodModel method : type.methods()) {
+            if (!isCalledByName(type, method)) continue;
+            methods.computeIfAbsent(method.methodName().stringValue(), _ -> new Part())
+                    .add(READER.build(type.thisClass().asSymbol(), alone -> alone.with(method)));
+        }
+        for (PoolEntry entry : type.constantPool()) {
             if (!(entry instanceof Utf8Entry text)) continue;
             for (Matcher m = OURS.matcher(text.stringValue()); m.find(); ) names.add(m.group().replace('.', '/'));
             for (Matcher m = EXERCISE.matcher(text.stringValue()); m.find(); ) exercises.add(m.group());
+        }
+    }
+
+    /**
+     * Whether only a call that names this method, on a class, can reach it: it is no interface's, overrides nothing and cannot be
+     * overridden (JVMS 5.4.5), and it has no annotation by which it could be found. Tests always count whole.
+     */
+    private boolean isCalledByName(ClassModel type, MethodModel method) {
+        if (isTest || type.flags().has(AccessFlag.INTERFACE) || IMPLICIT.matcher(method.methodName().stringValue()).matches()
+                || method.findAttribute(Attributes.runtimeVisibleAnnotations()).isPresent()) {
+            return false;
+        }
+        if (method.flags().has(AccessFlag.STATIC) || method.flags().has(AccessFlag.PRIVATE)) return true;
+        boolean overridesNothing = type.superclass().orElseThrow().name().equalsString("java/lang/Object")
+                && (type.interfaces().isEmpty() || !method.flags().has(AccessFlag.PUBLIC));
+        return overridesNothing && (method.flags().has(AccessFlag.FINAL) || type.flags().has(AccessFlag.FINAL));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException required) {
+            throw new AssertionError(required);
         }
     }
 }

@@ -151,4 +151,6 @@ def main(arguments: list[str]) -> int:
     if not options.json:
         verb = "compared" if options.check else "made"
         result(f"{len(outcomes)} lessons, {sum(outcome.outputs for outcome in outcomes)} outputs {verb}, {len(parts)} assignments, {failed} failed")
+        if options.solutions:
+            result("--solutions only runs the reference answers. To update notebooks/, exercises/ and solutions/, build without it.")
     return NO if failed else YES

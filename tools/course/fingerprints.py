@@ -12,6 +12,7 @@ import re
 import subprocess
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from . import jdk, kernel, lessons, reach
@@ -119,7 +120,7 @@ def of_lesson(lesson: Path, reached: Iterable[str]) -> Proof:
     counting = frozenset(name for name in reached if not name.startswith("distsys/exercise/") or reach.topic(name) in topics | {""})
     notebook = lessons.notebook_of(lesson)
     outputs = notebook.read_text(encoding="utf-8") if notebook.exists() else ""
-    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings(), mistakes(GRADED.findall(text)))
+    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings(), mistakes(GRADED.findall(text)), source=text)
     return Proof(whole, reach.fingerprint(code, {name for name in mentioned if reach.topic(name)}, text), counting)
 
 
@@ -146,10 +147,27 @@ def of_topic(word: str) -> Proof:
     own = {name for name in code if reach.topic(name) == word}
     identities = {identity for identity, name in reach.exercises(code).items() if name in own}
     answers = "".join(code_of(SOLUTIONS / identity / f"{identity}.ipynb") for identity in sorted(identities))
-    beside = [f for kind in ("algo", "exercise") for f in (LIBRARY / "src/test/resources/distsys" / kind / word).rglob("*") if f.is_file()]
-    files = [f for f in beside + mistakes(identities) if f.exists()]
+    files = [f for f in test_resources(word) + mistakes(identities) if f.exists()]
     reached = reach.closure(code, own, pictures=False)
-    return Proof(reach.fingerprint(code, reached, answers, files), reach.fingerprint(code, own, answers, files))
+    return Proof(reach.fingerprint(code, reached, answers, files, source=sources(word)), reach.fingerprint(code, own, answers, files))
+
+
+@cache
+def sources(word: str) -> str:
+    """The Java that a topic's tests compile as they run: reference answers, and whatever is among their resources.
+
+    A test may grade an exercise of another topic, so the answers are those of every exercise that the tests reach.
+    """
+    code = reach.classes(reach.MAIN, reach.TESTS)
+    reached = reach.closure(code, {name for name in code if reach.topic(name) == word}, pictures=False)
+    notebooks = [SOLUTIONS / identity / f"{identity}.ipynb" for identity, name in reach.exercises(code).items() if name in reached]
+    answers = ["".join(cell) for notebook in notebooks for cell in json.loads(code_of(notebook))]
+    return "\n".join(answers + [file.read_text(encoding="utf-8", errors="replace") for file in test_resources(word)])
+
+
+def test_resources(word: str) -> list[Path]:
+    top = LIBRARY / "src/test/resources/distsys"
+    return [f for kind in ("algo", "exercise") for f in (top / kind / word).rglob("*") if f.is_file()]
 
 
 def code_of(notebook: Path) -> str:

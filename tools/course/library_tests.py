@@ -1,5 +1,6 @@
 """The library's tests: compiled once, chosen by what they lean on, run in two JVMs."""
 
+import difflib
 import json
 import re
 import xml.etree.ElementTree as ElementTree
@@ -8,7 +9,7 @@ from functools import cache
 from pathlib import Path
 
 from . import fingerprints, library, maven, reach
-from .failure import Failure
+from .failure import WRONG_USE, Failure
 from .paths import LIBRARY, STATE, WILD
 from .say import fault
 from .steps import digest, write_atomically
@@ -35,6 +36,7 @@ class Plan:
 def compile() -> None:
     maven.run([library.ALONE, "test-compile"], "test-compile", "the library's tests could not be compiled")
     reach.classes.cache_clear()
+    fingerprints.sources.cache_clear()
 
 
 def test_classes() -> list[str]:
@@ -68,6 +70,15 @@ def plan_fresh() -> Plan:
     return Plan(test_classes(), 0, set(topics()))
 
 
+def plan_classes(words: list[str]) -> Plan:
+    """The test classes with these simple names."""
+    simple = {name: name.rpartition("/")[2] for name in test_classes()}
+    if unknown := [word for word in words if word not in simple.values()]:
+        close = difflib.get_close_matches(unknown[0], simple.values(), 1)
+        raise Failure(f"test: lib/ has no test class {unknown[0]}" + (f"; did you mean {close[0]}?" if close else "."), WRONG_USE)
+    return Plan([name for name in simple if simple[name] in words])
+
+
 def plan_rewrite(word: str) -> Plan:
     """Only the topic's tests that write what happens into files, its scenarios and how its mutants behave, instead of comparing it."""
     return Plan([name for name in test_classes() if reach.topic(name) == word and name.endswith(("/ScenariosTest", "GradersTest"))],
@@ -84,7 +95,9 @@ def lean(name: str) -> str:
     code = reach.classes(reach.MAIN, reach.TESTS)
     pictures = not reach.topic(name) and IN_ROTATION not in code[name].names  # see fingerprints.of_topic
     reached = reach.closure(code, [name], pictures)
-    return reach.fingerprint(code, reached, resources(frozenset(one.split("/")[1] for one in reached if one.count("/") > 1)))
+    files = resources(frozenset(one.split("/")[1] for one in reached if one.count("/") > 1))
+    # Other tests may look at every method by reflection, as those of the manual do.
+    return reach.fingerprint(code, reached, files, source=fingerprints.sources(reach.topic(name)) if reach.topic(name) else None)
 
 
 @cache

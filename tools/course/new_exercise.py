@@ -51,14 +51,16 @@ def main(arguments: list[str]) -> int:
     text = lesson.read_text(encoding="utf-8")
     if f'"{options.name}"' in text or next(iter(files)).exists():
         raise Failure(f"there is an exercise {options.name} already; choose another name.")
-    for file, template in files.items():
-        if not file.exists():  # a topic has its test and its introduction once
-            write_atomically(file, filled(template, marks))
+    new = [file for file in files if not file.exists()]  # a topic has its test and its introduction once
+    for file in new:
+        write_atomically(file, filled(files[file], marks))
     at = text.find(END)
     cells = filled("cells.java", marks)
     write_atomically(lesson, text[:at] + cells + text[at:] if at >= 0 else text.rstrip("\n") + "\n\n" + cells)
-    result(f"{shown(lesson)} has its cells; {', '.join(map(shown, files))} judge and prove it. "
-           f"Now ./course build {number}, and ./course test {topic}")
+    result(f"Added the exercise's cells to {shown(lesson)}, and created")
+    for file in new:
+        result(f"  {shown(file)}")
+    result(f"After each change, run these in order:\n  ./course build {number}\n  ./course test {topic} --rewrite\n  ./course test {topic}")
     return YES
 
 

@@ -3,7 +3,7 @@
 import re
 import subprocess
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
@@ -17,23 +17,41 @@ LISTER = TOOLS / "Classes.java"
 MAIN, TESTS = LIBRARY / "target" / "classes", LIBRARY / "target" / "test-classes"
 TOPIC = re.compile(r"distsys/(?:algo|exercise)/(\w+)/")
 PICTURES = "distsys/see/"
+CALL = re.compile(r"\w+(?=\s*\()|(?<=::)\w+")
+
+
+@dataclass(frozen=True)
+class Method:
+    """The methods of one name in a class, if only a call by that name can reach them."""
+
+    digest: str
+    calls: frozenset[str]  # names of the methods that they may call
 
 
 @dataclass(frozen=True)
 class Code:
     """A top-level class with all that is nested in it."""
 
-    digest: str  # of what it does; comments do not count
+    digest: str  # of what it does, apart from `methods`; comments do not count
     names: frozenset[str]  # the library's classes that it names
     exercises: frozenset[str]  # ids of exercises in its texts
+    calls: frozenset[str] = frozenset()  # names of the methods that it may call, apart from what `methods` call
+    methods: dict[str, Method] = field(default_factory=dict)
 
 
 def read(lines: str) -> dict[str, Code]:
     """What tools/Classes.java has printed."""
-    found = {}
+    found: dict[str, Code] = {}
+    methods: dict[str, Method] = {}
     for line in lines.splitlines():
-        name, code, names, exercises = line.split("\t")
-        found[name] = Code(code, frozenset(names.split()), frozenset(exercises.split()))
+        name, *rest = line.split("\t")
+        if name:
+            code, names, exercises, calls = rest
+            methods = {}
+            found[name] = Code(code, frozenset(names.split()), frozenset(exercises.split()), frozenset(calls.split()), methods)
+        else:
+            method, code, calls = rest
+            methods[method] = Method(code, frozenset(calls.split()))
     return found
 
 
@@ -87,6 +105,33 @@ def closure(code: dict[str, Code], start: Iterable[str], pictures: bool = True) 
     return reached
 
 
-def fingerprint(code: dict[str, Code], names: Iterable[str], *more: str | Path | Iterable[Path]) -> str:
-    """One digest over these classes, missing ones too, and over what else counts."""
-    return digest("\n".join(f"{name} {code[name].digest if name in code else 'missing'}" for name in sorted(names)), *more)
+def called(code: dict[str, Code], names: Iterable[str], source: str) -> set[str]:
+    """The names of all methods that may be called, directly or not, by these classes or by source code that is compiled against them."""
+    present = [code[name] for name in names if name in code]
+    further: dict[str, list[frozenset[str]]] = {}
+    for one in present:
+        for name, method in one.methods.items():
+            further.setdefault(name, []).append(method.calls)
+    found = set(CALL.findall(source)).union(*(one.calls for one in present))
+    new = found
+    while new:
+        new = set().union(*(calls for name in new for calls in further.get(name, ()))) - found
+        found |= new
+    return found
+
+
+def fingerprint(code: dict[str, Code], names: Iterable[str], *more: str | Path | Iterable[Path], source: str | None = None) -> str:
+    """One digest over these classes, missing ones too, and over what else counts.
+
+    With `source`, methods that neither it nor these classes can call are left out. An empty one says that nothing else calls them.
+    """
+    names = sorted(names)
+    used = None if source is None else called(code, names, source)
+
+    def line(name: str) -> str:
+        if name not in code:
+            return f"{name} missing"
+        methods = (one.digest for method, one in code[name].methods.items() if used is None or method in used)
+        return " ".join([name, code[name].digest, *methods])
+
+    return digest("\n".join(map(line, names)), *more)

@@ -194,7 +194,8 @@ def browser_tests(tally: Tally) -> None:
 def parser() -> Parser:
     parser = Parser("test", "test what a change can reach")
     parser.add_argument("topics", nargs="*", metavar="TOPIC",
-                        help="only this: a package of distsys.algo or distsys.exercise, such as clock, with the lessons that use it")
+                        help="only this: a package of distsys.algo or distsys.exercise, such as clock, with the lessons that use it; "
+                             "or one test class, such as FaultPlanTest")
     parser.add_argument("--all", action="store_true", help="what CI runs: besides, the browser, and in turn what has not changed")
     parser.add_argument("--rewrite", action="store_true", help="with a topic: write into its files what happens now: its scenarios, and how its mutants behave")
     parser.add_argument("--fresh", action="store_true", help="with --all: everything, whatever was proven before")
@@ -210,12 +211,16 @@ def uses(lesson: Path, word: str) -> bool:
 
 
 def of_topics(tally: Tally, words: list[str], rewrite: bool) -> None:
+    named = [word for word in words if word.endswith("Test")]
+    words = [word for word in words if word not in named]
     known = library_tests.topics()
     if unknown := [word for word in words if word not in known]:
         raise Failure(f"test: there is no topic {unknown[0]}; there is {', '.join(known)}.", WRONG_USE)
+    if named:
+        run_library_tests(tally, library_tests.plan_classes(named))
     for word in words:
         run_library_tests(tally, library_tests.plan_rewrite(word) if rewrite else library_tests.plan_topic(word))
-    if rewrite:
+    if rewrite or not words:
         return
     lesson_tests(tally, {lesson: False for lesson in lessons.all_lessons() if any(uses(lesson, word) for word in words)})
     reference_tests(tally, set(words))

@@ -4,6 +4,7 @@ from pathlib import Path
 from unittest import mock
 
 from course import fingerprints, library_tests, reach
+from course.failure import Failure
 
 CLOCK, CHART = "distsys/exercise/clock/ClockGradersTest", "distsys/see/ChartTest"
 
@@ -31,6 +32,11 @@ class Remembering(unittest.TestCase):
             self.assertEqual(f"{CLOCK}.java\n{scenarios}.java\n", library_tests.CHOSEN.read_text())
         self.assertIn("-Ddistsys.rewrite=true", maven.call_args.args[0])
 
+    def test_a_class_is_found_by_its_simple_name(self) -> None:
+        self.assertEqual(library_tests.plan_classes(["ChartTest"]).classes, [CHART])
+        with self.assertRaisesRegex(Failure, "no test class CartTest; did you mean ChartTest"):
+            library_tests.plan_classes(["CartTest"])
+
     def test_what_fails_is_forgotten_though_nothing_has_changed(self) -> None:
         plan = library_tests.Plan([CLOCK, CHART], 0, {"clock"})
         library_tests.remember(plan, set())
@@ -42,7 +48,7 @@ class Remembering(unittest.TestCase):
         self.assertIsNone(fingerprints.load("topic-clock"))
 
     def test_ci_runs_a_long_test_when_it_is_due_or_its_turn_has_come(self) -> None:
-        code = reach.read(f"{CLOCK}\t1\t\t\n{CHART}\t2\t{library_tests.IN_ROTATION}\t")
+        code = reach.read(f"{CLOCK}\t1\t\t\t\n{CHART}\t2\t{library_tests.IN_ROTATION}\t\t")
         with mock.patch.object(reach, "classes", return_value=code), mock.patch.object(fingerprints, "turn", return_value=set()) as turn:
             self.assertIn(CHART, library_tests.plan(everything=True).classes)
             library_tests.remember(library_tests.Plan([CHART]), set())

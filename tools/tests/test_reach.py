@@ -1,12 +1,13 @@
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
 
-from course import fingerprints, reach
+from course import fingerprints, jdk, reach
 from course.failure import Failure
 
-CODE = reach.read("\n".join("\t".join(row) for row in (
+CODE = reach.read("\n".join("\t".join([*row, ""]) for row in (
     ("distsys/model/Node", "1", "distsys/model/Node", ""),
     ("distsys/algo/clock/Clock", "2", "distsys/model/Node", ""),
     ("distsys/exercise/clock/ClockExercise", "3", "distsys/algo/clock/Clock", "15-clock"),
@@ -22,7 +23,7 @@ class Closure(unittest.TestCase):
         self.assertEqual(reach.closure(CODE, ["distsys/algo/clock/Clock"]), {"distsys/algo/clock/Clock", "distsys/model/Node"})
 
     def test_pictures_can_be_left_out(self) -> None:
-        code = reach.read("distsys/Run\t1\tdistsys/see/Chart\t\ndistsys/see/Chart\t2\t\t")
+        code = reach.read("distsys/Run\t1\tdistsys/see/Chart\t\t\ndistsys/see/Chart\t2\t\t\t")
         self.assertEqual(reach.closure(code, ["distsys/Run"]), set(code))
         self.assertEqual(reach.closure(code, ["distsys/Run"], pictures=False), {"distsys/Run"})
 
@@ -39,6 +40,49 @@ class Closure(unittest.TestCase):
             with self.subTest(start):
                 before, after = (reach.fingerprint(code, reach.closure(code, [start])) for code in (CODE, changed))
                 self.assertEqual(before == after, same)
+
+
+class Methods(unittest.TestCase):
+    """Compiled for real: an error in which methods count would hide a change from CI."""
+
+    NODE = """package distsys;
+        public abstract class Node {
+            int field = 1;
+            protected final int send() { return helper(2); }
+            private static int helper(int n) { return java.util.Optional.of(n).map(m -> m + 3).get(); }
+            protected final int unused() { return 4; }
+            protected final int answered() { return 5; }
+            protected int overridable() { return 6; }
+            static int reflected() { return 7; }
+            @Deprecated static int annotated() { return 8; }
+            static int mentioned() { return 9; }
+            // more
+        }
+        final class Task implements Runnable { public void run() { System.out.println(10); } }
+        final class User extends Node { User() { send(); System.out.println("reflected"); System.out.println("see mentioned()"); } }"""
+
+    def test_a_change_counts_unless_nothing_can_call_the_method(self) -> None:
+        counts = {("= 1", "= 11"): True, ("(2)", "(12)"): True, ("+ 3", "+ 13"): True, ("n 5", "n 15"): True, ("n 6", "n 16"): True,
+                  ("n 7", "n 17"): True, ("n 8", "n 18"): True, ("(10)", "(20)"): True, ("n 4", "n 14"): False, ("n 9", "n 19"): False,
+                  ("// more", "protected final Object added() { return java.util.Map.entry(1, 2).getKey(); }"): False}
+        versions = [self.NODE, *(self.NODE.replace(*change) for change in counts)]
+        with tempfile.TemporaryDirectory() as folder:
+            # One compiler run for all versions: each is a package, which is then renamed in the class files.
+            sources = [Path(folder, f"v{i:06}", "Node.java") for i in range(len(versions))]
+            for source, text in zip(sources, versions, strict=True):
+                source.parent.mkdir()
+                source.write_text(text.replace("distsys", source.parent.name))
+            subprocess.run([jdk.find().java.with_name("javac"), *sources], check=True, capture_output=True)
+            for source in sources:
+                (source.parent / "distsys").mkdir()
+                for file in source.parent.glob("*.class"):
+                    (source.parent / "distsys" / file.name).write_bytes(file.read_bytes().replace(source.parent.name.encode(), b"distsys"))
+            before, *after = (reach.classes(source.parent) for source in sources)
+        for change, code in zip(counts, after, strict=True):
+            with self.subTest(change):
+                old, new = (reach.fingerprint(one, one, source="int n = answered();") for one in (before, code))
+                self.assertEqual(old != new, counts[change])
+                self.assertNotEqual(reach.fingerprint(before, before), reach.fingerprint(code, code))
 
 
 class Fingerprints(unittest.TestCase):

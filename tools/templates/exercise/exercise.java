@@ -12,7 +12,10 @@ import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
-/** Write a node that greets every other one: this example works, and each line of it is to be replaced. */
+/**
+ * Write a node that greets every other one: this example works, and each line of it is to be replaced. If the answer is a plain class
+ * instead of a node, {@code type} is its interface, {@code trial.make()} creates one, and {@code trial.draws(1)} supplies random inputs.
+ */
 @Asks(id = "@ID@", title = "@NUMBER@ · @TITLE@", type = Node.class, answer = "@CLASS@",
         explanation = "Why it works, and what to try next.")
 public final class @CLASS@Exercise implements Exercise {

@@ -5,7 +5,10 @@ import distsys.exercise.Mutants;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
-/** Wrong answers to @ID@. */
+/**
+ * Wrong answers to @ID@. Once the exercise is your own, remove {@code mechanical = false}: the tests then also change the reference
+ * answer one instruction at a time, and require the properties to catch each change.
+ */
 @Mutants(value = "@ID@", mechanical = false, shows = "more than one to greet")
 final class @CLASS@Mutants {
 
