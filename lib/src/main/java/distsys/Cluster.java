@@ -419,7 +419,8 @@ public final class Cluster<N extends Node<?>> {
      */
     public Run<N> replay(Trace schedule) {
         List<Fault> plan = FaultPlan.of(schedule);
-        Settings faulty = plan.isEmpty() ? settings : settings.withFaults(plan);
+        // A trace without fields does not carry its fault plan, so the faults are drawn again from the seed.
+        Settings faulty = !plan.isEmpty() ? settings.withFaults(plan) : settings.states() ? settings : planned();
         Simulation<N> simulation = Simulation.replaying(schedule, faulty, ids(), factories);
         return Run.of(scripted ? onVirtualThread(simulation::run) : simulation.run(), faulty);
     }

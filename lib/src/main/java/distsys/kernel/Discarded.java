@@ -18,9 +18,9 @@ final class Discarded {
     static final Set<String> VALUES = Set.of("Atlas", "Beliefs", "Busy", "Cluster", "Exploration", "Grid", "LoadTest", "LogBook", "Options",
             "Program", "Run", "RunStory", "Scope", "Settings", "Showpiece", "SpaceTime", "StateGraph", "Touch", "Walk");
 
-    /** {@code run()} is called for its effect: it explores now. */
-    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\.\\s*(?!run\\b)(\\w+)\\s*\\(");
-    private static final Pattern COMMENTS = Pattern.compile("\\A(\\s|//.*)*+");
+    /** {@code run()} and {@code orThrow()} are called for their effect. */
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\.\\s*(?!(?:run|orThrow)\\b)(\\w+)\\s*\\(");
+    private static final Pattern COMMENTS = Pattern.compile("\\A(?:\\s|//.*|(?s:/\\*.*?\\*/))*+");
 
     /** The note for the latest snippet, if it earns one. It waits for the next snippet, since the last value of a cell is shown. */
     private String pending;
@@ -41,9 +41,11 @@ final class Discarded {
     private static String note(JShell jshell, VarSnippet value) {
         Matcher call = CALL.matcher(COMMENTS.matcher(value.source()).replaceFirst(""));
         if (!call.lookingAt()) return null;
-        String name = call.group(1), setting = name + "." + call.group(2) + "(…)";
-        boolean isCopy = jshell.variables().anyMatch(v -> v.name().equals(name) && simple(v.typeName()).equals(simple(value.typeName())));
-        return isCopy ? setting + " returns a changed copy and leaves " + name + " as it was; write " + name + " = " + setting : null;
+        String name = call.group(1), type = simple(value.typeName());
+        boolean isCopy = jshell.variables().anyMatch(variable -> variable.name().equals(name) && simple(variable.typeName()).equals(type));
+        boolean isLearners = jshell.types().anyMatch(own -> value.typeName().matches(Pattern.quote(own.name()) + "\\b.*"));
+        if (!isCopy || isLearners) return null;
+        return name + "." + call.group(2) + "(…) returns a changed copy and leaves " + name + " as it was; assign the result to a variable";
     }
 
     /** Without package and type arguments. */

@@ -131,7 +131,8 @@ public abstract class GradersTest {
     private void mechanical(Exercise exercise) {
         Class<?> reference = Answers.right(exercise.id());
         List<Change> changes = Mechanical.changes(reference);
-        assertTrue(changes.size() >= 4, "too few changes to mean anything");
+        assertTrue(changes.size() >= 4, () -> "the reference answer to " + exercise.id() + " allows only " + changes.size()
+                + " mechanical changes, and fewer than 4 prove nothing; set mechanical = false in its @Mutants");
         Map<String, String> listed = reasons();
         listed.keySet().removeIf(id -> !id.startsWith(reference.getSimpleName() + "."));
         var survivors = new TreeMap<String, String>();

@@ -52,12 +52,15 @@ class DiscardedTest {
         try (JShell jshell = JShell.builder().executionEngine("local").build()) {
             var discarded = new Discarded();
             jshell.onSnippetEvent(event -> discarded.heard(jshell, event));
-            jshell.eval("record Cluster<N>() { Cluster<N> seed(int n) { return this; } Cluster<N> run() { return this; } }");
-            jshell.eval("var c = new Cluster<String>();");
-            assertEquals("note: c.seed(…) returns a changed copy and leaves c as it was; write c = c.seed(…)",
-                    notes(jshell, discarded, List.of("// another seed\nc.seed(9);", "1")));
+            List.of("import static distsys.Lab.*;", "import distsys.model.*;",
+                    "class Idle extends Node<String> { protected void receive(NodeId from, String text) {} }",
+                    "class Options { Options n(int n) { return this; } }", "var own = new Options();",
+                    "var c = cluster(1, Idle::new);", "var r = c.run();").forEach(jshell::eval);
+            assertEquals(3, jshell.variables().filter(variable -> jshell.status(variable).isDefined()).count());
+            assertEquals("note: c.seed(…) returns a changed copy and leaves c as it was; assign the result to a variable",
+                    notes(jshell, discarded, List.of("// another\n/* seed */ c.seed(9);", "1")));
             for (List<String> fine : List.of(List.of("c.seed(9)"), List.of("c = c.seed(9);", "1"), List.of("var d = c.seed(9);", "1"),
-                    List.of("c.run();", "1"), List.of("c.seed(9).toString();", "1"), List.of("new Cluster<String>();", "1"))) {
+                    List.of("r.orThrow();", "1"), List.of("c.seed(9).run();", "1"), List.of("own.n(3);", "1"))) {
                 assertEquals("", notes(jshell, discarded, fine), fine.toString());
             }
         } finally {

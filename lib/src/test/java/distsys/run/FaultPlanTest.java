@@ -59,6 +59,15 @@ class FaultPlanTest {
         assertFalse(run.spaceTime().svg().contains("fault plan"));
     }
 
+    @Test @DisplayName("is drawn again when a run without fields is replayed")
+    void withoutFields() {
+        for (long seed = 1; seed <= 10; seed++) {
+            var lean = cluster(3, Chatter::new).seed(seed).withoutFields().randomFaults(ms(500));
+            var run = lean.run(ms(700)).orThrow();
+            assertEquals(run.events(), lean.replay(run.trace()).events());
+        }
+    }
+
     private static String message(String json) {
         return assertThrows(IllegalArgumentException.class, () -> FaultPlan.parse(json)).getMessage();
     }

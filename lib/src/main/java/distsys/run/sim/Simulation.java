@@ -464,8 +464,9 @@ public final class Simulation<N extends Node<?>> {
         Item pending = node.remove(msg);
         if (pending == null) return;
         pending.cancelled = true;
-        // msg equals the timer's value, but it may read differently, and the digest has always taken in msg.
-        recorder.add(now, Kind.CANCEL, node.index, NOBODY, NOBODY, pending.cause, classes.of(pending.what).digested(), msg, pending.said.text());
+        // With an equals of its own, msg can read differently from the timer's value, so the hash of that value cannot be used again.
+        String text = recorder.keeps() ? pending.said.text() : null;
+        recorder.add(now, Kind.CANCEL, node.index, NOBODY, NOBODY, pending.cause, classes.of(pending.what).digested(), msg, text);
         if (!node.hasUnits()) return;
         for (Units.Job next : node.units().without(pending, now, job -> giveUp(node, job))) {
             Item later = next.item;                                  // it stays in the queue, and is passed over
