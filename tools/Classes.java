@@ -14,11 +14,16 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.AccessFlag;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -31,7 +36,8 @@ import java.util.stream.Stream;
  * <p>{@code java tools/Classes.java FOLDER...} prints a line for each top-level class, with tabs between: its name, a digest of what it
  * does, the library classes that it names, the words in it that look like exercise ids, and the names of the methods that it may call.
  * Methods that only a call by name can reach are not part of that digest or of those calls. Each gets a line of its own, which begins with
- * a tab: its name, its digest, and what it may call. Overloads share a line.
+ * a tab: its name, its digest, and what it may call. Overloads share a line. A method's name is {@code distsys/model/Node#send}, or just
+ * {@code send} where the class is unknown.
  */
 final class Classes {
 
@@ -49,6 +55,9 @@ final class Classes {
     private static final ClassFile READER = ClassFile.of(DebugElementsOption.DROP_DEBUG, LineNumbersOption.DROP_LINE_NUMBERS,
             ConstantPoolSharingOption.NEW_POOL, StackMapsOption.DROP_STACK_MAPS);
 
+    /** The superclass of each of our classes, if that is ours too. */
+    private static final Map<String, String> PARENTS = new HashMap<>();
+
     /** Code that counts or does not count as a whole. */
     private final class Part {
         private final MessageDigest digest = sha256();
@@ -60,7 +69,7 @@ final class Classes {
             for (PoolEntry entry : READER.parse(code).constantPool()) {
                 switch (entry) {
                     case MethodRefEntry call when call.owner().asInternalName().startsWith("distsys/") ->
-                            calls.add(call.name().stringValue());
+                            calls.add(key(call.owner().asInternalName(), call.name().stringValue()));
                     case StringEntry text when isTest || CODE.matcher(text.stringValue()).matches() ->
                             CALLED_IN_TEXT.matcher(text.stringValue()).results().forEach(word -> calls.add(word.group()));
                     default -> { }
@@ -84,15 +93,32 @@ final class Classes {
 
     public static void main(String[] folders) throws IOException {
         for (String folder : folders) {
+            boolean isTest = folder.endsWith("test-classes");
+            if (isTest) read(Path.of(folder).resolveSibling("classes"));     // tests extend the library's classes
             var found = new TreeMap<String, Classes>();
-            try (Stream<Path> files = Files.walk(Path.of(folder, "distsys"))) {
-                for (Path file : files.filter(f -> f.toString().endsWith(".class")).sorted().toList()) {
-                    String name = Path.of(folder).relativize(file).toString().replaceAll("(\\$.*)?\\.class$", "").replace('\\', '/');
-                    found.computeIfAbsent(name, _ -> new Classes(folder.endsWith("test-classes"))).add(READER.parse(file));
-                }
+            for (ClassModel type : read(Path.of(folder))) {
+                found.computeIfAbsent(type.thisClass().asInternalName().replaceFirst("\\$.*", ""), _ -> new Classes(isTest)).add(type);
             }
             found.forEach((name, c) -> System.out.print(c.lines(name)));
         }
+    }
+
+    /** Our classes in this folder. Adds them to {@link #PARENTS}. */
+    private static List<ClassModel> read(Path folder) throws IOException {
+        var types = new ArrayList<ClassModel>();
+        try (Stream<Path> files = Files.walk(folder.resolve("distsys"))) {
+            for (Path file : files.filter(f -> f.toString().endsWith(".class")).sorted().toList()) types.add(READER.parse(file));
+        }
+        for (ClassModel type : types) {
+            String parent = type.superclass().orElseThrow().asInternalName();
+            if (parent.startsWith("distsys/")) PARENTS.put(type.thisClass().asInternalName(), parent);
+        }
+        return types;
+    }
+
+    /** A call may name a subclass of the class that declares the method (JVMS 5.4.3.3), so both go by their topmost superclass. */
+    private static String key(String type, String method) {
+        return PARENTS.containsKey(type) ? key(PARENTS.get(type), method) : type + "#" + method;
     }
 
     private String lines(String name) {
@@ -110,12 +136,15 @@ final class Classes {
     }
 
     private void add(ClassModel type) {
-        // InnerClasses lists every nested class that any method uses, so an unused method would show in it.
+        // InnerClasses lists every nested class that any method uses, even an unused one. Only this class's own modifiers in it count.
+        type.findAttribute(Attributes.innerClasses()).stream().flatMap(all -> all.classes().stream())
+                .filter(nested -> nested.innerClass().equals(type.thisClass()))
+                .forEach(own -> always.digest.update(Integer.toString(own.flagsMask()).getBytes(StandardCharsets.UTF_8)));
         always.add(READER.transformClass(type, ClassTransform.dropping(element -> element instanceof InnerClassesAttribute
                 || element instanceof MethodModel method && isCalledByName(type, method))));
         for (MethodModel method : type.methods()) {
             if (!isCalledByName(type, method)) continue;
-            methods.computeIfAbsent(method.methodName().stringValue(), _ -> new Part())
+            methods.computeIfAbsent(key(type.thisClass().asInternalName(), method.methodName().stringValue()), _ -> new Part())
                     .add(READER.build(type.thisClass().asSymbol(), alone -> alone.with(method)));
         }
         for (PoolEntry entry : type.constantPool()) {

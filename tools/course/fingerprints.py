@@ -17,13 +17,14 @@ from pathlib import Path
 
 from . import jdk, kernel, lessons, reach
 from .failure import Failure
-from .paths import LIBRARY, LOCKS, ROOT, SOLUTIONS, TOOLS, shown
+from .paths import LIBRARY, LOCKS, ROOT, SOLUTIONS, TOOLS, WILD, shown
 from .steps import digest, write_atomically
 
 FOLDER = ROOT / ".ci" / "fingerprints"
 MISTAKES = ".mistakes"  # what the tests of an exercise write beside its class
 TOOLS_PART, WILD_PART = "part-tools", "part-wild"
 SHARE = 8
+GRADING = "distsys/judge/submissions/GradeFolder"
 REMEDY = "delete it, and ./course test makes it anew"
 SOURCE = re.compile(r"^(?:lib|wild)/src/main/java/|\.java$")  # what a class's file has more than its name
 GRADED = re.compile(r'\bgrade\("([\w-]+)"')
@@ -120,7 +121,9 @@ def of_lesson(lesson: Path, reached: Iterable[str]) -> Proof:
     counting = frozenset(name for name in reached if not name.startswith("distsys/exercise/") or reach.topic(name) in topics | {""})
     notebook = lessons.notebook_of(lesson)
     outputs = notebook.read_text(encoding="utf-8") if notebook.exists() else ""
-    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings(), mistakes(GRADED.findall(text)), source=text)
+    wild = [f.read_text(encoding="utf-8") for f in (WILD / "src/main/java").rglob("*.java")] if "distsys.wild" in text else []
+    used = reach.called(code, counting | mentioned, "\n".join([text, *wild]))
+    whole = reach.fingerprint(code, counting | mentioned, text, outputs, surroundings(), mistakes(GRADED.findall(text)), used=used)
     return Proof(whole, reach.fingerprint(code, {name for name in mentioned if reach.topic(name)}, text), counting)
 
 
@@ -149,12 +152,12 @@ def of_topic(word: str) -> Proof:
     answers = "".join(code_of(SOLUTIONS / identity / f"{identity}.ipynb") for identity in sorted(identities))
     files = [f for f in test_resources(word) + mistakes(identities) if f.exists()]
     reached = reach.closure(code, own, pictures=False)
-    return Proof(reach.fingerprint(code, reached, answers, files, source=sources(word)), reach.fingerprint(code, own, answers, files))
+    return Proof(reach.fingerprint(code, reached, answers, files, used=used_by(word)), reach.fingerprint(code, own, answers, files))
 
 
 @cache
-def sources(word: str) -> str:
-    """The Java that a topic's tests compile as they run: reference answers, and whatever is among their resources.
+def used_by(word: str) -> set[str]:
+    """The methods that may be called by a topic's tests, by the grading of its reference answers, and by the Java that they compile.
 
     A test may grade an exercise of another topic, so the answers are those of every exercise that the tests reach.
     """
@@ -162,7 +165,8 @@ def sources(word: str) -> str:
     reached = reach.closure(code, {name for name in code if reach.topic(name) == word}, pictures=False)
     notebooks = [SOLUTIONS / identity / f"{identity}.ipynb" for identity, name in reach.exercises(code).items() if name in reached]
     answers = ["".join(cell) for notebook in notebooks for cell in json.loads(code_of(notebook))]
-    return "\n".join(answers + [file.read_text(encoding="utf-8", errors="replace") for file in test_resources(word)])
+    source = "\n".join(answers + [file.read_text(encoding="utf-8", errors="replace") for file in test_resources(word)])
+    return reach.called(code, reached | reach.closure(code, [GRADING], pictures=False), source)
 
 
 def test_resources(word: str) -> list[Path]:

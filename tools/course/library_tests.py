@@ -36,7 +36,7 @@ class Plan:
 def compile() -> None:
     maven.run([library.ALONE, "test-compile"], "test-compile", "the library's tests could not be compiled")
     reach.classes.cache_clear()
-    fingerprints.sources.cache_clear()
+    fingerprints.used_by.cache_clear()
 
 
 def test_classes() -> list[str]:
@@ -97,7 +97,7 @@ def lean(name: str) -> str:
     reached = reach.closure(code, [name], pictures)
     files = resources(frozenset(one.split("/")[1] for one in reached if one.count("/") > 1))
     # Other tests may look at every method by reflection, as those of the manual do.
-    return reach.fingerprint(code, reached, files, source=fingerprints.sources(reach.topic(name)) if reach.topic(name) else None)
+    return reach.fingerprint(code, reached, files, used=fingerprints.used_by(reach.topic(name)) if reach.topic(name) else None)
 
 
 @cache

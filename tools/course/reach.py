@@ -106,32 +106,28 @@ def closure(code: dict[str, Code], start: Iterable[str], pictures: bool = True) 
 
 
 def called(code: dict[str, Code], names: Iterable[str], source: str) -> set[str]:
-    """The names of all methods that may be called, directly or not, by these classes or by source code that is compiled against them."""
+    """Those `methods` of these classes that may be called, directly or not, by the classes or by source code compiled against them."""
     present = [code[name] for name in names if name in code]
-    further: dict[str, list[frozenset[str]]] = {}
+    named: dict[str, list[tuple[str, Method]]] = {}
     for one in present:
-        for name, method in one.methods.items():
-            further.setdefault(name, []).append(method.calls)
-    found = set(CALL.findall(source)).union(*(one.calls for one in present))
-    new = found
-    while new:
-        new = set().union(*(calls for name in new for calls in further.get(name, ()))) - found
-        found |= new
+        for key, method in one.methods.items():
+            for name in (key, key.partition("#")[2]):  # a call in a text does not say which class it is on
+                named.setdefault(name, []).append((key, method))
+    found: set[str] = set()
+    todo = list(set(CALL.findall(source)).union(*(one.calls for one in present)))
+    while todo:
+        for key, method in named.pop(todo.pop(), ()):
+            found.add(key)
+            todo += method.calls
     return found
 
 
-def fingerprint(code: dict[str, Code], names: Iterable[str], *more: str | Path | Iterable[Path], source: str | None = None) -> str:
-    """One digest over these classes, missing ones too, and over what else counts.
-
-    With `source`, methods that neither it nor these classes can call are left out. An empty one says that nothing else calls them.
-    """
-    names = sorted(names)
-    used = None if source is None else called(code, names, source)
-
+def fingerprint(code: dict[str, Code], names: Iterable[str], *more: str | Path | Iterable[Path], used: set[str] | None = None) -> str:
+    """One digest over these classes, missing ones too, and over what else counts. With `used`, only those of their `methods` count."""
     def line(name: str) -> str:
         if name not in code:
             return f"{name} missing"
-        methods = (one.digest for method, one in code[name].methods.items() if used is None or method in used)
+        methods = (method.digest for key, method in code[name].methods.items() if used is None or key in used)
         return " ".join([name, code[name].digest, *methods])
 
-    return digest("\n".join(map(line, names)), *more)
+    return digest("\n".join(map(line, sorted(names))), *more)

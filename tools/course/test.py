@@ -210,6 +210,17 @@ def uses(lesson: Path, word: str) -> bool:
     return word in graded or re.search(rf"distsys\.algo\.{word}\b", text) is not None
 
 
+def of_classes(tally: Tally, names: list[str], rewrite: bool) -> None:
+    if rewrite:
+        raise Failure(f"test: --rewrite goes with a topic, such as raft, and {names[0]} is a class.", WRONG_USE)
+    plan, before = library_tests.plan_classes(names), tally.passed + tally.failed + tally.skipped
+    run_library_tests(tally, plan)
+    if tally.passed + tally.failed + tally.skipped == before:
+        raise Failure(f"test: no tests ran in {', '.join(names)}; if it is abstract, name a class that extends it.", WRONG_USE)
+    if plan.topics():  # the topic's fingerprint may have been renewed, and that vouches for its reference answers too
+        reference_tests(tally, plan.topics())
+
+
 def of_topics(tally: Tally, words: list[str], rewrite: bool) -> None:
     named = [word for word in words if word.endswith("Test")]
     words = [word for word in words if word not in named]
@@ -217,7 +228,7 @@ def of_topics(tally: Tally, words: list[str], rewrite: bool) -> None:
     if unknown := [word for word in words if word not in known]:
         raise Failure(f"test: there is no topic {unknown[0]}; there is {', '.join(known)}.", WRONG_USE)
     if named:
-        run_library_tests(tally, library_tests.plan_classes(named))
+        of_classes(tally, named, rewrite)
     for word in words:
         run_library_tests(tally, library_tests.plan_rewrite(word) if rewrite else library_tests.plan_topic(word))
     if rewrite or not words:

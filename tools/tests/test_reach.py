@@ -56,14 +56,16 @@ class Methods(unittest.TestCase):
             static int reflected() { return 7; }
             @Deprecated static int annotated() { return 8; }
             static int mentioned() { return 9; }
+            public enum Nested { A }
             // more
         }
-        final class Task implements Runnable { public void run() { System.out.println(10); } }
+        final class Task implements Runnable { public void run() { System.out.println(10); unused(); } static void unused() {} }
         final class User extends Node { User() { send(); System.out.println("reflected"); System.out.println("see mentioned()"); } }"""
 
     def test_a_change_counts_unless_nothing_can_call_the_method(self) -> None:
         counts = {("= 1", "= 11"): True, ("(2)", "(12)"): True, ("+ 3", "+ 13"): True, ("n 5", "n 15"): True, ("n 6", "n 16"): True,
                   ("n 7", "n 17"): True, ("n 8", "n 18"): True, ("(10)", "(20)"): True, ("n 4", "n 14"): False, ("n 9", "n 19"): False,
+                  ("public enum", "protected enum"): True,
                   ("// more", "protected final Object added() { return java.util.Map.entry(1, 2).getKey(); }"): False}
         versions = [self.NODE, *(self.NODE.replace(*change) for change in counts)]
         with tempfile.TemporaryDirectory() as folder:
@@ -80,7 +82,7 @@ class Methods(unittest.TestCase):
             before, *after = (reach.classes(source.parent) for source in sources)
         for change, code in zip(counts, after, strict=True):
             with self.subTest(change):
-                old, new = (reach.fingerprint(one, one, source="int n = answered();") for one in (before, code))
+                old, new = (reach.fingerprint(one, one, used=reach.called(one, one, "int n = answered();")) for one in (before, code))
                 self.assertEqual(old != new, counts[change])
                 self.assertNotEqual(reach.fingerprint(before, before), reach.fingerprint(code, code))
 

@@ -7,7 +7,7 @@ import distsys.model.NodeId;
 
 /**
  * Wrong answers to @ID@. Once the exercise is your own, remove {@code mechanical = false}: the tests then also change the reference
- * answer one instruction at a time, and require the properties to catch each change.
+ * answer one instruction at a time, and require the properties to catch each change. Keep it if the answer is only a line or two.
  */
 @Mutants(value = "@ID@", mechanical = false, shows = "more than one to greet")
 final class @CLASS@Mutants {
