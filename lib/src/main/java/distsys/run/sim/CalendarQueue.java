@@ -200,6 +200,7 @@ final class CalendarQueue implements EventQueue {
         busy[slot >>> 6] &= ~(1L << slot);
         if (end > today.length) today = new Item[list.length];
         sorter.sort(list, end, shift, today);
+        if (list.length > 8 * crowd) return;                // otherwise every burst of ties would leave one more huge list behind
         Arrays.fill(list, 0, end, null);
         spare.push(list);
     }

@@ -4,8 +4,8 @@ import distsys.model.NodeId;
 import java.util.List;
 
 /**
- * Converts between ids and indices without reading the ids themselves where it can. With 100,000 nodes each such read is a cache miss,
- * and together they took 40% of workload B-100000 in {@code ./course bench sim}.
+ * Converts between ids and indices without reading the ids themselves where it can. With 100,000 nodes each such read is a cache miss.
+ * Workload B-100000 of {@code ./course bench sim} shows the effect.
  */
 final class Roster {
 

@@ -4,12 +4,12 @@ package distsys.run.explore.moves;
  * The layout of a move: one thing that can happen at a {@link Place}, such as a delivery, a timer or a crash.
  *
  * <p>All moves of a place are packed into one {@code int[]}, because the search reads them for every state and an object per move would
- * cost a cache miss each. Only this class knows the layout. A move is identified by its offset in the array:
+ * cost a cache miss each. Only this class knows the layout. Moves and messages are identified by their offsets in the array:
  *
  * {@snippet :
  * for (int at = 0; at < moves.length; at = Move.end(moves, at)) {
  *     int next = Move.next(moves, at);
- *     for (int i = 0; i < Move.sends(moves, at); i++) deliver(Move.receiver(moves, at, i), Move.slot(moves, at, i));
+ *     for (int s = Move.firstSend(at); s < Move.end(moves, at); s = Move.nextSend(s)) post(Move.receiver(moves, s), Move.slot(moves, s));
  * }
  * }
  */
@@ -19,7 +19,7 @@ public final class Move {
     public static final int BROKEN = -1;
 
     /** Four fixed fields, followed by the receiver and the slot of each message sent. */
-    private static final int NEXT = 0, LABEL = 1, DELTA = 2, SENDS = 3, HEAD = 4;
+    private static final int NEXT = 0, LABEL = 1, DELTA = 2, SENDS = 3, HEAD = 4, SEND = 2;
 
     private Move() {}
 
@@ -38,29 +38,34 @@ public final class Move {
         return moves[at + DELTA];
     }
 
-    /** How many messages the move sends. */
-    public static int sends(int[] moves, int at) {
-        return moves[at + SENDS];
-    }
-
-    /** The index of the node that the move's {@code i}-th message is for. */
-    public static int receiver(int[] moves, int at, int i) {
-        return moves[at + HEAD + 2 * i];
-    }
-
-    /** The number of the move's {@code i}-th message among all messages to its receiver. */
-    public static int slot(int[] moves, int at, int i) {
-        return moves[at + HEAD + 2 * i + 1];
-    }
-
     /** The offset just past this move, which is where the next one begins. */
     public static int end(int[] moves, int at) {
-        return at + size(sends(moves, at));
+        return at + size(moves[at + SENDS]);
+    }
+
+    /** The offset of the move's first message. It equals {@link #end} if the move sends nothing. */
+    public static int firstSend(int at) {
+        return at + HEAD;
+    }
+
+    /** The offset of the message after this one. */
+    public static int nextSend(int send) {
+        return send + SEND;
+    }
+
+    /** The index of the node that the message at this offset is for. */
+    public static int receiver(int[] moves, int send) {
+        return moves[send];
+    }
+
+    /** The number of the message at this offset among all messages to its receiver. */
+    public static int slot(int[] moves, int send) {
+        return moves[send + 1];
     }
 
     /** How many ints a move with this many messages takes. */
     static int size(int sends) {
-        return HEAD + 2 * sends;
+        return HEAD + SEND * sends;
     }
 
     /** Writes a move that sends nothing yet. The array must have room for its final {@link #size}. */
@@ -71,12 +76,13 @@ public final class Move {
         moves[at + SENDS] = 0;
     }
 
-    /** Inserts a message as the {@code i}-th of the last move in the array. */
-    static void insert(int[] moves, int at, int i, int receiver, int slot) {
-        int where = at + size(i);
-        System.arraycopy(moves, where, moves, where + 2, end(moves, at) - where);
-        moves[where] = receiver;
-        moves[where + 1] = slot;
+    /** Adds a message to the last move in the array: at the end, or if {@code byReceiver}, before those to later nodes. */
+    static void addSend(int[] moves, int at, int receiver, int slot, boolean byReceiver) {
+        int end = end(moves, at), send = end;
+        while (byReceiver && send > firstSend(at) && receiver(moves, send - SEND) > receiver) send -= SEND;
+        System.arraycopy(moves, send, moves, send + SEND, end - send);
+        moves[send] = receiver;
+        moves[send + 1] = slot;
         moves[at + SENDS]++;
     }
 }

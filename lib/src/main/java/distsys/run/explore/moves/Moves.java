@@ -172,11 +172,9 @@ final class Moves {
         length += Move.size(sends.length);
         if (length > out.length) out = Arrays.copyOf(out, Math.max(length, 2 * out.length));
         Move.write(out, at, next, label, delta);
-        for (int n = 0; n < sends.length; n++) {
-            Parcel parcel = parcels.get(sends[n]);
-            int to = parcel.to().index(), i = n;
-            while (scope.settling() && i > 0 && Move.receiver(out, at, i - 1) > to) i--;      // settling delivers in the receivers' order
-            Move.insert(out, at, i, to, parcel.slot);
+        for (int number : sends) {
+            Parcel parcel = parcels.get(number);
+            Move.addSend(out, at, parcel.to().index(), parcel.slot, scope.settling());        // settling delivers in the receivers' order
         }
     }
 }

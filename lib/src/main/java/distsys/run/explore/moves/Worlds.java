@@ -9,7 +9,6 @@ import distsys.run.explore.values.Encoder;
 import distsys.trace.Canon;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.ToIntFunction;
 
 /**
  * All worlds that were met, what steps take from the budgets, and what the monitor saw and remembers. Changed under the {@link Model}'s
@@ -110,11 +109,12 @@ final class Worlds {
     }
 
     Used used() {
-        return new Used(most(World::crashes), most(World::restarts), most(World::losses), most(World::duplicates), most(World::cuts));
-    }
-
-    private int most(ToIntFunction<World> fault) {
-        return worlds.all().stream().mapToInt(fault).max().orElse(0);
+        var most = new Used(0, 0, 0, 0, 0);
+        for (World w : worlds.all()) {
+            most = new Used(Math.max(most.crashes(), w.crashes()), Math.max(most.restarts(), w.restarts()), Math.max(most.losses(), w.losses()),
+                    Math.max(most.duplicates(), w.duplicates()), Math.max(most.cuts(), w.cuts()));
+        }
+        return most;
     }
 
     /** What the monitor remembers, if somebody changed it: as it is now; null if nobody did. */

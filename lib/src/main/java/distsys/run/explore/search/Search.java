@@ -341,9 +341,9 @@ public final class Search {
                 }
                 System.arraycopy(v, 0, w, 0, nodes);
                 w[i] = Move.next(moves, at);
-                for (int s = 0; s < Move.sends(moves, at); s++) {
-                    int to = Move.receiver(moves, at, s);
-                    w[to] = model.with(w[to], Move.slot(moves, at, s));
+                for (int s = Move.firstSend(at); s < Move.end(moves, at); s = Move.nextSend(s)) {
+                    int to = Move.receiver(moves, s);
+                    w[to] = model.with(w[to], Move.slot(moves, s));
                 }
                 w[nodes] = world;
                 each.step(Move.label(moves, at), w, hash(w, 0));
@@ -432,17 +432,18 @@ public final class Search {
             for (int i = 0; i < nodes; i++) {
                 int here = chunk[offset + i];
                 int[] moves = model.moves(here);
-                for (int at = 0; at < moves.length; at = Move.end(moves, at)) {
+                for (int at = 0, end; at < moves.length; at = end) {
                     int next = Move.next(moves, at), delta = Move.delta(moves, at);
+                    end = Move.end(moves, at);                  // before any store: the JIT cannot tell that batch is another array
                     int after = delta == 0 ? world : model.after(world, delta);
                     if (after >= 0 && next >= 0) {
                         int to = pending * width;
                         System.arraycopy(chunk, offset, batch, to, nodes);
                         batch[to + i] = next;
                         long hash = h - Model.mix(here) + Model.mix(next);
-                        for (int s = 0, sends = Move.sends(moves, at); s < sends; s++) {
-                            int receiver = to + Move.receiver(moves, at, s);
-                            int old = batch[receiver], changed = model.with(old, Move.slot(moves, at, s));
+                        for (int s = Move.firstSend(at); s < end; s = Move.nextSend(s)) {
+                            int receiver = to + Move.receiver(moves, s);
+                            int old = batch[receiver], changed = model.with(old, Move.slot(moves, s));
                             batch[receiver] = changed;
                             hash += Model.mix(changed) - Model.mix(old);
                         }

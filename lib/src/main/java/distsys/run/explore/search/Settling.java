@@ -210,9 +210,9 @@ public final class Settling {
         state[node] = next;
         state[nodes] = world;
         for (int rank = 0; rank < (order == null ? 1 : nodes); rank++) {
-            for (int s = 0; s < Move.sends(moves, at); s++) {
-                int to = Move.receiver(moves, at, s);
-                if (order == null || order[rank] == to) send(node, to, Move.slot(moves, at, s));
+            for (int s = Move.firstSend(at); s < Move.end(moves, at); s = Move.nextSend(s)) {
+                int to = Move.receiver(moves, s);
+                if (order == null || order[rank] == to) send(node, to, Move.slot(moves, s));
             }
         }
         return true;
