@@ -6,54 +6,44 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Settings;
 import distsys.run.Supervision;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A strict digest")
 class StrictDigestTest {
 
-    /** Equal only to itself, so it stays the same timer when it changes. */
-    private static final class Box {
-        int value;
-    }
-
-    /** Changes a timer after setting it and, where that is allowed, a message after sending it. */
-    private static final class Restless extends Node<Object> {
-        private final boolean changesMessages;
-
-        Restless(boolean changesMessages) {
-            this.changesMessages = changesMessages;
+    /** Equal by id alone, so the value that cancels a timer reads differently from the timer. */
+    record Retry(int id, int attempt) {
+        @Override public boolean equals(Object other) {
+            return other instanceof Retry retry && retry.id == id;
         }
 
+        @Override public int hashCode() {
+            return id;
+        }
+    }
+
+    static final class Retrier extends Node<Retry> {
         @Override protected void start() {
-            var timer = new Box();
-            after(Duration.ofMillis(5), timer);
-            timer.value++;
-            var list = new ArrayList<>(List.of(1));
-            for (int i = 0; i < 10; i++) send(peers().getFirst(), list);
-            if (changesMessages) list.add(2);
+            after(ms(5), new Retry(1, 3));
+            after(ms(5), new Retry(2, 3));
+            cancel(new Retry(1, 0));
+            send(anyPeer(), new Retry(3, 0));
         }
 
-        @Override protected void receive(NodeId from, Object msg) {
-            log("heard something");
-        }
+        @Override protected void receive(NodeId from, Retry retry) {}
     }
 
-    @ParameterizedTest(name = "messages change: {0}") @ValueSource(booleans = {false, true})
-    @DisplayName("is the same whether the trace, whose texts it reuses, is kept or not;")
-    void kept(boolean changing) {
-        Settings settings = Settings.DEFAULT.withStrict(true).withChanging(changing).withLoss(0.3);
-        assertEquals(digest(settings.withKeep(0, false)), digest(settings));
-    }
-
-    private static long digest(Settings settings) {
-        Supplier<Restless> node = () -> new Restless(settings.changing());
+    /** Users have saved such digests. These come from the engine that hashed every payload anew at each event. */
+    @ParameterizedTest @CsvSource({"0, 6ba3101d812843ed", "100, e0e580abf190d759"})
+    @DisplayName("keeps its value, whether or not the events are kept")
+    void unchanged(int keep, String digest) {
+        Settings settings = Settings.DEFAULT.withStrict(true).withKeep(keep, false);
         var ids = List.of(NodeId.of(0), NodeId.of(1));
-        return new Simulation<>(settings, ids, List.of(node, node), Supervision.none()).run().trace().digest();
+        var simulation = new Simulation<Retrier>(settings, ids, Collections.nCopies(2, Retrier::new), Supervision.none());
+        assertEquals(digest, Long.toHexString(simulation.run().trace().digest()));
     }
 }
