@@ -147,12 +147,18 @@ def of_topic(word: str) -> Proof:
     They judge runs, so a change in how runs are drawn does not count: the tests of that code and the lessons' outputs cover it.
     """
     code = reach.classes(reach.MAIN, reach.TESTS)
-    own = {name for name in code if reach.topic(name) == word}
+    own, reached = classes_of(word)
     identities = {identity for identity, name in reach.exercises(code).items() if name in own}
     answers = "".join(code_of(SOLUTIONS / identity / f"{identity}.ipynb") for identity in sorted(identities))
     files = [f for f in test_resources(word) + mistakes(identities) if f.exists()]
-    reached = reach.closure(code, own, pictures=False)
     return Proof(reach.fingerprint(code, reached, answers, files, used=used_by(word)), reach.fingerprint(code, own, answers, files))
+
+
+def classes_of(word: str) -> tuple[set[str], set[str]]:
+    """A topic's own classes, and all that they reach apart from pictures."""
+    code = reach.classes(reach.MAIN, reach.TESTS)
+    own = {name for name in code if reach.topic(name) == word}
+    return own, reach.closure(code, own, pictures=False)
 
 
 @cache
@@ -162,7 +168,7 @@ def used_by(word: str) -> set[str]:
     A test may grade an exercise of another topic, so the answers are those of every exercise that the tests reach.
     """
     code = reach.classes(reach.MAIN, reach.TESTS)
-    reached = reach.closure(code, {name for name in code if reach.topic(name) == word}, pictures=False)
+    _, reached = classes_of(word)
     notebooks = [SOLUTIONS / identity / f"{identity}.ipynb" for identity, name in reach.exercises(code).items() if name in reached]
     answers = ["".join(cell) for notebook in notebooks for cell in json.loads(code_of(notebook))]
     source = "\n".join(answers + [file.read_text(encoding="utf-8", errors="replace") for file in test_resources(word)])
