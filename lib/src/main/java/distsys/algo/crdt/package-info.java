@@ -10,17 +10,21 @@
  * <tr><td>{@link distsys.algo.crdt.Crdt}</td>
  *     <td>what all have in common: {@code merge}, and for each update the new state or the news alone</td></tr>
  * <tr><td>{@link distsys.algo.crdt.GCounter}, {@link distsys.algo.crdt.PnCounter}</td><td>counters: one grows, one shrinks, too</td></tr>
- * <tr><td>{@link distsys.algo.crdt.GSet}</td><td>a set that only grows</td></tr>
+ * <tr><td>{@link distsys.algo.crdt.GSet}, {@link distsys.algo.crdt.TwoPhaseSet}, {@link distsys.algo.crdt.OrSet}</td>
+ *     <td>sets in which an element stays; can go once; can come and go</td></tr>
+ * <tr><td>{@link distsys.algo.crdt.LwwRegister}, {@link distsys.algo.crdt.MvRegister}</td>
+ *     <td>one value: the last write, or all that competed</td></tr>
+ * <tr><td>{@link distsys.algo.crdt.OrMap}</td><td>a multi-value register under each key</td></tr>
  * <tr><td>{@link distsys.algo.crdt.CounterServer}, {@link distsys.algo.crdt.SetServer}</td>
  *     <td>nodes for the workloads {@code g-counter}, {@code pn-counter} and {@code g-set}</td></tr>
  * </table>
  *
  * <p>Papers: Shapiro, Preguiça, Baquero, Zawirski, "A comprehensive study of convergent and commutative replicated data types", INRIA
- * RR-7506, 2011 (the types, §3).
+ * RR-7506, 2011 (the types, §3). Bieniusa and others, "An optimized conflict-free replicated set", INRIA RR-8083, 2012 (no tombstones).
  * Almeida, Shoker, Baquero, "Delta state replicated data types", 2018 (news instead of whole states). Notebook: {@code
  * 33-lab-global-counter}.
  *
- * <p>Simplified: nodes are known from the start and none leaves for good, so no total is ever cleaned up. A node's
+ * <p>Simplified: nodes are known from the start and none leaves for good, so no total and no version vector is ever cleaned up. A node's
  * name stands for one past: who comes back without its disk must come back under another name.
  */
 package distsys.algo.crdt;

@@ -2,6 +2,7 @@ package distsys.exercise.latency;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.algo.latency.Buckets;
 import distsys.algo.latency.Timings;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.Order;
 @Asks(id = "11-percentiles", title = "11 · percentiles that can be added up", type = Timings.class, answer = "MyTimings",
         explanation = "Counts can be added, percentiles cannot. If each bucket is a few percent wider than the last one, a few hundred of "
                 + "them reach from a tenth of a millisecond to minutes.",
+        solvedBy = Buckets.class,
         visible = @Runs(seeds = 60, length = 10, nodes = 1), submission = @Runs(seeds = 450, length = 30, nodes = 1))
+@SuppressWarnings("deprecation")                    // Buckets is named only to refuse it
 public final class TimingsExercise implements Exercise {
 
     private static final double[] ASKED = {2.5, 10, 50, 90, 99, 99.9, 100};

@@ -40,7 +40,7 @@ public final class Grader {
     /** The same for a class that is still to be made from its source; why it cannot be made is in the report. */
     public static Report visible(Exercise exercise, Supplier<Class<?>> answer) {
         Progress progress = Progress.here();
-        Supplier<Subject<?>> subject = () -> LocalSubject.of(exercise.type(), exercise.constructor(), answer.get());
+        Supplier<Subject<?>> subject = () -> LocalSubject.of(exercise, answer.get());
         return noted(grade(exercise, exercise.visible(), subject).withHints(progress), progress);
     }
 
@@ -97,7 +97,7 @@ public final class Grader {
         String draft = answer == null ? "" : Drafts.problem(answer);
         if (!draft.isEmpty()) throw LearnersFault.unusable(draft);
         if (answer != null && isReference(answer)) throw notYours(answer);
-        return ownRun(exercise, LocalSubject.of(exercise.type(), exercise.constructor(), answer), seed);
+        return ownRun(exercise, LocalSubject.of(exercise, answer), seed);
     }
 
     /** The same, wherever the learner's code runs: equal answers and seeds make equal runs. Null if the exercise has no such run. */
@@ -118,7 +118,7 @@ public final class Grader {
 
     /** On any scope. */
     public static Report grade(Exercise exercise, Class<?> answer, Scope scope) {
-        return grade(exercise, scope, () -> LocalSubject.of(exercise.type(), exercise.constructor(), answer));
+        return grade(exercise, scope, () -> LocalSubject.of(exercise, answer));
     }
 
     /** On any scope, wherever the learner's code runs. {@code answer} may throw a {@link LearnersFault}: there is nothing to grade. */
@@ -145,11 +145,11 @@ public final class Grader {
      * @param property the {@linkplain Finding#key() key} of the property that it broke
      */
     public static void again(Exercise exercise, Class<?> answer, String property, Told run) {
-        Sitting.again(exercise, LocalSubject.of(exercise.type(), exercise.constructor(), answer), property, run);
+        Sitting.again(exercise, LocalSubject.of(exercise, answer), property, run);
     }
 
     private static Report grade(String id, Class<?> answer, Function<Exercise, Scope> scope) {
-        return grade(id, scope, exercise -> () -> LocalSubject.of(exercise.type(), exercise.constructor(), answer));
+        return grade(id, scope, exercise -> () -> LocalSubject.of(exercise, answer));
     }
 
     private static Report grade(String id, Function<Exercise, Scope> scope, Function<Exercise, Supplier<? extends Subject<?>>> answer) {

@@ -39,6 +39,18 @@ public final class LocalSubject<T> implements Subject<T> {
         this.constructor = constructor;
     }
 
+    /** @throws LearnersFault that says why {@code answer} cannot be an answer to this exercise */
+    public static LocalSubject<?> of(Exercise exercise, Class<?> answer) {
+        LocalSubject<?> subject = of(exercise.type(), exercise.constructor(), answer);
+        for (Class<?> solution : exercise.solvedBy()) {
+            if (Dependencies.uses(answer, solution)) {
+                throw LearnersFault.unusable(answer.getSimpleName() + " uses the library's " + solution.getSimpleName()
+                        + ", which solves this exercise; write that part yourself.");
+            }
+        }
+        return subject;
+    }
+
     /** @throws LearnersFault that says why {@code answer} cannot be what the exercise asks for */
     public static <T> LocalSubject<T> of(Class<T> type, List<Class<?>> parameters, Class<?> answer) {
         if (answer == null) throw LearnersFault.unusable("There is no class to grade: null was given.");

@@ -224,7 +224,7 @@ public final class Child {
         Compiler.origins(wire).forEach(sources::add);
         Blame.lines(sources::line);
         answer("the class", () -> {
-            subject = LocalSubject.of(exercise.type(), exercise.constructor(), taken());
+            subject = LocalSubject.of(exercise, taken());
             return null;
         });
         return true;
