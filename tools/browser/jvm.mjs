@@ -42,6 +42,11 @@ await check('what a browser cannot do is said in one sentence', async () => {
   await says('cluster(1, Store::new).run().spaceTime().png()', sentence);
 });
 
+await check('every method that is implemented in JavaScript exists, and one that does not is reported', async () => {
+  const found = await kernel.misfits({ 'java/util/zip/Adler32': 'renamed' });
+  demand(found.length === 1 && found[0].includes('Adler32.renamed'), found.join('; ') || 'nothing is reported');
+});
+
 await check('a loop that never looks at the stop button ends the worker, and the next cell runs', async () => {
   await saysWhenStopped('LongStream.range(0, Long.MAX_VALUE).sum();', /did not stop, so the kernel was restarted/);
   await says('6 * 7', /42/);

@@ -38,6 +38,19 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
     }, [...JSON.stringify(outputs).matchAll(/<distsys-live name=\\"(poll-\w+|\S+(?=\\" action=\\"\w))/g)].map((match) => match[1])),
     /** The names of the files that it has read from the packs. */
     used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
+    /** What is wrong with the methods implemented in JavaScript, of classes that no cell has loaded, too. `planted` adds one. */
+    misfits: (planted = {}) => page.workers()[0].evaluate(async ([jvm, more]) => {
+      const { named, load } = await import(`${jvm}classes.js`), { natives, implement } = await import(`${jvm}natives/registry.js`);
+      for (const [name, method] of Object.entries(more)) implement(name, { [method]: () => {} });
+      return [...natives.keys()].flatMap((name) => {
+        try {
+          load(named(name));
+          return [];
+        } catch (problem) {
+          return [problem.message ?? `there is no class ${name}`];
+        }
+      });
+    }, [`${site}run/jvm/`, planted]),
     close: () => page.close(),
   };
 }

@@ -8,6 +8,7 @@ import {
 } from './classfile.js';
 import { caught, raise } from './errors.js';
 import { compiled, resumable } from './methods.js';
+import { checkImplementations } from './natives/registry.js';
 import { intern, string } from './strings.js';
 
 export const NAMED = 0, LOADED = 1, INITIALIZING = 2, READY = 3, FAILED = 4;
@@ -125,6 +126,7 @@ export function defineClass(loader, bytes, domain) {
 export function load(type) {
   if (type.state !== NAMED) return type;
   const file = type.file ??= new ClassFile(world.packs.read(`${type.name}.class`) ?? raise('NoClassDefFoundError', type.name));
+  if (!type.loader) checkImplementations(type.name, file.methods);
   type.flags = file.flags;
   type.parent = file.superName && loaded(file.superName, type);
   type.interfaces = file.interfaces.map(name => loaded(name, type));

@@ -6,7 +6,7 @@ import { raise } from './errors.js';
 import { string } from './strings.js';
 import { runToEnd } from './threads.js';
 import { translate } from './translate.js';
-import { natives, nothing } from './natives/registry.js';
+import { keyOf, natives, nothing } from './natives/registry.js';
 
 /**
  * Code that never waits for a thread that was started before its own. A resumable thread runs it as plain functions, which are several
@@ -21,7 +21,7 @@ const isGenerator = implementation => implementation?.[Symbol.toStringTag] === '
 
 function implementationOf({ owner, name, type }) {
   const own = owner.loader ? undefined : natives.get(owner.name);
-  return own && (own[name + type.slice(0, type.indexOf(')') + 1)] ?? own[name]);
+  return own && (own[keyOf(name, type)] ?? own[name]);
 }
 
 /** The method's bytecode, or a call of the Java method that replaces it (see distsys.tab.Replaces). */

@@ -12,6 +12,21 @@ export function implement(className, methods) {
   natives.set(className, { __proto__: null, ...natives.get(className), ...methods });
 }
 
+/** A method's name with its parameter descriptors. */
+export const keyOf = (name, type) => name + type.slice(0, type.indexOf(')') + 1);
+
+/**
+ * Throws if an implementation for this class matches none of its methods. That happens when a new JDK renames a private method, and
+ * would otherwise go unnoticed: the method's own bytecode would run, perhaps beside other shortcuts that count on ours.
+ */
+export function checkImplementations(className, methods) {
+  for (const key in natives.get(className)) {
+    if (!methods.some(({ name, type }) => key === name || key.startsWith(name) && key === keyOf(name, type))) {
+      throw new Error(`web/jvm/natives implements ${className}.${key}, but this JDK has no such method`);
+    }
+  }
+}
+
 /** For an implementation that needs the method, or its own bytecode: `make(original, method)` returns the function. */
 export const around = make => ({ make });
 export const nothing = () => {};

@@ -2,7 +2,6 @@ package distsys.kernel;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.util.List;
 
 /**
  * The Java agent in the library's jar. The manifest names it as {@code Launcher-Agent-Class}, so the JVM calls it
@@ -12,26 +11,30 @@ public final class Agent {
 
     private Agent() {}
 
-    /** Called when the jar is launched. @param options {@code no-kernel} where only steps are counted, which starts faster */
+    /**
+     * Called when the jar is launched.
+     *
+     * @param options {@code no-kernel} where only steps are counted, which starts faster
+     * @throws IllegalStateException if a hook doesn't fit this version of JJava; the JVM then ends with that message
+     */
     public static void agentmain(String options, Instrumentation instrumentation) {
         instrumentation.addTransformer(new Instrumenter());
         if ("no-kernel".equals(options)) return;
-        instrumentation.addTransformer(new KernelHooks(), true);
-        for (String name : List.of(KernelHooks.KERNEL, KernelHooks.PICTURES, KernelHooks.CONNECTION)) {
-            retransform(instrumentation, name.replace('/', '.'));
+        var hooks = new KernelHooks();
+        instrumentation.addTransformer(hooks, true);
+        for (String name : KernelHooks.HOOKED.keySet()) {
+            try { // with a start-up cache the kernel's classes may be there before this agent is
+                instrumentation.retransformClasses(Class.forName(name.replace('/', '.'), false, Agent.class.getClassLoader()));
+            } catch (ClassNotFoundException | UnmodifiableClassException | UnsupportedOperationException e) {
+                throw hooks.failed(name + " cannot be rewritten (" + e + ")");
+            }
         }
+        hooks.check();
     }
 
-    private static void retransform(Instrumentation instrumentation, String name) {
-        try { // with a start-up cache the kernel's classes may be there before this agent is
-            instrumentation.retransformClasses(Class.forName(name, false, Agent.class.getClassLoader()));
-        } catch (ClassNotFoundException | UnmodifiableClassException | UnsupportedOperationException e) {
-            // no such kernel here, or none that lets itself be changed: it then works as it came
-        }
-    }
-
-    /** Called for {@code -javaagent}. */
+    /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */
     public static void premain(String options, Instrumentation instrumentation) {
-        agentmain(options, instrumentation);
+        boolean hasKernel = Agent.class.getClassLoader().getResource(KernelHooks.KERNEL + ".class") != null;
+        agentmain(hasKernel ? options : "no-kernel", instrumentation);
     }
 }

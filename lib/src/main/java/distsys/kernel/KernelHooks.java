@@ -10,12 +10,15 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
  * Doors in the kernel's classes that its extension API lacks: around the evaluation of a cell, at the formatting of an error, at
  * the stop button, where requests must wait until the {@linkplain WarmUp warm-up} is over, before a picture is shown, and where the kernel
- * begins to listen. Where they do not fit (another version of the kernel), the kernel works as it came: cells run, errors look rougher.
+ * begins to listen. They depend on JJava's private code, so each must find its place: if one doesn't, {@link Agent} stops the kernel.
  */
 final class KernelHooks implements ClassFileTransformer {
 
@@ -36,41 +39,70 @@ final class KernelHooks implements ClassFileTransformer {
     private static final ClassDesc JSHELL = ClassDesc.of("jdk.jshell.JShell");
     private static final ClassDesc THROWABLE = ClassDesc.of("java.lang.Throwable");
 
+    /** By class, the methods that get a hook. */
+    static final Map<String, Set<String>> HOOKED = Map.of(
+            KERNEL, Set.of("doEval", "formatError", "interrupt", "complete", "isComplete", "addToClasspath"),
+            PICTURES, Set.of("display", "updateDisplay"),
+            CONNECTION, Set.of("connect"));
+
+    /** Kept for {@link #check}, because the JVM ignores what a transformer throws (see the Javadoc of {@link ClassFileTransformer}). */
+    private volatile IllegalStateException failure;
+
+    /** @throws IllegalStateException if a hook of this class has no place in it */
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
-        boolean kernel = KERNEL.equals(name);
-        if (!kernel && !PICTURES.equals(name) && !CONNECTION.equals(name)) return null;
+        if (name == null || !HOOKED.containsKey(name)) return null;
+        var missing = new TreeSet<>(HOOKED.get(name));
+        byte[] rewritten;
         try {
-            byte[] rewritten = Rewriting.rewrite(bytes, (type, method) -> doors(method.methodName().stringValue()));
-            if (kernel) open = true;
-            else if (PICTURES.equals(name)) showing = true;
-            return rewritten;
+            rewritten = Rewriting.rewrite(bytes, (_, model) -> {
+                String method = model.methodName().stringValue();
+                return HOOKED.get(name).contains(method) ? doors(method, () -> missing.remove(method)) : CodeBuilder::with;
+            });
         } catch (RuntimeException | LinkageError e) {
-            return null;
+            throw failed(name + " cannot be rewritten (" + e + ")");
         }
+        if (!missing.isEmpty()) throw failed(name + " has no place for " + String.join(", ", missing));
+        if (KERNEL.equals(name)) open = true;
+        if (PICTURES.equals(name)) showing = true;
+        return rewritten;
     }
 
-    private static CodeTransform doors(String method) {
+    /** Remembers that a hook doesn't fit, and returns the exception that says so. */
+    IllegalStateException failed(String why) {
+        failure = new IllegalStateException("The course's hooks don't fit this version of JJava: " + why.replace('/', '.')
+                + "; install the version in tools/requirements/course.in, or adapt distsys.kernel.KernelHooks.");
+        return failure;
+    }
+
+    /** @throws IllegalStateException if a hook has found no place so far */
+    void check() {
+        if (failure != null) throw failure;
+    }
+
+    /** @param placed called when the hook has been written into the method */
+    private static CodeTransform doors(String method, Runnable placed) {
         return switch (method) {
             case "doEval" -> instead("eval", "eval",
-                    MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object, JSHELL, ConstantDescs.CD_String));
-            case "formatError" -> instead("formatError", "format", MethodTypeDesc.of(LIST, ConstantDescs.CD_Object, THROWABLE));
-            case "interrupt" -> first(builder -> builder.invokestatic(STEPS, "stop", NOTHING));
-            case "complete", "isComplete" -> first(builder -> builder.invokestatic(EVALUATION, "await", NOTHING));
-            case "addToClasspath" -> first(builder -> builder.aload(1)
-                    .invokestatic(EVALUATION, "awaitUnlessBlank", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String)));
+                    MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object, JSHELL, ConstantDescs.CD_String), placed);
+            case "formatError" -> instead("formatError", "format", MethodTypeDesc.of(LIST, ConstantDescs.CD_Object, THROWABLE), placed);
+            case "interrupt" -> first(builder -> builder.invokestatic(STEPS, "stop", NOTHING), placed);
+            case "complete", "isComplete" -> first(builder -> builder.invokestatic(EVALUATION, "await", NOTHING), placed);
+            case "addToClasspath" -> first(builder -> builder.aload(1).invokestatic(EVALUATION, "awaitUnlessBlank",
+                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String)), placed);
             case "connect" -> first(builder -> builder.aload(0)
-                    .invokestatic(REQUESTS, "connected", MethodTypeDesc.of(ConstantDescs.CD_void, LISTENS)));
-            case "display", "updateDisplay" -> first(builder -> builder.invokestatic(EVALUATION, "beforePicture", NOTHING));
-            default -> CodeBuilder::with;
+                    .invokestatic(REQUESTS, "connected", MethodTypeDesc.of(ConstantDescs.CD_void, LISTENS)), placed);
+            case "display", "updateDisplay" -> first(builder -> builder.invokestatic(EVALUATION, "beforePicture", NOTHING), placed);
+            default -> throw new IllegalArgumentException("there is no hook for " + method);
         };
     }
 
-    private static CodeTransform first(Consumer<CodeBuilder> code) {
+    private static CodeTransform first(Consumer<CodeBuilder> code, Runnable placed) {
         return new CodeTransform() {
             @Override
             public void atStart(CodeBuilder builder) {
                 code.accept(builder);
+                placed.run();
             }
 
             @Override
@@ -81,10 +113,11 @@ final class KernelHooks implements ClassFileTransformer {
     }
 
     /** Calls a static method of {@link Evaluation} with the same operands in place of {@code called}. */
-    private static CodeTransform instead(String called, String ours, MethodTypeDesc type) {
+    private static CodeTransform instead(String called, String ours, MethodTypeDesc type, Runnable placed) {
         return (builder, element) -> {
             if (element instanceof InvokeInstruction call && call.name().equalsString(called)) {
                 builder.invokestatic(EVALUATION, ours, type);
+                placed.run();
             } else {
                 builder.with(element);
             }
