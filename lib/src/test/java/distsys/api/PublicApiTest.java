@@ -1,0 +1,81 @@
+package distsys.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.run.Imports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.TypeElement;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** A program written against any release works in every later one: docs/library.md, "The public API". */
+@DisplayName("The public API")
+class PublicApiTest {
+
+    private static final Path ROOT = Path.of(".."), RECORDED = Path.of("src", "test", "api");
+    private static final Pattern IMPORT = Pattern.compile("\\bimport (?:static )?(distsys(?:\\.[a-z]\\w*)*)\\.(?!TOPIC)[A-Z*]");
+    private static final String ADD = "./course test PublicApiTest --rewrite";
+
+    /** {@code wild/} is built after this module, so it is read as source. */
+    private static final Signatures LIBRARY = new Signatures("-proc:none", "-classpath", System.getProperty("java.class.path"),
+            "-sourcepath", ROOT.resolve("wild/src/main/java").toString());
+
+    @Test @DisplayName("still has everything that a release has had")
+    void nothingIsLost() throws IOException {
+        List<String> broken = Promise.read(RECORDED).brokenBy(LIBRARY);
+        assertTrue(broken.isEmpty(), () -> "programs would no longer compile: " + String.join("; ", broken));
+    }
+
+    @Test @DisplayName("is recorded in full, so that later releases keep what this one adds")
+    void additionsAreRecorded() throws IOException {
+        Promise recorded = Promise.read(RECORDED);
+        var roots = new ArrayList<>(recorded.types().keySet().stream().map(LIBRARY::type).filter(Objects::nonNull).toList());
+        for (String name : listed()) roots.addAll(LIBRARY.typesIn(name).stream().filter(PublicApiTest::isShipped).toList());
+        Promise today = Promise.of(LIBRARY, roots);
+        // Recording a new abstract method would make it look as if it had always been there.
+        if (Boolean.getBoolean("distsys.rewrite") && recorded.brokenBy(LIBRARY).isEmpty()) recorded.and(today).write(RECORDED);
+        List<String> added = today.beyond(Promise.read(RECORDED));
+        assertTrue(added.isEmpty(), () -> "if this is meant to stay for good, " + ADD + " records it: " + String.join("; ", added));
+    }
+
+    @Test @DisplayName("covers every package that all cells, a lesson or the manual import")
+    void importedPackagesAreListed() throws IOException {
+        var texts = new ArrayList<>(Imports.lines());
+        for (String folder : List.of("lessons", "docs", "README.md")) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+                for (Path file : files.filter(f -> f.toString().matches(".*\\.(java|md)")).toList()) texts.add(Files.readString(file));
+            }
+        }
+        var imported = new TreeSet<String>();
+        texts.forEach(text -> IMPORT.matcher(text).results().forEach(found -> imported.add(found.group(1))));
+        assertTrue(imported.contains("distsys.model") && imported.contains("distsys.wild"), "the imports were not found");
+        imported.removeAll(listed());
+        assertEquals(new TreeSet<>(), imported, "add these packages to the table in docs/library.md, then run " + ADD);
+    }
+
+    /** The packages in the manual's table, whose rows are {@code | `distsys.algo` | `.clock`, `.raft` |}. */
+    private static SortedSet<String> listed() throws IOException {
+        String section = Files.readString(ROOT.resolve("docs/library.md")).split("## The public API\n")[1].split("\n## ")[0];
+        var packages = new TreeSet<String>();
+        for (String row : section.lines().filter(line -> line.startsWith("| `distsys")).toList()) {
+            List<String> names = Pattern.compile("`([\\w.]+)`").matcher(row).results().map(found -> found.group(1)).toList();
+            names.stream().skip(1).forEach(name -> packages.add(name.startsWith(".") ? names.getFirst() + name : name));
+        }
+        return packages;
+    }
+
+    /** The tests share the library's packages, and some of their classes are public. */
+    private static boolean isShipped(TypeElement type) {
+        return !Files.exists(Path.of("src", "test", "java", type.toString().replace('.', '/') + ".java"));
+    }
+}
