@@ -1,18 +1,14 @@
-"""Compares a fresh build with the committed one: charts by the data they show, everything else byte by byte.
+"""Compares a fresh build with the committed one, byte by byte. Only the shading at the edges in a PNG may differ: see pixels.py."""
 
-Fonts and JDK builds differ between machines, and with them a chart's pixels. So the text of a picture ends in a hash of the
-plotted data, and where that text agrees the committed picture stands for the fresh one.
-"""
-
-import re
+from base64 import b64decode
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from nbformat import NotebookNode
 
-DATA_HASH = re.compile(r"\bdata [0-9a-f]{6,}\b")
-PICTURES = ("image/png", "image/svg+xml")
-EMBEDDED = re.compile(r"data:image/(?:png|svg\+xml);base64,[A-Za-z0-9+/=\s]+")
+from .pixels import look_alike
+
+PNG = "image/png"
 
 
 def outputs(notebook: NotebookNode) -> list[NotebookNode]:
@@ -20,29 +16,18 @@ def outputs(notebook: NotebookNode) -> list[NotebookNode]:
 
 
 def keep_pictures(fresh: NotebookNode, committed: NotebookNode) -> int:
-    """Puts committed pictures into the fresh notebook wherever both show the same data; says how many differed in bytes."""
-    known = {text: output for output in outputs(committed) if (text := identity(output))}
+    """Puts the committed PNG into each fresh output that differs from its committed one in nothing but shading; returns how many."""
+    def pictures(notebook: NotebookNode) -> Iterator[tuple[str, NotebookNode]]:
+        for data in (output.data for output in outputs(notebook) if PNG in output.get("data", {})):
+            yield str(sorted(form for form in data.items() if form[0] != PNG)), data
+
+    known = dict(pictures(committed))
     kept = 0
-    for output in outputs(fresh):
-        old = known.get(identity(output) or "")
-        if old is not None and old.data != output.data and same_but_for_pictures(old, output):
-            output.data, output.metadata = old.data, old.metadata
+    for rest, new in pictures(fresh):
+        if (old := known.get(rest)) and old[PNG] != new[PNG] and look_alike(b64decode(old[PNG]), b64decode(new[PNG])):
+            new[PNG] = old[PNG]
             kept += 1
     return kept
-
-
-def identity(output: NotebookNode) -> str | None:
-    text = output.get("data", {}).get("text/plain", "")
-    return text if DATA_HASH.search(text) else None
-
-
-def same_but_for_pictures(one: NotebookNode, other: NotebookNode) -> bool:
-    return masked(one) == masked(other)
-
-
-def masked(output: NotebookNode) -> dict[str, object]:
-    return {kind: "" if kind in PICTURES else EMBEDDED.sub("", content) if isinstance(content, str) else content
-            for kind, content in output.data.items()}
 
 
 @dataclass(frozen=True)

@@ -1,11 +1,17 @@
+import base64
+import struct
 import unittest
+import zlib
 
+import nbformat
 from nbformat import NotebookNode
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
 from course.compare import differences, keep_pictures, outputs
 from course.inspection import complaints, undeserved
 from course.normalise import normalise, text_of
+from course.paths import WELCOME
+from course.pixels import look_alike
 
 
 def notebook(*data: dict[str, str], source: str = "show()"):
@@ -16,28 +22,43 @@ def chart(pixels: str, data: str = "data 12ab34cd", html: str = "") -> dict[str,
     return {"text/plain": f"A chart: it rises. {data}", "image/png": pixels} | ({"text/html": html} if html else {})
 
 
+def png(left: int = 8, edge: int = 0, width: int = 32, depth: int = 8) -> str:
+    """A black bar on white, with a column of this palette entry beside it."""
+    def chunk(kind: bytes, data: bytes) -> bytes:
+        return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
+
+    row = bytes([0] * left + [1] * 6 + [edge]).ljust(width, b"\0")
+    row = row if depth == 8 else bytes(16 * a + b for a, b in zip(row[::2], row[1::2], strict=True))
+    return base64.b64encode(b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", struct.pack(">IIBBBBB", width, 8, depth, 3, 0, 0, 0))
+                            + chunk(b"PLTE", bytes([255] * 3 + [0] * 3 + [128] * 3)) + chunk(b"IDAT", zlib.compress((b"\0" + row) * 8))
+                            + chunk(b"IEND", b"")).decode()
+
+
 class Pictures(unittest.TestCase):
-    def test_equal_data_keeps_the_committed_picture(self) -> None:
-        fresh, committed = notebook(chart("bmV3")), notebook(chart("b2xk"))
-        self.assertEqual(keep_pictures(fresh, committed), 1)
-        self.assertEqual(text_of(fresh), text_of(committed))
+    def test_other_shading_at_an_edge_keeps_the_committed_png(self) -> None:
+        for depth in (4, 8):
+            fresh, committed = notebook(chart(png(edge=2, depth=depth))), notebook(chart(png()))
+            self.assertEqual(keep_pictures(fresh, committed), 1)
+            self.assertEqual(text_of(fresh), text_of(committed))
 
-    def test_other_data_takes_the_fresh_picture(self) -> None:
-        fresh, committed = notebook(chart("bmV3", "data 99999999")), notebook(chart("b2xk"))
+    def test_a_png_in_which_something_has_moved_is_a_difference_although_its_data_is_the_same(self) -> None:
+        for other in (png(left=10), png(left=10, depth=4), png(width=36), png()[:60], "bmV3"):
+            fresh, committed = notebook(chart(other)), notebook(chart(png()))
+            self.assertEqual(keep_pictures(fresh, committed), 0)
+            self.assertIn("image/png", str(next(differences(fresh, committed))))
+
+    def test_other_data_takes_the_fresh_png(self) -> None:
+        self.assertEqual(keep_pictures(notebook(chart(png(edge=2), "data 99999999")), notebook(chart(png()))), 0)
+
+    def test_a_drawing_inside_html_is_compared_by_its_bytes(self) -> None:
+        page = '<img alt="x" src="data:image/svg+xml;base64,{}">'
+        fresh, committed = notebook(chart(png(), html=page.format("bmV3"))), notebook(chart(png(), html=page.format("b2xk")))
         self.assertEqual(keep_pictures(fresh, committed), 0)
-        self.assertEqual(outputs(fresh)[0].data["image/png"], "bmV3")
+        self.assertIn("text/html", str(next(differences(fresh, committed))))
 
-    def test_a_picture_without_a_data_hash_is_compared_by_its_bytes(self) -> None:
-        fresh, committed = notebook(chart("bmV3", "")), notebook(chart("b2xk", ""))
-        self.assertEqual(keep_pictures(fresh, committed), 0)
-        self.assertIn("image/png", str(next(differences(fresh, committed))))
-
-    def test_a_picture_inside_html_counts_as_a_picture_but_the_rest_of_the_html_does_not(self) -> None:
-        page = '<img alt="x" src="data:image/svg+xml;base64,{}"><p>{}</p>'
-        fresh = notebook(chart("bmV3", html=page.format("bmV3", "same")))
-        self.assertEqual(keep_pictures(fresh, notebook(chart("b2xk", html=page.format("b2xk", "same")))), 1)
-        fresh = notebook(chart("bmV3", html=page.format("bmV3", "now")))
-        self.assertEqual(keep_pictures(fresh, notebook(chart("b2xk", html=page.format("b2xk", "then")))), 0)
+    def test_the_librarys_own_pngs_can_be_read(self) -> None:
+        first = next(output.data["image/png"] for output in outputs(nbformat.read(WELCOME, 4)) if "image/png" in output.get("data", {}))
+        self.assertTrue(look_alike(base64.b64decode(first), base64.b64decode(first)))
 
 
 class Differences(unittest.TestCase):
