@@ -2,22 +2,18 @@
 
 import argparse
 import json
-import os
 import statistics
 import subprocess
 import time
 
-from . import jdk, kernel, library, maven
+from . import browser, compiled_tests, jdk, kernel
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
-from .paths import LIBRARY, STATE
+from .paths import LIBRARY
 from .process import without_java_options
 from .say import progress, result
-from .steps import Step, digest, ensure
+from .steps import ensure
 
-CLASSES = LIBRARY / "target" / "test-classes"
-MAIN = CLASSES / "distsys" / "bench" / "Main.class"
-CLASS_PATH = STATE / "bench-class-path"
 REPETITIONS = 5
 
 
@@ -29,25 +25,9 @@ def parser() -> Parser:
     return parser
 
 
-def test_sources() -> str:
-    files = [*library.sources(), *(f for f in (LIBRARY / "src/test").rglob("*") if f.is_file())]
-    return digest(files)
-
-
-def compile_tests() -> None:
-    maven.run([library.ALONE, "test-compile", "dependency:build-classpath", "-Dmdep.includeScope=test", f"-Dmdep.outputFile={CLASS_PATH}"],
-              "bench", "the benchmarks could not be compiled")
-
-
-STEP = Step("bench", "compiling the benchmarks", test_sources, CLASS_PATH.exists, compile_tests)
-
-
 def of_the_library(name: str, rest: list[str]) -> int:
-    ensure([STEP])
-    if not MAIN.exists():
-        raise Failure(f"there is no benchmark {name} yet: the library's tests have no class distsys.bench.Main; "
-                      "./course bench kernel is there.", WRONG_USE)
-    class_path = os.pathsep.join([str(CLASSES), str(LIBRARY / "target" / "classes"), CLASS_PATH.read_text().strip()])
+    ensure([compiled_tests.STEP])
+    class_path = compiled_tests.class_path(LIBRARY)
     # JMH 1.37 still uses what newer JDKs warn of; the warnings would stand among the rows.
     return subprocess.run([jdk.find().java, "--sun-misc-unsafe-memory-access=allow", "-cp", class_path, "distsys.bench.Main", name, *rest],
                           env=without_java_options()).returncode
@@ -86,7 +66,6 @@ def main(arguments: list[str]) -> int:
     if unknown := [option for option in parsed.options if option != "--json"]:
         raise Failure(f"bench {parsed.name}: unknown option {unknown[0]}; it knows --json.", WRONG_USE)
     if parsed.name == "trace":
-        from . import browser  # which itself imports this module
         rows, width, note = browser.measure(), 32, ""
     else:
         rows, width, note = of_the_kernel(), 0, f"   median of {REPETITIONS}"

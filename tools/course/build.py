@@ -2,13 +2,14 @@
 
 import json
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from . import lessons
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
-from .paths import LESSONS, LOGS, shown
+from .paths import LESSONS, shown
 from .say import clear, fault, progress, result, transient
 from .steps import write_atomically
 
@@ -18,21 +19,15 @@ def parser() -> Parser:
     parser.add_argument("lessons", nargs="*", metavar="LESSON", help="a path or a name like 15-time-and-clocks; default: all")
     parser.add_argument("--check", action="store_true", help="write nothing, compare with the committed notebooks")
     parser.add_argument("--solutions", action="store_true", help="write nothing, run the lessons with their reference solutions")
-    parser.add_argument("--redraw", action="store_true", help="take fresh pictures also where the committed ones show the same data")
+    parser.add_argument("--redraw", action="store_true", help="take fresh PNG files also where the committed ones look the same")
     parser.add_argument("--keep-going", action="store_true", help="go on with other lessons after a failure")
     parser.add_argument("--json", action="store_true", help="print one JSON line a lesson")
     return parser
 
 
-def needs_library(arguments: list[str]) -> bool:
-    """Whether something has changed in the library that these lessons use; if not, the installed kernel builds them as well."""
-    from . import fingerprints, kernel, library
-    chosen = parser().parse_args(arguments).lessons
-    try:
-        changed = library.changed_since(kernel.installed_jar().with_name(library.SOURCES.name))
-    except (OSError, ValueError):
-        return True
-    return not chosen or not library.present() or any(fingerprints.concerns(lessons.find(name), changed) for name in chosen)
+def needs_cache(arguments: list[str]) -> bool:
+    """Training the kernel's start-up cache takes longer than it saves a few lessons."""
+    return not parser().parse_args(arguments).lessons
 
 
 @dataclass
@@ -42,7 +37,6 @@ class Outcome:
     outputs: int = 0
     kept_pictures: int = 0
     problems: list[str] = field(default_factory=list)
-    reached: set[str] = field(default_factory=set)  # the library's classes that ran
 
     @property
     def ok(self) -> bool:
@@ -53,11 +47,11 @@ class Outcome:
                            "kept-pictures": self.kept_pictures, "seconds": round(self.seconds, 1), "why": "; ".join(self.problems)})
 
 
-def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw: bool = False) -> Outcome:
+def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw: bool = False,
+          jvm_options: Sequence[str] = ()) -> Outcome:
     """Builds one lesson; with `check` or `solutions` nothing is written."""
     import nbformat
 
-    from . import fingerprints
     from .compare import differences, keep_pictures, outputs
     from .execute import CellFailure, execute
     from .inspection import complaints, undeserved
@@ -65,14 +59,12 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     from .normalise import normalise, text_of
     outcome, start = Outcome(lesson), time.monotonic()
     target = lessons.notebook_of(lesson)
-    initialised = LOGS / f"{lesson.stem}.classes"
     try:
         fresh = lessons.read(lesson, solutions)
-        execute(fresh, target.parent, lambda cell, of: transient(f"{lesson.stem}: cell {cell} of {of}"), initialised)
+        execute(fresh, target.parent, lambda cell, of: transient(f"{lesson.stem}: cell {cell} of {of}"), jvm_options)
     except (CellFailure, Failure) as failure:
         outcome.problems.append(str(failure))
         return outcome
-    outcome.reached = fingerprints.ran(initialised)
     normalise(fresh)
     outcome.outputs = len(outputs(fresh))
     outcome.problems += complaints(fresh)
@@ -109,18 +101,10 @@ def build_all(chosen: list[Path], *, keep_going: bool = True, as_json: bool = Fa
         verdict = "; ".join(outcome.problems) or f"{outcome.outputs} outputs, {outcome.seconds:.1f} s"
         progress(f"[{len(outcomes)}/{len(chosen)}] {shown(outcome.lesson)}: {verdict}")
         if outcome.kept_pictures:
-            progress(f"  {outcome.kept_pictures} pictures differ in bytes but show the same data: the committed ones stand (--redraw takes the fresh ones)")
+            progress(f"  {outcome.kept_pictures} PNG files differ only in shading, so the committed ones stay (--redraw replaces them)")
         if not outcome.ok and not keep_going:
             break
     return outcomes
-
-
-def prove(outcomes: list[Outcome]) -> None:
-    """Writes down what the lessons that are right lean on, so that they need not be run again while it stands."""
-    from . import fingerprints
-    for outcome in outcomes:
-        if outcome.ok:
-            fingerprints.save(f"lesson-{outcome.lesson.stem}", fingerprints.of_lesson(outcome.lesson, outcome.reached))
 
 
 def report_parts(parts: list[tuple[str, str]]) -> int:
@@ -139,8 +123,6 @@ def main(arguments: list[str]) -> int:
     outcomes = build_all(chosen, keep_going=options.keep_going, as_json=options.json,
                          check=options.check, solutions=options.solutions, redraw=options.redraw)
     failed = sum(not outcome.ok for outcome in outcomes)
-    if not options.check and not options.solutions:
-        prove(outcomes)
     parts = []
     if not options.solutions and (not failed or options.keep_going):
         from . import assignments

@@ -25,8 +25,8 @@ VERBS = {
     "run": ("run", "execute notebooks without a browser and say what failed, where", True),
     "build": ("build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
     "site": ("site", "write a website on which the lessons can be read and run: docs/site.md", True),
-    "test": ("test", "test what a change can reach (--all: what CI runs)", True),
-    "lint": ("lint", "check new files for likely mistakes (a part of test): docs/checks.md", True),
+    "test": ("test", "run the tests (--all: what CI runs): docs/checks.md", True),
+    "lint": ("lint", "check new files for likely mistakes (a part of test): docs/lint.md", True),
     "check": ("check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),
     "answer": ("answer", "write an exercise as a project for IntelliJ IDEA or VS Code: docs/editor.md", False),
     "grade": ("grade", "check an answer in a file; or grade a folder of submissions: gradebook, pages", False),
@@ -85,8 +85,8 @@ def dispatch(arguments: list[str]) -> int:
     if needs_environment and not asks_for_help and os.environ.get(INSIDE) != environment.python().as_posix():
         from . import setup
         module = check_arguments(module_name, rest)
-        needs_library = getattr(module, "needs_library", None)
-        setup.everything(with_library=needs_library is None or needs_library(rest), with_cache=verb != "lab")
+        needs_library, needs_cache = (getattr(module, name, lambda _: True)(rest) for name in ("needs_library", "needs_cache"))
+        setup.everything(with_library=needs_library, with_cache=needs_cache)
         for variable in JAVA_OPTION_VARIABLES:  # they would change what kernels print
             os.environ.pop(variable, None)
         os.environ[INSIDE] = environment.python().as_posix()

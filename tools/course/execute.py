@@ -5,7 +5,7 @@ import contextlib
 import os
 import re
 import signal
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -39,14 +39,11 @@ class CellFailure(Exception):
 
 
 def execute(notebook: NotebookNode, folder: Path, on_cell: Callable[[int, int], None] = lambda cell, of: None,
-            initialised: Path | None = None) -> None:
-    """Runs all cells, outputs go into the notebook. A cell tagged raises-exception may fail; any other failure ends it.
-
-    With `initialised` the kernel's JVM writes there which classes it has initialised.
-    """
+            jvm_options: Sequence[str] = ()) -> None:
+    """Runs all cells, outputs go into the notebook. A cell tagged raises-exception may fail; any other failure ends it."""
     folder.mkdir(parents=True, exist_ok=True)
-    os.environ["DISTSYS_PROGRESS"] = "off"  # for the kernel: how long something took is no output of a lesson
-    os.environ.pop("DISTSYS_DESK", None)  # nobody learns here: no progress is read or written
+    environment = os.environ | {"DISTSYS_PROGRESS": "off"}  # how long something took is no output of a lesson
+    environment.pop("DISTSYS_DESK", None)  # nobody learns here: no progress is read or written
     position = 0
 
     def started(cell: NotebookNode, cell_index: int) -> None:
@@ -59,13 +56,12 @@ def execute(notebook: NotebookNode, folder: Path, on_cell: Callable[[int, int], 
                             resources={"metadata": {"path": str(folder)}})
     _running.add(client)
     LOGS.mkdir(parents=True, exist_ok=True)
-    if initialised:
-        initialised.unlink(missing_ok=True)
+    if jvm_options:
         client.create_kernel_manager()
-        client.km.kernel_spec.argv.insert(1, f"-Xlog:class+init=info:file={initialised}:none")
+        client.km.kernel_spec.argv[1:1] = jvm_options
     try:
         with (LOGS / "kernel.log").open("ab") as log:  # the JVM's own remarks; what cells print goes into the notebook
-            client.execute(stdout=log, stderr=log)
+            client.execute(stdout=log, stderr=log, env=environment)
     except CellExecutionError as error:
         raise _failure(notebook, position, _first_line(error, notebook.cells[position])) from None
     except CellTimeoutError:

@@ -13,6 +13,8 @@ from .failure import Failure
 from .paths import COMMAND, STATE
 
 NEEDED = 25
+# For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
+SHORT_LIVED = "-XX:TieredStopAtLevel=1"
 OWN = STATE / "jdk"  # what ./course setup --fetch-jdk has fetched
 REMEDY = (f"install one (Temurin {NEEDED}: https://adoptium.net) or set DISTSYS_JAVA_HOME to its folder, then run this again.")
 

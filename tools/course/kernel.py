@@ -107,7 +107,6 @@ def copy_jars(home: Path) -> Path:
         shutil.copy2(jar, draft / "lib")
     shutil.copy2(jjava(), draft / "lib" / "jjava.jar")
     shutil.copy2(library.JAR, draft)
-    shutil.copy2(library.SOURCES, draft)
     shutil.rmtree(home, ignore_errors=True)
     draft.rename(home)
     return home / library.JAR.name

@@ -181,6 +181,11 @@ def wait_until_it_answers(child: subprocess.Popen[bytes], port: int) -> None:
     raise Failure(f"JupyterLab did not start on port {port}; the reason is at the end of {shown(Path(LOGS / 'lab.log'))}.", OUR_FAULT)
 
 
+def needs_cache(arguments: list[str]) -> bool:
+    """It is trained in the background, while the learner reads."""
+    return False
+
+
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     if already := running(options.port):  # its notebooks are open: what is new comes to the desk at the next start

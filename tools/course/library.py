@@ -42,8 +42,11 @@ def build() -> None:
     if is_current():
         return
     before = json.dumps(source_digests())
-    if not SOURCES.exists() or "lib/pom.xml" in changed_since(SOURCES):
+    changed = changed_since(SOURCES) if SOURCES.exists() else {"lib/pom.xml"}
+    if "lib/pom.xml" in changed:
         shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
+    for module, resource in (file.split("/src/main/resources/") for file in changed if "/src/main/resources/" in file):
+        (ROOT / module / "target" / "classes" / resource).unlink(missing_ok=True)  # nor the copy of a resource that was deleted
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)
 

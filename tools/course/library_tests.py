@@ -1,207 +1,146 @@
-"""The library's tests: compiled once, chosen by what they lean on, run in two JVMs."""
+"""Finds the Java tests of lib/ and wild/, and runs them, one class to a job, in JVMs that are kept between jobs."""
 
 import difflib
 import json
 import re
+import subprocess
 import xml.etree.ElementTree as ElementTree
-from dataclasses import dataclass, field
-from functools import cache
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
+from threading import Lock
+from typing import Any
 
-from . import fingerprints, library, maven, reach
+from . import compiled_tests, jdk, maven, process
 from .failure import WRONG_USE, Failure
-from .paths import LIBRARY, STATE, WILD
-from .say import fault
-from .steps import digest, write_atomically
+from .jobs import Job, Result
+from .paths import LIBRARY, LOGS, WILD, shown
 
-REPORTS = LIBRARY / "target" / "surefire-reports"
-CHOSEN = STATE / "tests.txt"
-PASSED = fingerprints.FOLDER / "tests.json"  # by test class: what it depended on when it last passed
-IN_ROTATION = "distsys/InRotation"  # the annotation on long tests
-
-
-@dataclass
-class Plan:
-    """Which test classes run, and for which topics also what tests their graders thoroughly."""
-
-    classes: list[str]
-    left_out: int = 0
-    thorough: set[str] = field(default_factory=set)
-    rewrite: bool = False
-
-    def topics(self) -> set[str]:
-        return {reach.topic(name) for name in self.classes} - {""}
+TOPIC = re.compile(r"distsys\.(?:algo|exercise)\.(\w+)\.")
+EXERCISE = re.compile(r'^@Mutants\(\s*(?:value\s*=\s*)?"([\w-]+)"', re.M)
+GRADING = '@Tag("grading")'  # on classes that have ./course grade start a process for each of many submissions
+MARK = "#result "  # see TestWorker.java
 
 
-def compile() -> None:
-    maven.run([library.ALONE, "test-compile"], "test-compile", "the library's tests could not be compiled")
-    reach.classes.cache_clear()
-    fingerprints.used_by.cache_clear()
+@dataclass(frozen=True)
+class JavaTest:
+    module: Path
+    name: str  # distsys.run.FaultPlanTest
+    part: str = "library"  # of ./course test
+
+    @property
+    def simple(self) -> str:
+        return self.name.rpartition(".")[2]
+
+    @property
+    def topic(self) -> str:
+        """The word of its package, for a class below algo or exercise; otherwise empty."""
+        found = TOPIC.match(self.name)
+        return found[1] if found else ""
+
+    @property
+    def writes_files(self) -> bool:
+        """Whether --rewrite means something to it."""
+        return self.simple.endswith("GradersTest") or self.simple in ("ScenariosTest", "PublicApiTest")
 
 
-def test_classes() -> list[str]:
-    return sorted(name for name in reach.classes(reach.TESTS) if name.endswith("Test"))
+def find(module: Path) -> list[JavaTest]:
+    """By the names of their files, so that a wrong name is noticed before anything is compiled."""
+    top = module / "src/test/java"
+    texts = {file: file.read_text(encoding="utf-8") for file in sorted(top.rglob("*Test.java"))}
+    return [JavaTest(module, ".".join(file.relative_to(top).with_suffix("").parts),
+                     "wild" if module == WILD else "grading" if GRADING in text else "library")
+            for file, text in texts.items() if not re.search(rf"\babstract class {file.stem}\b", text)]
 
 
 def topics() -> list[str]:
-    return sorted({reach.topic(name) for name in test_classes()} - {""})
+    return sorted({test.topic for test in find(LIBRARY)} - {""})
 
 
-def plan(everything: bool) -> Plan:
-    """What leans on something that has changed since it was proven; for `everything` also what is no topic's, and in turn topics and
-    the long tests."""
-    turn = fingerprints.turn(topics()) if everything else set()
-    due, thorough = set(turn), set(turn)
-    for word in topics():
-        proven, now = fingerprints.load(f"topic-{word}"), fingerprints.of_topic(word)
-        if proven is None or proven.own != now.own:
-            thorough.add(word)
-        if proven is None or proven != now:
-            due.add(word)
-    # A class's digest does not cover its topic's files, such as reference answers: those count as the topic's own.
-    long = {name for name in test_classes() if IN_ROTATION in reach.classes(reach.TESTS)[name].names}
-    resting = long - fingerprints.turn(long)
-    chosen = [name for name in test_classes() if reach.topic(name) in thorough
-              or reach.topic(name) in due | {""} and (everything and name not in resting or not has_passed(name))]
-    return Plan(chosen, len(test_classes()) - len(chosen), thorough)
+def exercises() -> dict[str, str]:
+    """The topic of each exercise, by id. EveryExerciseTest sees to it that each has its mutants."""
+    return {identity: file.parent.name for file in sorted(LIBRARY.glob("src/test/java/distsys/exercise/*/*.java"))
+            for identity in EXERCISE.findall(file.read_text(encoding="utf-8"))}
 
 
-def plan_fresh() -> Plan:
-    return Plan(test_classes(), 0, set(topics()))
-
-
-def plan_classes(words: list[str]) -> Plan:
+def named(words: Sequence[str]) -> list[JavaTest]:
     """The test classes with these simple names."""
-    simple = {name: name.rpartition("/")[2] for name in test_classes()}
-    if unknown := [word for word in words if word not in simple.values()]:
-        close = difflib.get_close_matches(unknown[0], simple.values(), 1)
-        raise Failure(f"test: lib/ has no test class {unknown[0]}" + (f"; did you mean {close[0]}?" if close else "."), WRONG_USE)
-    return Plan([name for name in simple if simple[name] in words])
+    known = find(LIBRARY) + find(WILD)
+    simple = {test.simple for test in known}
+    if unknown := [word for word in words if word not in simple]:
+        if any(LIBRARY.glob(f"src/test/java/**/{unknown[0]}.java")):
+            raise Failure(f"test: {unknown[0]} is abstract; name a class that extends it.", WRONG_USE)
+        close = difflib.get_close_matches(unknown[0], simple, 1)
+        raise Failure(f"test: there is no test class {unknown[0]}" + (f"; did you mean {close[0]}?" if close else "."), WRONG_USE)
+    return [test for test in known if test.simple in words]
 
 
-def plan_rewrite(word: str) -> Plan:
-    """Only the topic's tests that write what happens into files, its scenarios and how its mutants behave, instead of comparing it."""
-    return Plan([name for name in test_classes() if reach.topic(name) == word and name.endswith(("/ScenariosTest", "GradersTest"))],
-                rewrite=True)
+def jvm_options() -> list[str]:
+    """Those that Maven's own test run uses."""
+    return ElementTree.parse(LIBRARY / "pom.xml").findtext(".//{*}argLine", "").split()
 
 
-def plan_topic(word: str) -> Plan:
-    chosen = [name for name in test_classes() if reach.topic(name) == word]
-    return Plan(chosen, 0, {word})
+class Jvms:
+    """Runs these classes of one module. A JVM that has finished a class takes the next one, with its code already compiled."""
+
+    def __init__(self, tests: Sequence[JavaTest], command: Callable[[], list[str]]) -> None:
+        self.command = command
+        self.left = len(tests)
+        self.idle: list[subprocess.Popen[bytes]] = []
+        self.lock = Lock()
+
+    def run(self, test: JavaTest) -> Result:
+        with self.lock:
+            self.left -= 1
+            jvm = self.idle.pop() if self.idle else process.piped(self.command(), test.module, maven.environment())
+        try:
+            return ask(jvm, test)
+        finally:
+            with self.lock:
+                self.idle += [jvm] if jvm.poll() is None else []
+                while self.idle and not self.left:  # the other jobs need the memory
+                    process.close(self.idle.pop())
 
 
-def lean(name: str) -> str:
-    """What a test class leans on, as a digest."""
-    code = reach.classes(reach.MAIN, reach.TESTS)
-    pictures = not reach.topic(name) and IN_ROTATION not in code[name].names  # see fingerprints.of_topic
-    reached = reach.closure(code, [name], pictures)
-    files = resources(frozenset(one.split("/")[1] for one in reached if one.count("/") > 1))
-    # Other tests may look at every method by reflection, as those of the manual do.
-    return reach.fingerprint(code, reached, files, used=fingerprints.used_by(reach.topic(name)) if reach.topic(name) else None)
+def ask(jvm: subprocess.Popen[bytes], test: JavaTest) -> Result:
+    assert jvm.stdin and jvm.stdout
+    log = LOGS / "tests" / f"{test.name}.log"
+    log.parent.mkdir(parents=True, exist_ok=True)
+    with suppress(BrokenPipeError):  # its output says why
+        jvm.stdin.write(f"{test.name}\n".encode())
+        jvm.stdin.flush()
+    with log.open("wb") as output:
+        for line in jvm.stdout:
+            if line.startswith(MARK.encode()):
+                output.flush()
+                return result_of(json.loads(line.removeprefix(MARK.encode())), log)
+            output.write(line)
+    process.close(jvm)
+    raise Failure(f"its JVM ended with exit code {jvm.returncode}; see {shown(log)}")
 
 
-@cache
-def resources(packages: frozenset[str]) -> str:
-    """The scripts, style sheets and texts of these packages and of no package: the compiled code does not show which tests read them."""
-    def counts(parts: tuple[str, ...]) -> bool:
-        return parts[0] != "distsys" or len(parts) == 2 or parts[1] in packages
-
-    return digest([f for f in fingerprints.resources() if counts(f.relative_to(LIBRARY / "src/main/resources").parts)])
+def result_of(told: dict[str, Any], log: Path) -> Result:
+    if not told["passed"] and not told["failures"] and not told["skipped"]:
+        raise Failure("it has no tests")
+    notes = re.findall(r"^#note (.*)", log.read_text(errors="replace"), re.M)
+    return Result(told["passed"], [f"{line} (see {shown(log)})" for line in told["failures"]], told["skipped"], notes)
 
 
-def has_passed(name: str) -> bool:
-    return remembered().get(name) == lean(name)
+def jobs(tests: Sequence[JavaTest], after: Sequence[Job], *, full: bool, rewrite: bool = False, overlay: Sequence[Path] = (),
+         exercises: Sequence[str] = ()) -> list[Job]:
+    """
+    :param overlay: folders whose classes take the place of Maven's
+    :param exercises: those that ReferenceAnswersTest grades; without any, it grades all
+    """
+    def command(module: Path) -> list[str]:
+        path = compiled_tests.class_path(*dict.fromkeys([module, LIBRARY]), first=overlay)
+        return [str(jdk.find().java), *jvm_options(), "-Ddistsys.depth=full" if full else jdk.SHORT_LIVED,
+                f"-Ddistsys.rewrite={str(rewrite).lower()}", f"-Ddistsys.exercises={','.join(exercises)}",
+                "-cp", path, "distsys.TestWorker"]
 
-
-def remembered() -> dict[str, str]:
-    try:
-        known: dict[str, str] = json.loads(PASSED.read_text())
-        return known
-    except (OSError, ValueError):
-        return {}
-
-
-def run(plan: Plan) -> tuple[int, int, int]:
-    """How many tests pass, fail and are skipped. What passes as a whole is remembered, and a topic's fingerprint renewed."""
-    if not plan.classes:
-        return 0, 0, 0
-    for old in REPORTS.glob("TEST-*.xml"):
-        old.unlink()
-    write_atomically(CHOSEN, "".join(f"{name}.java\n" for name in plan.classes))
-    problem = ""
-    try:
-        maven.run([library.ALONE, "-Dmaven.test.failure.ignore=true", f"-Dsurefire.includesFile={CHOSEN}",
-                   f"-Ddistsys.thorough={','.join(sorted(plan.thorough)) or 'none'}", f"-Ddistsys.rewrite={str(plan.rewrite).lower()}",
-                   "surefire:test"],
-                  "test", "the library's tests could not be run")
-    except Failure as failure:
-        problem = str(failure)
-    passed, failed, skipped, broken = read(REPORTS)
-    if problem:
-        fault(problem)
-        return passed, failed + 1, skipped
-    remember(plan, broken)
-    return passed, failed, skipped
-
-
-def forget(word: str) -> None:
-    """Nothing is proven of a topic whose reference answers fail: the next run tests all of it again."""
-    plan = plan_topic(word)
-    remember(plan, set(plan.classes))
-
-
-def run_wild() -> tuple[int, int, int]:
-    """The tests of wild/, which are no topic's. Maven compiles the library first, and runs none of its tests: their names do not match."""
-    write_atomically(CHOSEN, "distsys/wild/**/*Test.java\n")
-    for old in (WILD / REPORTS.relative_to(LIBRARY)).glob("TEST-*.xml"):
-        old.unlink()
-    try:
-        maven.run([f"--projects={WILD.name}", "--also-make", "-Dmaven.test.failure.ignore=true",
-                   f"-Dsurefire.includesFile={CHOSEN}", "test"],
-                  "test-wild", "the tests of wild/ could not be run")
-    except Failure as failure:
-        fault(str(failure))
-        return 0, 1, 0
-    return read(WILD / REPORTS.relative_to(LIBRARY))[:3]
-
-
-def versions() -> list[str]:
-    """The real systems that the last tests of wild/ ran, as VersionsTest prints them."""
-    reports = (WILD / REPORTS.relative_to(LIBRARY)).glob("TEST-*.VersionsTest.xml")
-    return sorted({name for report in reports for name in re.findall(r"passed with (\w+ [\d.]+)", report.read_text(errors="replace"))})
-
-
-def read(reports: Path) -> tuple[int, int, int, set[str]]:
-    """How many tests passed, failed and were skipped, and in which classes some failed; each failure is told in a line."""
-    passed = failed = skipped = 0
-    broken = set()
-    for report in sorted(reports.glob("TEST-*.xml")):
-        for case in ElementTree.parse(report).getroot().iter("testcase"):
-            bad = case.find("failure") if case.find("failure") is not None else case.find("error")
-            if bad is not None:
-                failed += 1
-                broken.add(report.stem.removeprefix("TEST-").replace(".", "/"))
-                message = (bad.get("message") or bad.text or "").strip().splitlines() or [""]
-                fault(f"failed: {case.get('classname')}: {case.get('name')}: {message[0]}")
-            elif case.find("skipped") is not None:
-                skipped += 1
-            else:
-                passed += 1
-    return passed, failed, skipped, broken
-
-
-def remember(plan: Plan, broken: set[str]) -> None:
-    good = {name: lean(name) for name in plan.classes if not any(one == name or one.startswith(f"{name}$") for one in broken)}
-    known = set(test_classes())
-    before = {name: one for name, one in remembered().items() if name in known.difference(plan.classes)}
-    write_atomically(PASSED, json.dumps(dict(sorted((before | good).items())), indent=0) + "\n")
-    for word in {reach.topic(name) for name in set(plan.classes).difference(good)} - {""}:
-        fingerprints.forget(f"topic-{word}")
-    for word in topics():
-        if not all(has_passed(name) for name in known if reach.topic(name) == word):
-            continue
-        proven, now = fingerprints.load(f"topic-{word}"), fingerprints.of_topic(word)
-        if word in plan.thorough:
-            fingerprints.save(f"topic-{word}", now)
-        elif proven is not None:  # what tests its graders thoroughly was left out, so this is as it was proven
-            fingerprints.save(f"topic-{word}", fingerprints.Proof(now.whole, proven.own))
+    jvms = {module: Jvms([test for test in tests if test.module == module], partial(command, module)) for module in (LIBRARY, WILD)}
+    # A checkout has one real cluster at a time.
+    return [Job(test.part, test.name.removeprefix("distsys."), partial(jvms[test.module].run, test),
+                after, holds="real systems" if test.module == WILD else "") for test in tests]

@@ -1,4 +1,4 @@
-"""./course lint: checks the files that are newer than these checks; docs/checks.md says for what.
+"""./course lint: checks the files that are newer than these checks; docs/lint.md says for what.
 
 ruff and mypy read Python, javac's own lints and Checkstyle read Java. The older files, listed in EXEMPT, are left alone.
 """
@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from . import environment, jdk, kernel, library, maven, packages, wording
+from . import compiled_tests, environment, jdk, kernel, library, maven, packages, wording
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
 from .paths import LIBRARY, LOCKS, ROOT, STATE, TOOLS
@@ -28,7 +28,6 @@ REQUIREMENTS = LOCKS / "lint.txt"
 HOME = STATE / "lint"
 COMMANDS = HOME / "bin"
 CHECKSTYLE = STATE / "lint-checkstyle"  # the class path of Checkstyle
-LIBRARIES = STATE / "lint-libraries"  # the class path of the library's tests
 TESTS = {"test", "tests"}  # folders whose Python need not say its types
 
 
@@ -50,22 +49,16 @@ def install() -> None:
 
 
 def fetch() -> None:
-    for project, class_path in ((SETTINGS, CHECKSTYLE), (LIBRARY, LIBRARIES)):
-        maven.run(["dependency:build-classpath", "-Dmdep.includeScope=test", f"-Dmdep.outputFile={class_path}", f"--file={project}"],
-                  "lint-java", "Checkstyle and what the library's tests need could not be fetched (is the network there?)")
-
-
-def fetched() -> bool:
-    """The jars themselves lie in Maven's folder, which others may empty."""
-    return all(class_path.exists() and all(map(os.path.exists, class_path.read_text().split(os.pathsep)))
-               for class_path in (CHECKSTYLE, LIBRARIES))
+    maven.run(["dependency:build-classpath", f"-Dmdep.outputFile={CHECKSTYLE}", f"--file={SETTINGS}"], "lint-java",
+              "Checkstyle could not be fetched (is the network there?)")
 
 
 STEPS = (
     Step("lint", "installing ruff and mypy (once, for contributors)", lambda: digest(str(ROOT), REQUIREMENTS),
          (COMMANDS / "mypy").exists, install),
-    Step("lint-java", "fetching Checkstyle (once, for contributors)",
-         lambda: digest(str(ROOT), ROOT / "pom.xml", LIBRARY / "pom.xml", SETTINGS / "pom.xml"), fetched, fetch),
+    Step("lint-java", "fetching Checkstyle (once, for contributors)", lambda: digest(str(ROOT), SETTINGS / "pom.xml"),
+         lambda: maven.has_all(CHECKSTYLE), fetch),
+    compiled_tests.FETCH,
 )
 
 
@@ -111,10 +104,11 @@ def mypy(root: Path, files: list[str]) -> Iterator[Finding]:
 def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     """The lints of the build, which only warns, for it compiles old files too. Nothing is written; old classes come from the library."""
     lints = re.findall(r"-Xlint:[^<]+", (LIBRARY / "pom.xml").read_text(encoding="utf-8"))
+    class_path = os.pathsep.join(map(str, [kernel.jjava(), library.JAR, library.WILD_JAR, compiled_tests.JARS.read_text()]))
     words = said(root, jdk.find().home / "bin" / "javac", "-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1",  # half the time, on two cores
                  "--release", str(jdk.NEEDED), *lints, "-Xmaxwarns", "1000", "-proc:none",
                  "-implicit:none", "--should-stop=ifNoError=FLOW", "-sourcepath", LIBRARY / "src/test/java",
-                 "-classpath", os.pathsep.join([str(kernel.jjava()), str(library.JAR), LIBRARIES.read_text()]), *files, on_stderr=True)
+                 "-classpath", class_path, *files, on_stderr=True)
     for file, line, rule, sentence in re.findall(r"^(\S.*\.java):(\d+): (?:error|warning): (?:\[([\w-]+)\] )?(.*)", words, re.M):
         yield Finding(file, int(line), rule or "javac", sentence)
     if without_place := re.search(r"^error: .*", words, re.M):
@@ -157,24 +151,35 @@ def follow_moves(root: Path) -> None:
     write_atomically(root / EXEMPT, "".join(f"{file}\n" for file in files if (root / file).exists()))
 
 
+def findings() -> tuple[int, list[str]]:
+    """How many files pass, and a line for each finding."""
+    files = new_files(ROOT)
+    found = check(ROOT, files) + words(ROOT)
+    return len(set(files) - {finding.file for finding in found}), list(map(str, found))
+
+
+def moved_hint() -> str:
+    """Old files that have moved count as new, which explains their findings; empty if none is missing."""
+    gone = sum(not (ROOT / file).exists() for file in exempt(ROOT))
+    return f"{gone} exempt files are not where they were; if they moved, ./course lint --moved exempts them there" if gone else ""
+
+
 def run() -> tuple[int, int]:
     """Tells each finding in a line; returns how many files passed and how many findings there are."""
     try:
         ensure(STEPS)
-        files = new_files(ROOT)
-        findings = check(ROOT, files) + words(ROOT)
+        passed, lines = findings()
     except Failure as failure:
-        fault(str(failure))
-        return 0, 1
-    for finding in findings:
-        fault(str(finding))
-    if findings and (gone := sum(not (ROOT / file).exists() for file in exempt(ROOT))):
-        progress(f"  {gone} exempt files are not where they were; if they moved, ./course lint --moved exempts them there")
-    return len(set(files) - {finding.file for finding in findings}), len(findings)
+        passed, lines = 0, [str(failure)]
+    for line in lines:
+        fault(line)
+    if lines and (hint := moved_hint()):
+        progress(f"  {hint}")
+    return passed, len(lines)
 
 
 def parser() -> Parser:
-    parser = Parser("lint", "check the files that are newer than the checks: docs/checks.md")
+    parser = Parser("lint", "check the files that are newer than the checks: docs/lint.md")
     parser.add_argument("--moved", action="store_true", help="first let the list of exempt files follow those that git sees moved")
     return parser
 

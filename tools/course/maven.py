@@ -1,5 +1,6 @@
 """Runs Maven on the JDK of the course."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -36,6 +37,11 @@ def command() -> Path:
         except OSError:
             pass
     return ROOT / "mvnw"
+
+
+def has_all(class_path: Path) -> bool:
+    """Whether every jar in this file of dependency:build-classpath is there. They lie in Maven's folder, which others may empty."""
+    return class_path.exists() and all(map(os.path.exists, class_path.read_text().strip().split(os.pathsep)))
 
 
 def run(goals: Sequence[str], log_name: str, what: str) -> None:

@@ -5,6 +5,7 @@ import os
 import signal
 import subprocess
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from .failure import Failure
@@ -74,6 +75,22 @@ def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[st
             raise
         finally:
             _running.discard(child)
+
+
+def piped(command: Sequence[str], folder: Path, environment: dict[str, str]) -> subprocess.Popen[bytes]:
+    """Starts a command to talk to, whose errors come with its output. It runs until `close` or `stop_all`."""
+    child = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, cwd=folder,
+                             env=environment, start_new_session=True)
+    _running.add(child)
+    return child
+
+
+def close(child: subprocess.Popen[bytes]) -> None:
+    stop(child)
+    _running.discard(child)
+    for pipe in filter(None, (child.stdin, child.stdout)):
+        with suppress(BrokenPipeError):
+            pipe.close()
 
 
 def must(command: Sequence[str | Path], log_name: str, what: str, *, environment: dict[str, str] | None = None,

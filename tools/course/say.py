@@ -2,8 +2,6 @@
 
 import sys
 
-wrong: list[str] = []  # what went wrong so far, for who reads only the end
-
 
 def progress(line: str) -> None:
     clear()
@@ -13,7 +11,6 @@ def progress(line: str) -> None:
 
 def fault(line: str) -> None:
     """Something that makes this command fail, though it goes on."""
-    wrong.append(line)
     progress(f"  {line}")
 
 

@@ -1,63 +1,134 @@
+"""./course test: what it chooses to run, and how it reads what came of it."""
+
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
 
-from course import fingerprints, library_tests, reach
+from course import browser, compiled_tests, lessons, library_tests, test, test_parts
 from course.failure import Failure
+from course.jobs import Done, Job, Result
+from course.paths import LIBRARY, SOLUTIONS, WILD
 
-CLOCK, CHART = "distsys/exercise/clock/ClockGradersTest", "distsys/see/ChartTest"
+
+def names(chosen, part):
+    return {job.name for job in chosen if job.part == part}
 
 
-class Remembering(unittest.TestCase):
-    def setUp(self) -> None:
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        proof = fingerprints.Proof("a" * 16, "b" * 16)
-        for patch in (mock.patch.object(library_tests, "PASSED", Path(folder.name, "passed.json")),
-                      mock.patch.object(fingerprints, "FOLDER", Path(folder.name)),
-                      mock.patch.object(fingerprints, "of_topic", return_value=proof),
-                      mock.patch.object(library_tests, "test_classes", return_value=[CLOCK, CHART]),
-                      mock.patch.object(library_tests, "lean", side_effect=lambda name: f"digest of {name}")):
-            patch.start()
-            self.addCleanup(patch.stop)
+class Choice(unittest.TestCase):
+    def setUp(self):
+        self.enterContext(mock.patch.object(browser, "chromium", lambda: "chromium"))
+        self.enterContext(mock.patch.object(browser, "firefox", lambda: "firefox"))
+        self.enterContext(mock.patch.object(browser.shutil, "which", lambda name: name))
 
-    def test_rewriting_runs_only_what_writes_files_and_says_so(self) -> None:
-        scenarios = "distsys/algo/clock/ScenariosTest"
-        with (mock.patch.object(library_tests, "test_classes", return_value=[CLOCK, scenarios, CHART]),
-              mock.patch.object(library_tests, "CHOSEN", Path(library_tests.PASSED.parent, "tests.txt")),
-              mock.patch.object(library_tests, "REPORTS", library_tests.PASSED.parent),
-              mock.patch.object(library_tests.maven, "run") as maven):
-            library_tests.run(library_tests.plan_rewrite("clock"))
-            self.assertEqual(f"{CLOCK}.java\n{scenarios}.java\n", library_tests.CHOSEN.read_text())
-        self.assertIn("-Ddistsys.rewrite=true", maven.call_args.args[0])
+    def test_ci_runs_every_test_class_and_only_grading_waits_for_it(self):
+        files = {file.stem for file in LIBRARY.glob("src/test/java/**/*Test.java")} - {"GradersTest"}
+        usual, chosen = test.of_everything(False, False), test.of_everything(True, False)
+        java = names(chosen, "library") | names(chosen, "grading") - {"test_nbgrader.py"}
+        self.assertEqual({name.rpartition(".")[2] for name in java}, files)
+        self.assertEqual((names(usual, "library"), names(usual, "grading")), (names(chosen, "library"), set()))
 
-    def test_a_class_is_found_by_its_simple_name(self) -> None:
-        self.assertEqual(library_tests.plan_classes(["ChartTest"]).classes, [CHART])
-        with self.assertRaisesRegex(Failure, "no test class CartTest; did you mean ChartTest"):
-            library_tests.plan_classes(["CartTest"])
+    def test_ci_runs_every_lesson_and_all_of_wild(self):
+        chosen = test.of_everything(True, False)
+        self.assertEqual(names(chosen, "lessons"), {lesson.stem for lesson in lessons.all_lessons()})
+        self.assertEqual(len(names(chosen, "wild")), len(list(WILD.glob("src/test/**/*Test.java"))))
+        self.assertEqual(names(test.of_everything(False, False), "lessons"), {"00-start-here"})
 
-    def test_what_fails_is_forgotten_though_nothing_has_changed(self) -> None:
-        plan = library_tests.Plan([CLOCK, CHART], 0, {"clock"})
-        library_tests.remember(plan, set())
-        self.assertTrue(library_tests.has_passed(CLOCK) and library_tests.has_passed(CHART))
-        self.assertIsNotNone(fingerprints.load("topic-clock"))
-        library_tests.remember(plan, {f"{CLOCK}$Nested"})
-        self.assertFalse(library_tests.has_passed(CLOCK))
-        self.assertTrue(library_tests.has_passed(CHART))
-        self.assertIsNone(fingerprints.load("topic-clock"))
+    def test_full_depth_runs_every_lesson_in_a_tab_and_some_in_firefox(self):
+        scripts = names(test.of_everything(True, True), "browser")
+        self.assertLessEqual({f"lessons.mjs {lessons.number_of(lesson.stem)}" for lesson in lessons.all_lessons()}, scripts)
+        self.assertIn("jvm.mjs in Firefox", scripts)
 
-    def test_ci_runs_a_long_test_when_it_is_due_or_its_turn_has_come(self) -> None:
-        code = reach.read(f"{CLOCK}\t1\t\t\t\n{CHART}\t2\t{library_tests.IN_ROTATION}\t\t")
-        with mock.patch.object(reach, "classes", return_value=code), mock.patch.object(fingerprints, "turn", return_value=set()) as turn:
-            self.assertIn(CHART, library_tests.plan(everything=True).classes)
-            library_tests.remember(library_tests.Plan([CHART]), set())
-            self.assertNotIn(CHART, library_tests.plan(everything=True).classes)
-            turn.side_effect = set
-            self.assertIn(CHART, library_tests.plan(everything=True).classes)
+    def test_every_exercise_with_code_has_a_topic(self):
+        coded = {file.stem for file in SOLUTIONS.glob("*/*.ipynb") if f'submit(\\"{file.stem}' in file.read_text(encoding="utf-8")}
+        self.assertEqual(set(library_tests.exercises()), coded)
 
-    def test_a_topic_whose_reference_answer_fails_is_tested_again(self) -> None:
-        library_tests.remember(library_tests.Plan([CLOCK, CHART], 0, {"clock"}), set())
-        library_tests.forget("clock")
-        self.assertEqual((False, True), (library_tests.has_passed(CLOCK), library_tests.has_passed(CHART)))
-        self.assertIsNone(fingerprints.load("topic-clock"))
+    def test_a_topic_brings_its_lessons_and_answers(self):
+        chosen = test.of_topics(test.options_of(["snapshot"]))
+        self.assertIn("exercise.snapshot.SnapshotGradersTest", names(chosen, "library"))
+        self.assertTrue(all(".snapshot." in name for name in names(chosen, "library")))
+        self.assertIn("judge.submissions.ReferenceAnswersTest", names(chosen, "grading"))
+        for part in ("lessons", "solutions"):
+            self.assertTrue(any("16-" in name for name in names(chosen, part)), part)
+
+    def test_rewriting_runs_only_what_writes_files(self):
+        chosen = test.of_classes(test.options_of(["raft", "--rewrite"]), Path("overlay"))
+        self.assertEqual(names(chosen, "library"), {"algo.raft.ScenariosTest", "exercise.raft.RaftGradersTest"})
+
+    def test_only_classes_and_rewriting_go_without_the_kernel(self):
+        for arguments, needed in (([], True), (["clock"], True), (["ChartTest"], False), (["clock", "ChartTest"], True),
+                                  (["clock", "--rewrite"], False)):
+            self.assertEqual(test.needs_library(arguments), needed, arguments)
+
+    def test_wrong_use_gets_a_sentence(self):
+        for arguments, words in ((["CartTest"], "did you mean ChartTest"), (["GradersTest"], "is abstract"), (["clok"], "no topic clok"),
+                                 (["--fresh"], "goes with --all"), (["ChartTest", "--rewrite"], "nothing to rewrite")):
+            with self.subTest(arguments), self.assertRaisesRegex(Failure, words):
+                test.options_of(arguments)
+
+
+class Results(unittest.TestCase):
+    def worker(self, *scripts):
+        """Runs a class for each script, each in a stand-in for a JVM that reads one name."""
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.object(library_tests, "LOGS", folder))
+        commands = iter([sys.executable, "-c", f"input(); {script}"] for script in scripts)
+        one = library_tests.JavaTest(folder, "distsys.OneTest")
+        jvms = library_tests.Jvms([one] * len(scripts), lambda: next(commands))
+        return lambda: jvms.run(one)
+
+    def test_a_jvm_that_ends_fails_its_class_and_the_next_class_gets_a_new_one(self):
+        run = self.worker("exit(0)", """print('#note hello\\n#result {"passed": 2, "failures": ["f: wrong"], "skipped": ["g: why"]}')""")
+        with self.assertRaisesRegex(Failure, "JVM ended"):
+            run()
+        result = run()
+        self.assertEqual((result.passed, len(result.failures), result.skipped, result.notes), (2, 1, ["g: why"], ["hello"]))
+
+    def test_a_class_without_tests_fails(self):
+        with self.assertRaisesRegex(Failure, "no tests"):
+            self.worker("""print('#result {"passed": 0, "failures": [], "skipped": []}')""")()
+
+    def test_python_tests_that_crash_or_find_nothing_fail(self):
+        for code, text in ((1, "ImportError"), (0, "Ran 0 tests in 0.0s\n\nOK"), (-9, "Ran 3 tests in 0.1s")):
+            self.assertEqual(len(test_parts.read_unittest(code, text, "log").failures), 1, text)
+        text = "a ... ok\nb ... skipped 'needs Node'\nc ... FAIL\nFAIL: c (x.C)\nRan 3 tests in 0.1s"
+        self.assertEqual(test_parts.read_unittest(1, text, "log"), Result(1, ["c (x.C) (see log)"], ["needs Node"]))
+
+    def test_the_summary_names_every_skipped_test_and_ends_with_the_total(self):
+        lines = test.summary([Done(Job("wild", "WildTest", Result), Result(2, ["wrong"], ["no etcd"]), 1.0)])
+        self.assertEqual(lines[:2], ["skipped: WildTest: no etcd", "failed: WildTest: wrong"])
+        self.assertEqual(lines[-1], "2 passed, 1 failed, 1 skipped")
+
+
+class QuickCompilation(unittest.TestCase):
+    """Which edits may be compiled on their own."""
+
+    USED = "public class Used { public static final int N = 1; int f() { return 1; } static class Inner { } }"
+
+    def is_enough(self, edited, user="class User { Used used; }"):
+        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        library = root / "lib"
+        (sources := library / "src/main/java").mkdir(parents=True)
+        (overlay := root / "overlay").mkdir()
+        (sources / "Used.java").write_text(self.USED)
+        (sources / "User.java").write_text(user)
+        compiled_tests.tool("javac", "-d", library / "target/classes", sources / "Used.java")
+        (sources / "Used.java").write_text(edited)
+        with mock.patch.multiple(compiled_tests, ROOT=root, LIBRARY=library, class_path=lambda *_: str(library / "target/classes"),
+                                 source_digests=lambda: {"lib/src/main/java/Used.java": "", "lib/src/main/java/User.java": ""}):
+            return compiled_tests.compile_into(overlay, [sources / "Used.java"])
+
+    def test_a_new_body_and_a_new_method_may(self):
+        self.assertTrue(self.is_enough(self.USED.replace("return 1; }", "return 2; } void g() { }")))
+
+    def test_a_constant_or_a_class_that_others_may_use_may_not(self):
+        self.assertFalse(self.is_enough(self.USED.replace("N = 1", "N = 2")))
+        self.assertFalse(self.is_enough(self.USED.replace("Inner", "Other")))
+
+    def test_anything_may_in_a_class_that_no_other_names(self):
+        self.assertTrue(self.is_enough("public class Used { }", user="class User { }"))
+
+    def test_an_error_is_shown_with_its_line(self):
+        with self.assertRaisesRegex(Failure, "lib/src/main/java/Used.java:1: error"):
+            self.is_enough("public class Used { int }")

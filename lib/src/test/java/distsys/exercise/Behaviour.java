@@ -18,13 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** How an exercise's mutants behave in the visible check: what {@link Mistakes} compares a learner's answer with. */
 final class Behaviour {
 
-    private static final Path RESOURCES = Path.of("src", "main", "resources"), BUILT = Path.of("target", "classes");
+    /** {@code ./course test} has this folder on the class path, so the check sees a new file at once. */
+    private static final Path RESOURCES = Path.of("src", "main", "resources");
 
     private Behaviour() {}
 
@@ -57,9 +57,7 @@ final class Behaviour {
                 known.add(new Mistake(mutant.toString(), mutant.fails(), mutant.hints(), Mistakes.outcomes(report.findings()))));
         String text = new Mistakes(runs, known).text(), place = exercise.getClass().getPackageName().replace('.', '/');
         try {
-            for (Path root : List.of(RESOURCES, BUILT)) {
-                Files.writeString(Files.createDirectories(root.resolve(place)).resolve(exercise.id() + ".mistakes"), text);
-            }
+            Files.writeString(Files.createDirectories(RESOURCES.resolve(place)).resolve(exercise.id() + ".mistakes"), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

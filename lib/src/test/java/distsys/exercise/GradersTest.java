@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import distsys.exercise.Answers.Wrong;
 import distsys.exercise.Mechanical.Change;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Finding;
 import distsys.judge.grade.Grader;
+import distsys.judge.grade.Mistakes;
+import distsys.judge.grade.Mistakes.Mistake;
+import distsys.judge.grade.RecordedRun;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
 import java.io.IOException;
@@ -34,16 +38,22 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * Graders are graded: each mutant fails for its intended property, each property kills one, the reference answer passes 1,000 seeds. Each
- * topic has a subclass of this in its own package, which does so for the exercises there.
+ * topic has a subclass of this in its own package, which does so for the exercises there. Below {@linkplain Depth full depth}, a mutant is
+ * tried only on its {@link RecordedRun}, and the reference answer on few seeds, with a {@link PinnedDigest}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class GradersTest {
 
-    /** Whether the files are written that {@link Behaviour} tells of; the other tests are left out then. */
+    /** The reference answer's seeds, divided by this, are pinned: 40 of 1,000. */
+    private static final int SHARE = 25;
+
+    /** Whether the files are written that {@link Behaviour} and {@link PinnedDigest} tell of; the other tests are left out then. */
     private final boolean rewrite = Boolean.getBoolean("distsys.rewrite");
 
     /** By exercise, what {@code target/mutants/TOPIC.md} says. */
     private final Map<String, StringBuilder> report = new TreeMap<>();
+
+    private final Map<String, Report> visible = new TreeMap<>();
 
     private Stream<DynamicTest> each(Consumer<Exercise> test) {
         String topic = getClass().getPackageName();
@@ -59,13 +69,42 @@ public abstract class GradersTest {
 
     @TestFactory @DisplayName("each mutant fails for the property meant to find it out, each property finds one out")
     Stream<DynamicTest> mutants() {
-        return each(this::matrix);
+        return each(rewrite || Depth.isFull() ? this::matrix : this::replay);
+    }
+
+    /** Each mutant on its recorded run. The whole check runs only for those that no longer fail there, and for one that has hints. */
+    private void replay(Exercise exercise) {
+        List<Wrong> mutants = Answers.wrong(exercise);
+        var recorded = new TreeMap<String, Mistake>();
+        Mistakes.of(exercise).known().forEach(mistake -> recorded.put(mistake.name(), mistake));
+        Wrong sample = mutants.stream().filter(mutant -> !mutant.hints().isEmpty()).findFirst().orElse(null);
+        assertAll(mutants.stream().map(mutant -> () -> {
+            Mistake known = recorded.get(mutant.toString());
+            boolean replayed = known != null && known.fails().equals(mutant.fails()) && known.hints().equals(mutant.hints())
+                    && RecordedRun.stillFails(exercise, mutant.code(), known);
+            if (!replayed) System.out.println("#note " + mutant + " doesn't fail as " + exercise.id() + ".mistakes records; see --rewrite");
+            if (!replayed || mutant == sample) isFound(exercise, mutant, Grader.grade(exercise, mutant.code(), exercise.visible()));
+        }));
+        assertEquals(new TreeSet<>(visible(exercise).findings().stream().map(Finding::key).toList()),
+                new TreeSet<>(mutants.stream().map(Wrong::fails).toList()), "a check that kills nothing is deleted");
+    }
+
+    private static void isFound(Exercise exercise, Wrong mutant, Report visible) {
+        assertTrue(Behaviour.finds(visible, mutant), () -> mutant + " is not found by " + mutant.fails()
+                + " in the visible check; ./course test TOPIC --rewrite looks for a run that exposes it\n" + visible.text());
+        Behaviour.hasItsHints(exercise, mutant, visible);
+    }
+
+    /** The reference answer's report in the visible check. */
+    private Report visible(Exercise exercise) {
+        Report right = visible.computeIfAbsent(exercise.id(), id -> Grader.grade(exercise, Answers.right(id), exercise.visible()));
+        assertEquals(Verdict.PASS, right.verdict(), right::text);
+        return right;
     }
 
     private void matrix(Exercise exercise) {
         Map<Wrong, Report> reports = rewrite ? Behaviour.write(exercise) : Behaviour.reports(exercise, exercise.visible());
-        Report right = Grader.grade(exercise, Answers.right(exercise.id()), exercise.visible());
-        assertEquals(Verdict.PASS, right.verdict(), right::text);
+        Report right = visible(exercise);
         List<String> properties = right.findings().stream().map(Finding::key).toList();
         StringBuilder table = report(exercise).append("| mutant | its mistake | ").append(String.join(" | ", properties))
                 .append(" | points |\n|---|---|").append("---|".repeat(properties.size() + 1)).append('\n');
@@ -82,14 +121,13 @@ public abstract class GradersTest {
             }
             table.append(' ').append(visible.points()).append("/").append(visible.outOf()).append(" |\n");
             wrong.add(() -> {
-                assertTrue(Behaviour.finds(visible, mutant), () -> mutant + " is not found by " + mutant.fails()
-                        + " in the visible check; ./course test TOPIC --rewrite looks for a run that exposes it\n" + visible.text());
-                Behaviour.hasItsHints(exercise, mutant, visible);
+                isFound(exercise, mutant, visible);
                 assertNotEquals(List.of(), differing(right, visible), () -> mutant + " makes the same traces as the reference");
             });
         }
         assertAll(wrong.stream().map(w -> w::run));
         assertEquals(new TreeSet<>(properties), killing, "a check that kills nothing is deleted");
+        if (rewrite) pinned(exercise);                      // only now: the visible check may have gained a run
     }
 
     /** The properties whose runs differ from the reference's. */
@@ -102,30 +140,47 @@ public abstract class GradersTest {
         return keys;
     }
 
-    @TestFactory @DisplayName("the reference answer passes many seeds, and those show all they should")
+    @TestFactory @DisplayName("the reference answer passes with the pinned runs; at full depth also many seeds, which show all they should")
     Stream<DynamicTest> references() {
         return rewrite ? Stream.of() : each(exercise -> {
-            int runs = exercise.submission().runs() == 1 ? 1 : Answers.holder(exercise).getAnnotation(Mutants.class).seeds();
-            Report passed = Grader.grade(exercise, Answers.right(exercise.id()), exercise.submission().withRuns(runs));
-            assertEquals(Verdict.PASS, passed.verdict(), passed::text);
-            var seen = new TreeMap<String, Integer>();
-            passed.findings().forEach(f -> f.coverage().forEach((what, n) -> seen.merge(what, n, Math::max)));
-            for (String what : Answers.holder(exercise).getAnnotation(Mutants.class).shows()) {
-                int times = seen.getOrDefault(what, 0);
-                assertTrue(times >= runs / 10, () -> what + " occurs in " + times + " of " + runs + " runs only");
-            }
-            StringBuilder line = report(exercise).append("\nThe reference passes ").append(runs).append(" seeds.");
-            seen.forEach((what, n) -> line.append(" “").append(what).append("” in ").append(n).append(" runs."));
-            line.append('\n');
+            pinned(exercise);
+            if (Depth.isFull()) manySeeds(exercise);
         });
     }
 
-    @Thorough @TestFactory @DisplayName("the reference answer with one instruction changed is found out, or is listed with a reason why "
-            + "not")
+    private void pinned(Exercise exercise) {
+        Report few = passes(exercise, Math.max(seeds(exercise) / SHARE, Math.min(seeds(exercise), exercise.submission().sizes().size())));
+        PinnedDigest.check(exercise, List.of(visible(exercise), few), rewrite);
+    }
+
+    private void manySeeds(Exercise exercise) {
+        int runs = seeds(exercise);
+        var seen = new TreeMap<String, Integer>();
+        passes(exercise, runs).findings().forEach(f -> f.coverage().forEach((what, n) -> seen.merge(what, n, Math::max)));
+        for (String what : Answers.holder(exercise).getAnnotation(Mutants.class).shows()) {
+            int times = seen.getOrDefault(what, 0);
+            assertTrue(times >= runs / 10, () -> what + " occurs in " + times + " of " + runs + " runs only");
+        }
+        StringBuilder line = report(exercise).append("\nThe reference passes ").append(runs).append(" seeds.");
+        seen.forEach((what, n) -> line.append(" “").append(what).append("” in ").append(n).append(" runs."));
+        line.append('\n');
+    }
+
+    private static int seeds(Exercise exercise) {
+        return exercise.submission().runs() == 1 ? 1 : Answers.holder(exercise).getAnnotation(Mutants.class).seeds();
+    }
+
+    private static Report passes(Exercise exercise, int runs) {
+        Report report = Grader.grade(exercise, Answers.right(exercise.id()), exercise.submission().withRuns(runs));
+        assertEquals(Verdict.PASS, report.verdict(), report::text);
+        return report;
+    }
+
+    @TestFactory @DisplayName("the reference answer with one instruction changed is found out, or is listed with a reason why not")
     Stream<DynamicTest> mechanicalMutants() {
-        return rewrite ? Stream.of() : each(this::mechanical).filter(test -> Answers.holder(Exercises.named(test.getDisplayName()))
-                .getAnnotation(Mutants.class)
-                .mechanical());
+        if (rewrite || !Depth.isFull()) return Stream.of();
+        return each(this::mechanical)
+                .filter(test -> Answers.holder(Exercises.named(test.getDisplayName())).getAnnotation(Mutants.class).mechanical());
     }
 
     private void mechanical(Exercise exercise) {
@@ -174,6 +229,7 @@ public abstract class GradersTest {
 
     @AfterAll
     void write(TestInfo test) throws IOException {
+        if (report.isEmpty()) return;
         var out = new StringBuilder("# ").append(test.getDisplayName()).append("""
 
 

@@ -2,7 +2,6 @@ package distsys.laws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import distsys.InRotation;
 import distsys.algo.balance.Choices;
 import distsys.algo.balance.Leaf;
 import distsys.algo.balance.Root;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
 @DisplayName("Many servers")
 class BalanceLawsTest {
 

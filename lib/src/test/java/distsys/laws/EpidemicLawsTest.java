@@ -3,7 +3,6 @@ package distsys.laws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.algo.gossip.Exchange;
 import distsys.algo.gossip.Residue;
 import distsys.algo.gossip.Rounds;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
 @DisplayName("Epidemics")
 class EpidemicLawsTest {
 
@@ -122,7 +120,7 @@ class EpidemicLawsTest {
     @Nested @DisplayName("that lose interest by feedback and counter, n = 1,000 (Demers 1987, table 1)")
     class Demers {
 
-        private static final int N = 1_000, TRIALS = 200;
+        private static final int N = 1_000, TRIALS = Sample.atDepth(200);
 
         /** Residue, traffic and t_last of many runs, each so long that nobody is interested any more. */
         record Runs(Sample s, Sample m, Sample tLast) {

@@ -2,7 +2,6 @@ package distsys.laws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import distsys.InRotation;
 import distsys.algo.gossip.Exchange;
 import distsys.algo.gossip.PushSum;
 import distsys.algo.gossip.Residue;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
 @DisplayName("Gossip other than by push")
 class GossipLawsTest {
 

@@ -3,6 +3,7 @@ package distsys.laws;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.LongToDoubleFunction;
@@ -19,7 +20,12 @@ record Sample(double[] values) {
 
     /** One trial for each seed from 1 to {@code trials}, on all cores, in the order of the seeds. */
     static Sample of(int trials, LongToDoubleFunction trial) {
-        return new Sample(LongStream.rangeClosed(1, trials).parallel().mapToDouble(trial).toArray());
+        return new Sample(LongStream.rangeClosed(1, atDepth(trials)).parallel().mapToDouble(trial).toArray());
+    }
+
+    /** So many of the trials are made. The margin widens with fewer, but below 20 the normal distribution no longer describes it. */
+    static int atDepth(int trials) {
+        return Depth.of(Math.clamp(trials / 8, Math.min(trials, 20), trials), trials);
     }
 
     /** Of yes-or-no trials. */

@@ -3,7 +3,6 @@ package distsys.laws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.algo.swim.Belief;
 import distsys.algo.swim.Formulas;
 import distsys.algo.swim.Options;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@InRotation
 @DisplayName("SWIM")
 class SwimLawsTest {
 

@@ -2,12 +2,10 @@ package distsys.wild;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,30 +16,23 @@ class DatabasesTest {
     @TempDir
     private Path folder;
 
-    /** Only what is on this machine: where the jars are missing, a test is passed over. */
-    private static Store store() {
-        var environment = new HashMap<>(System.getenv());
-        environment.put("CI", "true");
-        return new Store(Store.here().folder(), environment);
-    }
-
     @Test @DisplayName("H2 lets write skew through, whatever it is asked for; PostgreSQL does not if it is asked for serializable")
     void levels() {
-        String h2 = Database.h2().levels(store()).text();
-        assumeTrue(!h2.startsWith("There is no"), h2);
+        String h2 = Database.h2().levels(RealSystems.store()).text();
+        RealSystems.needs(!h2.startsWith("There is no"), h2);
         assertTrue(h2.contains("| read committed | happens | happens | happens |\n| repeatable read | prevented | prevented | happens |\n"
                 + "| serializable | prevented | prevented | happens |"), h2);
-        String postgres = Database.postgres().levels(store()).text();
-        assumeTrue(!postgres.startsWith("There is no"), postgres);
+        String postgres = Database.postgres().levels(RealSystems.store()).text();
+        RealSystems.needs(!postgres.startsWith("There is no"), postgres);
         assertTrue(postgres.contains("| serializable | prevented | prevented | prevented |"), postgres);
     }
 
     @Test @DisplayName("with Narayana's coordinator halted after the votes both banks are in doubt, and stay locked")
     void inDoubt() {
-        var narayana = Narayana.in(store());
+        var narayana = Narayana.in(RealSystems.store());
         try {
             String moved = narayana.move(30);
-            assumeTrue(!moved.startsWith("Narayana does not run"), moved);
+            RealSystems.needs(!moved.startsWith("Narayana does not run"), moved);
             assertEquals("Ann's bank votes yes, Bob's bank votes yes, Ann's bank commits, Bob's bank commits", moved);
             assertEquals("both banks have voted yes, and the coordinator is gone", narayana.moveAndHalt(30));
             assertEquals("Ann: 70 crowns, and a transaction in doubt; Bob: 130 crowns, and a transaction in doubt", narayana.look());
@@ -66,8 +57,7 @@ class DatabasesTest {
     void zookeeper() {
         var zoo = ZooKeeper.of(3);
         assertEquals("ZooKeeper does not run", zoo.read("n1", "/x"));
-        Wild wild = Wild.start(store(), List.of(zoo));
-        assumeTrue(!wild.text().startsWith("No real cluster"), wild.text());
+        Wild wild = RealSystems.start(zoo);
         try {
             String leader = zoo.leader(), other = leader.equals("n1") ? "n2" : "n1";
             assertTrue(zoo.write(leader, "/x", "1").startsWith("done, zxid 1"));

@@ -4,7 +4,6 @@ import static distsys.Lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import distsys.Cluster;
 import distsys.Run;
@@ -13,7 +12,6 @@ import distsys.model.Client;
 import distsys.model.Node;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,12 +32,9 @@ class MicroRaftTest {
     @Nested @DisplayName("where it is to be had,")
     class Here {
 
-        /** Tests fetch nothing: the jar is in Maven's folder, or they are passed over. */
         @BeforeEach void isThere() {
-            var environment = new HashMap<>(System.getenv());
-            environment.put("CI", "true");
-            Object found = MicroRaft.tried(new Store(folder, environment), () -> "here");
-            assumeTrue(found.equals("here"), found::toString);
+            Object found = MicroRaft.tried(RealSystems.store(), () -> "here");
+            RealSystems.needs(found.equals("here"), found.toString());
         }
 
         /** Three notes, each asked for at one server after the other until it is taken; who leads crashes between the first two. */

@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import distsys.algo.mapreduce.Sequential;
 import distsys.algo.mapreduce.Sort;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -24,35 +22,28 @@ class SparkTest {
 
     @TempDir static Path folder;
 
-    /** Tests fetch nothing: the jars are in Maven's folder, or they are passed over. */
-    private static Store store() {
-        var environment = new HashMap<>(System.getenv());
-        environment.put("CI", "true");
-        return new Store(folder, environment);
-    }
-
     private static void assumeThere() {
         try {
-            SparkHome.in(store()).close();
+            SparkHome.in(RealSystems.store()).close();
         } catch (Missing | IOException missing) {
-            assumeTrue(false, missing.getMessage());
+            RealSystems.needs(false, missing.getMessage());
         }
     }
 
     @Test @DisplayName("does a job whole, though an executor is killed, and parts of a sweep")
     void works() {
-        assumeTrue(System.getenv("CI") == null, "it takes minutes: CI leaves it out");
+        RealSystems.takesMinutes();
         assumeThere();
         Spark spark = Spark.of(2);
         try {
-            SparkRun<String> run = spark.kill("n2").run(store(), new Sort(), Sort.input(5), 2);
+            SparkRun<String> run = spark.kill("n2").run(RealSystems.store(), new Sort(), Sort.input(5), 2);
             assertEquals(Sequential.run(new Sort(), Sort.input(5), 2), run.result(), run::text);
             assertTrue(run.text().contains("n2 was killed; done again: map"), run::text);
         } finally {
             spark.stop();
         }
         var square = (IntFunction<Integer> & Serializable) part -> part * part;
-        assertEquals(List.of(0, 1, 4), SparkSweep.parts(store(), "local[2]", 3, square));
+        assertEquals(List.of(0, 1, 4), SparkSweep.parts(RealSystems.store(), "local[2]", 3, square));
         SparkSweep.leave("local[2]");
     }
 

@@ -2,7 +2,6 @@ package distsys.wild;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ class VersionsTest {
     private Stream<DynamicTest> each(String program, Consumer<Store> test) {
         List<Path> copies = Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(place -> Path.of(place, program))
                 .filter(copy -> copy.toFile().canExecute()).toList();
-        assumeTrue(!copies.isEmpty(), program + " is not installed here");
+        RealSystems.needs(!copies.isEmpty(), program + " is not installed here");
         return copies.stream().map(copy -> DynamicTest.dynamicTest(copy.toString(), () -> {
             var environment = new HashMap<>(System.getenv());
             environment.put("PATH", copy.getParent().toString());
@@ -34,7 +33,7 @@ class VersionsTest {
 
     /** {@code ./course test} repeats this line in its summary. */
     private static void passed(Product product) {
-        System.out.println("passed with " + product.title());
+        System.out.println("#note passed with " + product.title());
     }
 
     @TestFactory @DisplayName("etcd elects another leader, and a member without a majority answers only from its own copy")

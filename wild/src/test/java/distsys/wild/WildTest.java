@@ -3,13 +3,11 @@ package distsys.wild;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,9 +45,7 @@ class WildTest {
 
     @Test @DisplayName("of Serf holds a killed member for dead, and one that was only paused for alive again")
     void serf() throws InterruptedException {
-        var store = new Store(folder, System.getenv());
-        assumeTrue(store.onThePath("serf") != null, "Serf is not installed here");
-        Wild wild = Wild.start(store, List.of(Serf.of(3)));
+        Wild wild = RealSystems.start(Serf.of(3));
         try {
             assertTrue(wild.kill("n3").await("n1", "holds for dead", "n3", PATIENCE), wild.text());
             assertTrue(wild.members().text().contains("n3 (does not run)"));
@@ -65,21 +61,12 @@ class WildTest {
         assertTrue(wild.text().startsWith("Serf "));
     }
 
-    /** The checkout's own store, from which nothing is fetched: without the jars a test is passed over. */
-    private static Wild started(Product product) {
-        var environment = new HashMap<>(System.getenv());
-        environment.put("CI", "true");
-        Wild wild = Wild.start(new Store(Store.here().folder(), environment), List.of(product));
-        assumeTrue(!wild.text().startsWith("No real cluster"), wild.text());
-        return wild;
-    }
-
     @Test @DisplayName("of HDFS reads right in spite of a damaged disk, lets one write at a time, and copies what a dead datanode had")
     void hdfs() throws InterruptedException {
-        assumeTrue(System.getenv("CI") == null, "it takes minutes: CI leaves it out");
+        RealSystems.takesMinutes();
         Hdfs hdfs = Hdfs.of(4);
         assertEquals("Hdfs does not run", hdfs.write("/f", 1));
-        Wild wild = started(hdfs);
+        Wild wild = RealSystems.start(hdfs);
         try {
             assertEquals("done", hdfs.write("/f", 1));
             String holder = Stream.of("n1", "n2").filter(n -> hdfs.flip(n, "/f").startsWith("a byte")).findFirst().orElseThrow();
@@ -95,10 +82,10 @@ class WildTest {
 
     @Test @DisplayName("of Kafka has another broker lead when one is killed, and refuses a message that only one would have")
     void kafka() throws InterruptedException {
-        assumeTrue(System.getenv("CI") == null, "it takes minutes: CI leaves it out");
+        RealSystems.takesMinutes();
         Kafka kafka = Kafka.of(3);
         assertEquals("Kafka does not run", kafka.write("t", "a"));
-        Wild wild = started(kafka);
+        Wild wild = RealSystems.start(kafka);
         try {
             assertEquals("done", kafka.create("t"));
             assertEquals("offset 0", kafka.write("t", "a"));
@@ -108,6 +95,31 @@ class WildTest {
                 assertTrue(wild.kill(leader).await("controller", "holds for dead", leader, PATIENCE), wild.text());
             }
             assertTrue(kafka.write("t", "b").endsWith("NOT_ENOUGH_REPLICAS"));
+        } finally {
+            wild.stop();
+        }
+    }
+
+    @Test @DisplayName("of ScaleCube declares a killed member dead")
+    void scaleCube() throws InterruptedException {
+        Wild wild = RealSystems.start(ScaleCube.of(3));
+        try {
+            assertTrue(wild.kill("n3").await("n1", "holds for dead", "n3", PATIENCE), wild.text());
+        } finally {
+            wild.stop();
+        }
+    }
+
+    @Test @DisplayName("of Cassandra answers at QUORUM without one of three nodes, but not at ALL")
+    void cassandra() {
+        RealSystems.takesMinutes();
+        Cassandra cassandra = Cassandra.of(3);
+        Wild wild = RealSystems.start(cassandra);
+        try {
+            assertEquals("done", cassandra.write("n1", "ALL", "cart", "book"));
+            wild.kill("n3");
+            String all = cassandra.read("n1", "ALL", "cart"), quorum = cassandra.read("n1", "QUORUM", "cart");
+            assertTrue(all.startsWith("refused") && quorum.contains("book"), all + "; " + quorum);
         } finally {
             wild.stop();
         }

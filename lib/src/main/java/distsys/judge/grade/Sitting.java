@@ -56,19 +56,25 @@ final class Sitting {
     /** What comes of each property, in the order the exercise states them. */
     static List<Finding> of(Exercise exercise, Subject<?> subject, Scope scope, Prints prints) {
         var sitting = new Sitting(exercise, subject, scope, prints, null);
-        sitting.run();
+        sitting.run(sitting::examineAll);
         return List.copyOf(sitting.findings);
+    }
+
+    /** What comes of the property with this {@linkplain Finding#key() key}; the others are not run. */
+    static Finding of(Exercise exercise, Subject<?> subject, Scope scope, Prints prints, String property) {
+        var sitting = new Sitting(exercise, subject, scope, prints, null);
+        sitting.run(session -> sitting.examineOne(session, property));
+        return sitting.findings.getFirst();
     }
 
     /** Makes one run of one property again. What comes of it is known. */
     static void again(Exercise exercise, Subject<?> subject, String property, Told run) {
         var sitting = new Sitting(exercise, subject, exercise.visible(), null, run);
-        sitting.in(session -> Grader.methods(exercise).stream().filter(m -> m.getName().equals(property))
-                .forEach(m -> sitting.examine(session, List.of(DiscoverySelectors.selectMethod(m.getDeclaringClass(), m)))));
+        sitting.in(session -> sitting.examineOne(session, property));
     }
 
-    private void run() {
-        in(this::examineAll);
+    private void run(Consumer<LauncherSession> examination) {
+        in(examination);
         if (stopped != null) throw stopped;
         if (broken != null) throw new IllegalStateException("the properties cannot be run", broken);
     }
@@ -98,6 +104,11 @@ final class Sitting {
             examine(session, List.of(DiscoverySelectors.selectMethod(property.getDeclaringClass(), property)));
             if (stopped != null || broken != null || findings.getLast().verdict() != Verdict.PASS) return;
         }
+    }
+
+    private void examineOne(LauncherSession session, String property) {
+        Grader.methods(exercise).stream().filter(m -> m.getName().equals(property))
+                .forEach(m -> examine(session, List.of(DiscoverySelectors.selectMethod(m.getDeclaringClass(), m))));
     }
 
     private void examine(LauncherSession session, List<? extends DiscoverySelector> properties) {

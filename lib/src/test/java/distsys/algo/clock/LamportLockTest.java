@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
+import distsys.Depth;
 import distsys.Exploration;
 import distsys.Sweep;
 import org.junit.jupiter.api.DisplayName;
@@ -59,7 +60,8 @@ class LamportLockTest {
             var all = lock(2, 2).fifo().eventually("served", s -> s.messages().isEmpty() && s.timers(0).isEmpty() && s.timers(1).isEmpty() && s.nodes().stream().noneMatch(Lock::waiting));
             assertTrue(all.isExhaustive() && all.holds("one owner") && all.holds("served"), all.text());
             assertEquals(1_649, all.states());
-            var three = lock(3, 1).fifo();
+            if (!Depth.isFull()) return;                        // three nodes have a million states
+        var three = lock(3, 1).fifo();
             assertTrue(three.isExhaustive() && three.holds("one owner"), three.text());
             assertEquals(1_002_201, three.states());
         }

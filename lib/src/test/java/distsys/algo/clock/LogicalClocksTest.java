@@ -7,6 +7,7 @@ import static distsys.Lab.uniform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import distsys.Sweep;
 import distsys.algo.clock.Stamps.Pairs;
 import java.time.Duration;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.Test;
 
 class LogicalClocksTest {
 
+    private static final int SEEDS = Depth.of(100, 1_000);
+
     private static final Duration ALL = Duration.ofDays(1);
 
     private static Sweep<Traffic> traffic(Supplier<? extends LogicalClock> clock) {
-        return cluster(4, Traffic.with(clock, 20)).latency(uniform(ms(5), ms(15))).until(seconds(1)).seeds(1, 1_000);
+        return cluster(4, Traffic.with(clock, 20)).latency(uniform(ms(5), ms(15))).until(seconds(1)).seeds(1, SEEDS);
     }
 
     /** Takes over the sender's stamp without moving past it. */
@@ -40,11 +43,11 @@ class LogicalClocksTest {
     @Nested @DisplayName("Lamport's clock")
     class Lamport {
 
-        @Test @DisplayName("meets the clock condition: a → b implies C(a) < C(b) (p. 560), on 1,000 seeds")
+        @Test @DisplayName("meets the clock condition: a → b implies C(a) < C(b) (p. 560)")
         void clockCondition() {
             Pairs all = Pairs.sum(traffic(LamportClock::new).map(run -> Stamps.byClock(run.trace(), ALL)));
             assertEquals(0, all.missed());
-            assertTrue(all.ordered() > 1_000_000, "enough pairs: " + all);
+            assertTrue(all.ordered() > 1_000 * SEEDS, "enough pairs: " + all);
         }
 
         @Test @DisplayName("is not expected to meet the converse (p. 560): many pairs with C(a) < C(b) are concurrent")
@@ -53,7 +56,7 @@ class LogicalClocksTest {
             assertTrue(one.concurrent() > 0);
         }
 
-        @Test @DisplayName("sorted by clock, then process, nothing stands before what it follows from (p. 561), on 1,000 seeds")
+        @Test @DisplayName("sorted by clock, then process, nothing stands before what it follows from (p. 561)")
         void totalOrder() {
             var clash = traffic(LamportClock::new).count("inverted", run -> Stamps.inversions(run.trace()) > 0);
             assertEquals(0, clash.hits());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
+import distsys.Depth;
 import distsys.Run;
 import distsys.model.Node;
 import distsys.run.Swarm;
@@ -42,9 +43,9 @@ class ServerTest {
     void quorums() {
         for (int[] rw : new int[][] {{2, 2}, {3, 1}, {1, 3}}) {
             var run = cluster(3, () -> new Server(3, rw[0], rw[1])).with(4, () -> new Shopper(3, "cart"))
-                    .latency(exponential(ms(1), ms(3))).run(seconds(20));
+                    .latency(exponential(ms(1), ms(3))).run(seconds(Depth.of(4, 20)));
             assertEquals(0, Shopper.stale(shoppers(run.orThrow())));
-            assertTrue(shoppers(run).getFirst().reads().size() > 50);
+            assertTrue(shoppers(run).getFirst().reads().size() > Depth.of(10, 50));
         }
     }
 }

@@ -3,6 +3,7 @@ package distsys.algo.glomers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import distsys.judge.check.Verdict;
 import distsys.judge.workload.Examination;
 import distsys.judge.workload.InTheSimulator;
@@ -57,7 +58,7 @@ class GlomersNodesTest {
 
     @Test @DisplayName("a partition makes read-committed nodes say less, not more: what is owed is one write a key, in one message a second")
     void owed() {
-        Options calm = Options.of("txn-rw-register").withNodes(2).withConcurrency(4).withRate(500).withTime(TWENTY).withModels("read-committed").withAvailability(1);
+        Options calm = Options.of("txn-rw-register").withNodes(2).withConcurrency(4).withRate(Depth.of(100, 500)).withTime(TWENTY).withModels("read-committed").withAvailability(1);
         double without = run(calm, ReplicatedTransactions::new).number("net", "servers", "msg-count");
         double with = run(calm.withNemesis(List.of("partition"), Duration.ofSeconds(5)), ReplicatedTransactions::new).number("net", "servers", "msg-count");
         assertTrue(with < without, with + " with partitions, " + without + " without");

@@ -8,6 +8,7 @@ import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.Depth;
 import distsys.Run;
 import distsys.model.Client;
 import distsys.model.Node;
@@ -66,7 +67,7 @@ class MembershipTest {
     }
 
     private static void holds(Options options, boolean singly) {
-        assertEquals(List.of(), LongStream.rangeClosed(1, 30).mapToObj(seed -> verdict(options, singly, seed))
+        assertEquals(List.of(), LongStream.rangeClosed(1, Depth.of(10, 30)).mapToObj(seed -> verdict(options, singly, seed))
                 .filter(verdict -> !verdict.isEmpty()).toList());
     }
 

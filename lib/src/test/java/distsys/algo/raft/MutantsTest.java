@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import distsys.algo.raft.Messages.AppendEntries;
 import distsys.algo.raft.Messages.AppendEntriesReply;
 import distsys.algo.raft.Messages.Election;
@@ -49,7 +50,7 @@ class MutantsTest {
     }
 
     private static void hold(Options options) {
-        assertEquals(List.of(), LongStream.rangeClosed(1, 30).mapToObj(seed -> Ordeal.verdict(() -> new Raft(options), seed))
+        assertEquals(List.of(), LongStream.rangeClosed(1, Depth.of(6, 30)).mapToObj(seed -> Ordeal.verdict(() -> new Raft(options), seed))
                 .filter(verdict -> !verdict.isEmpty()).toList());
     }
 

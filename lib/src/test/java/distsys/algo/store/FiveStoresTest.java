@@ -5,6 +5,7 @@ import static distsys.Lab.exponential;
 import static distsys.Lab.ms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.Depth;
 import distsys.algo.store.Customer.Habit;
 import distsys.judge.check.Verdict;
 import distsys.judge.check.map.ModelMap;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Five stores under partition, each 1,000 times, are where they belong on the map")
 class FiveStoresTest {
 
-    private static final int SEEDS = Integer.getInteger("distsys.seeds", 1_000), SERVERS = 3, CLIENTS = 4;
+    private static final int SEEDS = Integer.getInteger("distsys.seeds", Depth.of(100, 1_000)), SERVERS = 3, CLIENTS = 4;
 
     /** One run: three servers and four clients; six times a server, with its clients or without them, is cut off for a while. */
     static History history(long seed, Supplier<? extends Node<?>> server, Habit habit, int skewMillis, double loss) {

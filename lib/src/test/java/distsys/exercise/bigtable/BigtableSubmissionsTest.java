@@ -2,16 +2,16 @@ package distsys.exercise.bigtable;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 23: right, not synced, a stub, null, endless")
 class BigtableSubmissionsTest {
 
@@ -26,7 +26,7 @@ class BigtableSubmissionsTest {
         t.put("stub", new Expected(0, "not written yet", tablet(STUB)));
         t.put("null", new Expected(0, "null", tablet("files().append(\"log\", null);")));
         t.put("endless", new Expected(0, "a loop in it does not end", tablet("while (true) { memory.clear(); }")));
-        Submissions.judge(place, "23-tablet", "import distsys.algo.bigtable.*;", "MyTablet", t);
+        Submissions.sample(place, "23-tablet", "import distsys.algo.bigtable.*;", "MyTablet", t);
     }
 
     private static String tablet(String write) {

@@ -2,7 +2,6 @@ package distsys.exercise.broadcast;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
@@ -10,10 +9,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lessons 04 and 05, each in a process of its own, with the simulation's disk")
 class BroadcastSubmissionsTest {
 
@@ -68,7 +68,7 @@ class BroadcastSubmissionsTest {
         table.put("throws", new Expected(0, "IndexOutOfBoundsException", keeper(READ, "list.get(list.size() + 1); " + OK, COPY)));
         table.put("does-not-compile", new Expected(0, "does not compile", keeper(READ, "list.add(value", COPY)));
         table.put("wrong-type", new Expected(0, "is no Node", "class Keeper { int keep(int value) { return value; } }"));
-        Submissions.judge(place, "04-keeper", IMPORTS, "Keeper", table);
+        Submissions.sample(place, "04-keeper", IMPORTS, "Keeper", table);
     }
 
     @Test @DisplayName("05: right, a storm, a flood that is too slow, empty, endless, throwing, not compiling, of the wrong type")
@@ -88,7 +88,7 @@ class BroadcastSubmissionsTest {
         table.put("wrong-type",
                 new Expected(0, "is no Node", "class Spreader implements Comparable<String> { public int compareTo(String s) { return "
                 + "0; } }"));
-        Submissions.judge(place, "05-spreader", IMPORTS, "Spreader", table);
+        Submissions.sample(place, "05-spreader", IMPORTS, "Spreader", table);
     }
 
 }

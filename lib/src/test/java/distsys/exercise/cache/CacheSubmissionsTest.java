@@ -2,16 +2,16 @@ package distsys.exercise.cache;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 34, part B, each in a process of its own")
 class CacheSubmissionsTest {
 
@@ -75,6 +75,6 @@ class CacheSubmissionsTest {
                 "while (ages.size() < 21) { }")));
         table.put("static", new Expected(0, "static", cache("static " + field, RING, tidy, "20")));
         table.put("does-not-compile", new Expected(0, "does not compile", cache(field, "alive(", tidy, "20")));
-        Submissions.judge(place, "34-cache", IMPORTS, "MyCache", table);
+        Submissions.sample(place, "34-cache", IMPORTS, "MyCache", table);
     }
 }

@@ -2,16 +2,16 @@ package distsys.exercise.cap;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 01: right, wrong, a stub, endless, throwing, not compiling, of another type")
 class CapSubmissionsTest {
 
@@ -29,7 +29,7 @@ class CapSubmissionsTest {
         t.put("broken", new Expected(0, "does not compile", policy("return op = ;")));
         t.put("other", new Expected(0, "is no Policy", "class MyPolicy implements Comparable<String> { public int compareTo(String "
                 + "other) { return 0; } }"));
-        Submissions.judge(place, "01-policy", "import distsys.algo.cap.*;", "MyPolicy", t);
+        Submissions.sample(place, "01-policy", "import distsys.algo.cap.*;", "MyPolicy", t);
     }
 
     private static String policy(String body) {

@@ -2,7 +2,6 @@ package distsys.exercise.consensus;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
@@ -10,10 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 40: right, wrong, a stub, endless, throwing, sleeping, not compiling, of another type")
 class ConsensusSubmissionsTest {
 
@@ -62,7 +62,7 @@ class ConsensusSubmissionsTest {
                 .replace("public List<Integer> valence", "public Set<Integer> valence").replace("List.copyOf(values)", "values")));
         t.put("other", new Expected(0, "is no Adversary", "class Villain implements Comparable<String> { public int compareTo(String "
                 + "other) { return 0; } }"));
-        Submissions.judge(place, "40-adversary", "import distsys.algo.consensus.*;", "Villain", t);
+        Submissions.sample(place, "40-adversary", "import distsys.algo.consensus.*;", "Villain", t);
     }
 
     @Test @DisplayName("the checkers")
@@ -83,7 +83,7 @@ class ConsensusSubmissionsTest {
                 checkers(AGREEMENT, VALIDITY).replace("public List<Integer> t", "public Set<Integer> t")
                 .replace("List.copyOf(owing)", "owing")));
         t.put("other", new Expected(0, "is no Checkers", "class MyCheckers { boolean agreement(Object log) { return true; } }"));
-        Submissions.judge(place, "40-checkers", "import distsys.algo.consensus.*;", "MyCheckers", t);
+        Submissions.sample(place, "40-checkers", "import distsys.algo.consensus.*;", "MyCheckers", t);
     }
 
     /** The simplest that is right: a search for every call, to its end. */

@@ -2,16 +2,16 @@ package distsys.exercise.crdt;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 33, each in a process of its own")
 class CrdtSubmissionsTest {
 
@@ -41,7 +41,7 @@ class CrdtSubmissionsTest {
         table.put("endless", new Expected(0, "took more than", tally(field, "while (true) { }")));
         table.put("static", new Expected(0, "static", tally("static " + field, max)));
         table.put("does-not-compile", new Expected(0, "does not compile", tally(field, "totals.merge(")));
-        Submissions.judge(place, "33-tally", IMPORTS, "MyTally", table);
+        Submissions.sample(place, "33-tally", IMPORTS, "MyTally", table);
     }
 
     /** A counter as in the lesson, on the library's PnCounter. */
@@ -68,6 +68,6 @@ class CrdtSubmissionsTest {
                 "return null;")));
         table.put("endless", new Expected(0, "took more than", counter(field, "while (true) { }", state)));
         table.put("does-not-compile", new Expected(0, "does not compile", counter(field, "counter.merge(", state)));
-        Submissions.judge(place, "33-global-counter", IMPORTS, "GlobalCounter", table);
+        Submissions.sample(place, "33-global-counter", IMPORTS, "GlobalCounter", table);
     }
 }

@@ -2,16 +2,16 @@ package distsys.exercise.ids;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 03: right, wrong, a stub, endless, throwing, not compiling, of another type")
 class IdsSubmissionsTest {
 
@@ -28,7 +28,7 @@ class IdsSubmissionsTest {
         t.put("throws", new Expected(0, "ArithmeticException", ids("", "return made / life;")));
         t.put("broken", new Expected(0, "does not compile", ids("", "return made +;")));
         t.put("other", new Expected(0, "is no Issuer", "class MyIds { Object nextId() { return 1; } }"));
-        Submissions.judge(place, "03-unique-ids", "import distsys.algo.ids.*;", "MyIds", t);
+        Submissions.sample(place, "03-unique-ids", "import distsys.algo.ids.*;", "MyIds", t);
     }
 
     private static String ids(String start, String next) {

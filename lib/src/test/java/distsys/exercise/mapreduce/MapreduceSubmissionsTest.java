@@ -2,16 +2,16 @@ package distsys.exercise.mapreduce;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lessons 21 and 22, each in a process of its own")
 class MapreduceSubmissionsTest {
 
@@ -39,7 +39,7 @@ class MapreduceSubmissionsTest {
         table.put("stub", new Expected(3, "not written yet", index(STUB, STUB)));
         table.put("endless", new Expected(5, "took more than", index("while (true) { }", letter)));
         table.put("does-not-compile", new Expected(0, "does not compile", index("return documents.", letter)));
-        Submissions.judge(place, "21-index", IMPORTS, "Index", table);
+        Submissions.sample(place, "21-index", IMPORTS, "Index", table);
     }
 
     /** Right in another way than the lesson's: it has a word for what each worker does. */
@@ -80,6 +80,6 @@ class MapreduceSubmissionsTest {
         table.put("stub", new Expected(0, "not written yet", master(forget, file, "if (true) " + STUB)));
         table.put("endless", new Expected(0, "took more than", master(forget, file, "while (maps >= 0) { }")));
         table.put("does-not-compile", new Expected(0, "does not compile", master(forget, "", "")));
-        Submissions.judge(place, "22-master", IMPORTS, "MyMaster", table);
+        Submissions.sample(place, "22-master", IMPORTS, "MyMaster", table);
     }
 }

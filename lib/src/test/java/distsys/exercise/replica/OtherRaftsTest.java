@@ -2,10 +2,12 @@ package distsys.exercise.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.Depth;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Grader;
 import distsys.judge.grade.Report;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -31,7 +33,8 @@ class OtherRaftsTest {
 
     private static void passes(Class<?> raft, String part) {
         Exercise exercise = Exercises.named(part);
-        Report report = Grader.grade(exercise, raft, exercise.submission());
+        Scope scope = exercise.submission();
+        Report report = Grader.grade(exercise, raft, scope.withRuns(Depth.of(Math.ceilDiv(scope.runs(), 10), scope.runs())));
         assertEquals(Verdict.PASS, report.verdict(), report::text);
     }
 }

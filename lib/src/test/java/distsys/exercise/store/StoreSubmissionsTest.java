@@ -2,16 +2,16 @@ package distsys.exercise.store;
 
 import static distsys.judge.submissions.Submissions.STUB;
 
-import distsys.exercise.Thorough;
 import distsys.judge.submissions.Submissions;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Thorough
+@Tag("grading")
 @DisplayName("Submissions of lesson 34, part A, each in a process of its own")
 class StoreSubmissionsTest {
 
@@ -83,6 +83,6 @@ class StoreSubmissionsTest {
         table.put("endless", new Expected(0, "took more than", value(field, "while (true) { }", up)));
         table.put("static", new Expected(0, "static", value("static " + field, news, up)));
         table.put("does-not-compile", new Expected(0, "does not compile", value(field, "value = ", up)));
-        Submissions.judge(place, "34-one-value", IMPORTS, "MyValue", table);
+        Submissions.sample(place, "34-one-value", IMPORTS, "MyValue", table);
     }
 }

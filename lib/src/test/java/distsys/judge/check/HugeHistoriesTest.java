@@ -7,14 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
 @DisplayName("A history of hundreds of megabytes")
 class HugeHistoriesTest {
 
@@ -25,7 +24,7 @@ class HugeHistoriesTest {
     @ParameterizedTest(name = "{0} {1}: {2} operations") @DisplayName("is judged:")
     @CsvSource({"linearizable, kv, 1900000", "serializable, list-append, 660000"})
     void passes(String model, String data, int operations) {
-        Judgement judgement = judged(model, data, history(data, operations, 5, 0));
+        Judgement judgement = judged(model, data, history(data, Depth.of(operations / 20, operations), 5, 0));
         assertEquals(Verdict.PASS, judgement.verdict(), judgement::why);
     }
 

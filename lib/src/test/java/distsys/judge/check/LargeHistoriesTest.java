@@ -3,7 +3,7 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.trace.History;
 import distsys.trace.file.HistoryFile;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checkers' budgets count steps and states, so a checker that has become much slower fails here by giving up. */
-@InRotation
 @DisplayName("A long history of a correct store")
 class LargeHistoriesTest {
 
@@ -128,7 +127,7 @@ class LargeHistoriesTest {
             causal,              register,       1000,  5, 0
             """)
     void passes(String model, String data, int operations, int clients, int unknown) {
-        Judgement judgement = judged(model, data, history(data, operations, clients, unknown));
+        Judgement judgement = judged(model, data, history(data, Depth.of(operations / 10, operations), clients, unknown));
         assertEquals(Verdict.PASS, judgement.verdict(), judgement::why);
     }
 

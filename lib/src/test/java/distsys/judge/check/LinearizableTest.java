@@ -3,7 +3,7 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.trace.History;
 import distsys.trace.Operation;
 import distsys.trace.type.Counter;
@@ -17,13 +17,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-@InRotation
 @DisplayName("Linearizability")
 class LinearizableTest {
 
-    private static final int HISTORIES = 100_000;
+    private static final int HISTORIES = Depth.of(10_000, 100_000);
 
-    @TestFactory @DisplayName("is what the definition says, on 100,000 small histories a data type, half of them with distinct values")
+    @TestFactory @DisplayName("is what the definition says, on thousands of small histories a data type, half of them with distinct values")
     Stream<DynamicTest> definition() {
         return DataTypes.all().stream().map(type -> DynamicTest.dynamicTest(type.name(), () -> {
             int failing = 0;

@@ -3,7 +3,6 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.trace.History;
 import distsys.trace.type.DataType;
 import distsys.trace.type.DataTypes;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-@InRotation
 @DisplayName("A bug planted in an algorithm")
 class PlantedBugsTest {
 

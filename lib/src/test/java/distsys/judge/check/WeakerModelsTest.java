@@ -3,7 +3,7 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.judge.workload.ObjectHistories;
 import distsys.trace.History;
 import distsys.trace.Operation;
@@ -21,11 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
 @DisplayName("Models weaker than linearizability")
 class WeakerModelsTest {
 
-    private static final int HISTORIES = 100_000;
+    private static final int HISTORIES = Depth.of(10_000, 100_000);
 
     private static final Map<String, List<String>> IMPLIES = Map.of("linearizable", List.of("sequential"), "sequential", List.of("causal"), "causal", List.of("pram", "writes-follow-reads"),
             "pram", List.of("read-your-writes", "monotonic-reads", "monotonic-writes"));
@@ -34,7 +33,7 @@ class WeakerModelsTest {
         return new ObjectModels().checker(model, type.name()).check(h).verdict();
     }
 
-    @Test @DisplayName("are each implied by the stronger one, sequential consistency, causal memory and PRAM are what their definitions say, on 100,000 small histories")
+    @Test @DisplayName("are each implied by the stronger one, sequential consistency, causal memory and PRAM are what their definitions say, on thousands of small histories")
     void definitions() {
         var failing = new LinkedHashMap<String, Integer>();
         for (int i = 0; i < HISTORIES; i++) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.AwkwardClass.Answer;
@@ -25,17 +25,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InRotation
+@Tag("grading")
 @DisplayName("In a class with awkward submissions")
 class AwkwardClassTest {
 
     /** The last three hand in a clock, for which there are partial marks; the others hand in what is cheapest to grade. */
-    private static final int ORDINARY = 30, COUNTS = 27;
+    private static final int COUNTS = Depth.of(3, 27), ORDINARY = COUNTS + 3;
     /** Each mistake here shows on any seed. */
     private static final int SEEDS = 1;
     private static final Map<String, Result> RESULTS = new TreeMap<>();

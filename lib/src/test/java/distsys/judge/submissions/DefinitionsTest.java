@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.algo.counter.MessageCount;
 import distsys.judge.grade.LearnersFault;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@InRotation
 @DisplayName("What the cells of a notebook define")
 @Execution(ExecutionMode.SAME_THREAD)
 class DefinitionsTest {

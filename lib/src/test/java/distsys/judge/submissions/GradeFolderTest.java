@@ -3,7 +3,7 @@ package distsys.judge.submissions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.algo.clock.LogicalClock;
 import distsys.judge.grade.Finding;
 import distsys.judge.grade.Grader;
@@ -20,14 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-@InRotation
+@Tag("grading")
 @DisplayName("A folder of submissions")
 class GradeFolderTest {
 
@@ -126,7 +128,7 @@ class GradeFolderTest {
         assertTrue(results.getLast().why().contains("tick() did not return within 2 seconds and did nothing meanwhile"), results.getLast().why());
     }
 
-    @ParameterizedTest(name = "{0} steps a call") @ValueSource(ints = {1_000, 2_600, 2_700, 2_850, 2_900})
+    @ParameterizedTest(name = "{0} steps a call") @MethodSource("steps")
     @DisplayName("is graded by the same count of steps as a cell is:")
     void oneRule(int steps) throws Exception {
         Path submitted = Files.createDirectory(place.resolve("steps"));
@@ -136,6 +138,11 @@ class GradeFolderTest {
         Result apart = GradeFolder.grade(submitted, place.resolve("graded"), 1, 1).getFirst();
         Report cell = Grader.submission("15-lamport-clock", Slow.class);
         assertEquals(cell.findings().stream().filter(f -> f.verdict() == Verdict.FAIL).map(Finding::sentence).toList(), apart.failing(), cell::text);
+    }
+
+    /** The budget runs out between 2,700 and 2,850. */
+    static IntStream steps() {
+        return Depth.isFull() ? IntStream.of(1_000, 2_600, 2_700, 2_850, 2_900) : IntStream.of(2_700, 2_850);
     }
 
     /** A right clock, with what the agent inserts in a cell's class. */

@@ -9,10 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** It runs a line of the manual, which no fingerprint covers, so it is not in rotation. */
+@Tag("grading")
 @DisplayName("The manual's recipe for Gradescope")
 class GradescopeRecipeTest {
 

@@ -1,14 +1,14 @@
 package distsys.judge.submissions;
 
-import distsys.InRotation;
 import distsys.judge.submissions.Submissions.Expected;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@InRotation
+@Tag("grading")
 @DisplayName("Submissions that are hostile by accident")
 class HostileSubmissionsTest {
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.algo.counter.MessageCount;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.submissions.GradeFolderTest.Expected;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@InRotation
 @DisplayName("An answer in Java files")
 @Execution(ExecutionMode.SAME_THREAD)
 class JavaFilesTest {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Grader;
@@ -18,7 +17,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("Answers about one's own run, in a notebook that was handed in")
 class OwnAnswersTest {
 

@@ -2,7 +2,7 @@ package distsys.judge.submissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.algo.counter.MessageCount;
 import distsys.run.Imports;
 import java.util.ArrayList;
@@ -17,13 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@InRotation
 @DisplayName("A notebook that fills state in ordinary ways")
 @Execution(ExecutionMode.SAME_THREAD)
 class ReplayTest {
 
     /** {@code -Ddistsys.generated=300} makes more of them. */
-    private static final int NOTEBOOKS = Integer.getInteger("distsys.generated", 12);
+    private static final int NOTEBOOKS = Integer.getInteger("distsys.generated", Depth.of(2, 12));
 
     private static final List<String> STATE = List.of(
             "var list = new ArrayList<Integer>();", "Map<String, Integer> map = new TreeMap<>();", "int n = 2;",

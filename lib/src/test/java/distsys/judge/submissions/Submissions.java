@@ -3,6 +3,7 @@ package distsys.judge.submissions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.Depth;
 import distsys.judge.grade.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /** What students send in, and what must come of it. */
@@ -27,6 +29,15 @@ public final class Submissions {
 
     /** A class, its points, and a word of its report. */
     public record Expected(int points, String why, String code) {}
+
+    /**
+     * For one topic's version of the kinds that {@link GradeFolderTest} has graded. Below full depth only the second row is, an answer with
+     * a mistake of this topic's own; {@link ReferenceAnswersTest} hands in a right one.
+     */
+    public static void sample(Path place, String exercise, String imports, String name, SequencedMap<String, Expected> table)
+            throws Exception {
+        judge(place, exercise, imports, name, Depth.isFull() ? table : Map.ofEntries(List.copyOf(table.entrySet()).get(1)));
+    }
 
     /** Has a folder of them graded. @param table by student */
     public static void judge(Path place, String exercise, String imports, String name, Map<String, Expected> table) throws Exception {

@@ -3,6 +3,7 @@ package distsys.run.explore;
 import static distsys.Lab.explore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.Depth;
 import distsys.Exploration;
 import distsys.FreshJvm;
 import distsys.algo.commit.Coordinator;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The result of an exploration")
 class DeterminismTest {
 
-    private static final int TIMES = 20;
+    private static final int TIMES = Depth.of(4, 20);
 
     /** Two-phase commit, large enough for two threads to share levels, and a claim that breaks in one of those. */
     private static String result(int threads) {
@@ -35,7 +36,7 @@ class DeterminismTest {
         System.out.println(result(2).hashCode());
     }
 
-    @Test @DisplayName("is the same for one thread and for two, twenty times: counts, depth, traces")
+    @Test @DisplayName("is the same for one thread and for two, again and again: counts, depth, traces")
     void threads() {
         String first = result(1), all = whole(1);
         for (int i = 0; i < TIMES; i++) {

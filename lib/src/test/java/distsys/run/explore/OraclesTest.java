@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Exploration;
-import distsys.InRotation;
 import distsys.algo.commit.Coordinator;
 import distsys.algo.commit.ResourceManager;
 import distsys.algo.paxos.Paxos;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The counts of others: TLC and Stateright on the same models. */
-@InRotation
 @DisplayName("The number of states is that which other model checkers count")
 class OraclesTest {
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.Exploration;
 import distsys.Lab;
 import distsys.model.Node;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** A node's state is copied whole, and what is no part of it is found: what the explorer says must hold in the simulator, too. */
-@InRotation
 @DisplayName("A node's state is copied whole, and nothing outside of it goes unseen")
 class OutsideTest {
 
@@ -597,10 +596,11 @@ class OutsideTest {
     @Nested @DisplayName("Large spaces end")
     class Large {
 
-        @Test @DisplayName("when they are long: a hundred thousand levels of one state")
+        @Test @DisplayName("when they are long: tens of thousands of levels of one state")
         void longRun() {
-            var e = explore(1, TruthTest.Count::new).always("claim", s -> s.node(0).n < 100_000);
-            assertEquals(100_000, e.finding("claim").steps());
+            int levels = Depth.of(20_000, 100_000);
+            var e = explore(1, TruthTest.Count::new).always("claim", s -> s.node(0).n < levels);
+            assertEquals(levels, e.finding("claim").steps());
         }
 
         static final class Drawing extends Node<String> {
@@ -633,7 +633,8 @@ class OutsideTest {
 
         @Test @DisplayName("when one state leads to more than the table has room for")
         void wideStep() {
-            assertTrue(explore(1, Wide::new).text().startsWith("exhaustive: 60,001 states, 60,001 steps, depth 2."), explore(1, Wide::new).text());
+            String text = explore(1, Wide::new).text();
+            assertTrue(text.startsWith("exhaustive: 60,001 states, 60,001 steps, depth 2."), text);
             assertTrue(explore(2, Wide::new).budget(1_000).text().startsWith("bounded"));
         }
 

@@ -4,18 +4,17 @@ import static distsys.Lab.explore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.Exploration;
 import distsys.run.explore.Machine.Table;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("Of programs drawn by chance the explorer finds what the plainest model checker finds")
 class RandomProgramsTest {
 
-    private static final int PROGRAMS = 400, MOST = 3_000;
+    private static final int PROGRAMS = Depth.of(60, 400), MOST = 3_000;
 
     /** All nodes that are up are in the last state, and nothing is on its way to the first. */
     private static boolean bad(Naive.Whole w) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Exploration;
-import distsys.InRotation;
 import distsys.algo.raft.Entry;
 import distsys.algo.raft.Log;
 import distsys.algo.raft.Options;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("Stories of Raft that are too long for every order of messages")
 class SettlingRaftTest {
 

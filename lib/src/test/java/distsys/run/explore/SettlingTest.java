@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Budget;
+import distsys.Depth;
 import distsys.Exploration;
-import distsys.InRotation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.explore.Machine.Table;
@@ -20,11 +20,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("Where the network settles after each step")
 class SettlingTest {
 
-    private static final int PROGRAMS = 400, MOST = 1_000;
+    private static final int PROGRAMS = Depth.of(100, 400), MOST = 1_000;
 
     /** All nodes that are up are in the last state, and nothing is on its way to the first. */
     private static boolean bad(Naive.Whole w) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Exploration;
-import distsys.InRotation;
 import distsys.algo.commit.Coordinator;
 import distsys.algo.commit.ResourceManager;
 import distsys.algo.commit.ResourceManager.Phase;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@InRotation
 @DisplayName("With symmetric(…)")
 class SymmetryTest {
 

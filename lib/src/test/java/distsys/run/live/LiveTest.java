@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
+import distsys.Depth;
 import distsys.Run;
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.LamportLock;
@@ -23,10 +24,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** No test here sleeps or bounds a time: a run ends when nothing is left to happen, or after a number of events. */
-@DisplayName("The same node, simulated and live, over 100 runs,")
+@DisplayName("The same node, simulated and live, over many runs,")
 class LiveTest {
 
-    private static final int RUNS = 100;
+    private static final int RUNS = Depth.of(20, 100);
 
     /** Whoever hears the news for the first time tells everybody, and then is silent. */
     static class Flood extends Node<Flood.Msg> {

@@ -5,6 +5,7 @@ import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import distsys.Depth;
 import distsys.Fixtures.Chatter;
 import distsys.FreshJvm;
 import java.io.IOException;
@@ -28,10 +29,10 @@ class FreshJvmTest {
         return run.digest() + " " + run.trace().toText().hashCode();
     }
 
-    @Test @DisplayName("in ten fresh JVMs, each with another hash salt, under four locales, interpreted and compiled")
+    @Test @DisplayName("in fresh JVMs, each with another hash salt, under four locales, interpreted and compiled")
     void freshJvms() throws IOException, InterruptedException {
         String here = digests();
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < Depth.of(LOCALES.size(), 10); i++) {
             var locale = java.util.Locale.forLanguageTag(LOCALES.get(i % LOCALES.size()));
             assertEquals(here, FreshJvm.lastLine(FreshJvmTest.class, i % 2 == 0 ? "-Xint" : "-Xshare:auto",
                     "-Duser.language=" + locale.getLanguage(), "-Duser.country=" + locale.getCountry()), "JVM " + i);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.judge.check.Verdict;
 import distsys.judge.check.map.ModelMap.Mark;
 import distsys.judge.check.txn.Lattice;
@@ -20,11 +20,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("A history on the map")
 class ModelMapTest {
 
-    private static final int HISTORIES = Integer.getInteger("distsys.histories", 100_000);
+    private static final int HISTORIES = Integer.getInteger("distsys.histories", Depth.of(5_000, 100_000));
 
     /** One after the other: {@code a w x 1}, {@code b r x 1}, {@code b r x -}. */
     private static History inTurn(String... lines) {

@@ -3,7 +3,7 @@ package distsys.judge.check.txn;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import distsys.InRotation;
+import distsys.Depth;
 import distsys.judge.check.Verdict;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,11 +12,10 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@InRotation
 @DisplayName("The circles found and the orders tried one by one agree")
 class EveryOrderTest {
 
-    private static final int HISTORIES = Integer.getInteger("distsys.histories", 100_000);
+    private static final int HISTORIES = Integer.getInteger("distsys.histories", Depth.of(5_000, 100_000));
     private static final List<Model> MODELS = List.of(Model.SERIALIZABLE, Model.STRONG_SESSION_SERIALIZABLE, Model.STRICT_SERIALIZABLE,
             Model.SNAPSHOT_ISOLATION, Model.STRONG_SESSION_SI, Model.STRONG_SI);
 
@@ -73,8 +72,8 @@ class EveryOrderTest {
     }
 
     /** The first seed on which they disagree, or with which the fast one fails, up to {@code most}; 0 if there is none. Called by {@link PlantedBugsTest}. */
-    static long firstDisagreement(long most) {
-        for (long seed = 1; seed <= most; seed++) {
+    static long firstDisagreement(long from, long most) {
+        for (long seed = from; seed <= most; seed++) {
             try {
                 if (disagreement(SmallHistories.lists(seed)) != null || disagreement(SmallHistories.registers(seed)) != null) return seed;
                 if (seed % 10 == 0 && ofVersions(SmallHistories.registers(seed), null) != null) return seed;
@@ -89,7 +88,7 @@ class EveryOrderTest {
     void versions() {
         var seen = new EnumMap<Model, Seen>(Model.class);
         for (Model m : BY_VERSIONS) seen.put(m, new Seen(0, 0, 0));
-        int registers = HISTORIES / 100, lists = HISTORIES / 250;
+        int registers = HISTORIES / Depth.of(50, 100), lists = HISTORIES / Depth.of(125, 250);
         for (long seed = 1; seed <= registers + lists; seed++) {
             List<Transaction> history = seed <= registers ? SmallHistories.registers(seed) : SmallHistories.lists(seed);
             String wrong = ofVersions(history, seen);

@@ -1,0 +1,89 @@
+"""The jobs of ./course test, part by part. Those of the Java tests are in library_tests.py, those of the browser in browser.py."""
+
+import re
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+
+from . import compiled_tests, environment, jdk, kernel, lessons, lint, nbgrader
+from .build import build
+from .jobs import Job, Result
+from .paths import TOOLS, shown
+from .process import logged
+from .steps import Step, ensure, exclusively
+
+
+def set_up(part: str, name: str, *steps: Step, holds: str = "") -> Job:
+    return Job(part, name, partial(ensure, steps, quietly=True), holds=holds)
+
+
+def train() -> None:
+    with exclusively():
+        ensure([kernel.CACHE], quietly=True)
+
+
+# Two Maven runs at once could download the same jar into the same file.
+COMPILED = set_up("library", "compile the tests", compiled_tests.STEP, holds="Maven")
+LINTERS = set_up("lint", "install the linters", *lint.STEPS, holds="Maven")
+NBGRADER = set_up("assignments", "install nbgrader", nbgrader.STEP)
+KERNEL = Job("lessons", "train the kernel's start-up cache", train)
+
+
+def lint_job() -> Job:
+    def work() -> Result:
+        passed, findings = lint.findings()
+        return Result(passed, findings, notes=[hint] if findings and (hint := lint.moved_hint()) else [])
+
+    return Job("lint", "lint", work, [LINTERS])
+
+
+def tool_jobs() -> list[Job]:
+    """One for each file. The larger ones start kernels and graders, so they come first."""
+    needs = {"test_lint.py": [LINTERS], "test_nbgrader.py": [NBGRADER]}
+    files = sorted((TOOLS / "tests").glob("test_*.py"), key=lambda file: (file.name not in needs, -file.stat().st_size))
+    return [Job("grading" if file.name == "test_nbgrader.py" else "tools", file.name, partial(tool_tests, file),
+                [KERNEL, *needs.get(file.name, [])]) for file in files]
+
+
+def tool_tests(file: Path) -> Result:
+    code, log = logged([environment.python(), "-m", "unittest", "discover", "-s", file.parent, "-t", TOOLS, "-p", file.name, "-v"],
+                       f"tool-{file.stem}")
+    return read_unittest(code, log.read_text(errors="replace"), shown(log))
+
+
+def read_unittest(code: int, text: str, log: str) -> Result:
+    ran = re.search(r"^Ran (\d+) tests?", text, re.M)
+    failures = re.findall(r"^(?:FAIL|ERROR|UNEXPECTED SUCCESS): (.*)", text, re.M)
+    skipped = re.findall(r"\.\.\. skipped ['\"](.*)['\"]$", text, re.M)
+    tests = int(ran[1]) if ran else 0
+    if not failures and (code or not tests and not skipped):
+        failures = [f"it ended with exit code {code} after {tests} tests"]
+    return Result(max(tests - len(failures) - len(skipped), 0), [f"{line} (see {log})" for line in failures], skipped)
+
+
+def lesson_jobs(chosen: Sequence[Path]) -> list[Job]:
+    """Each is executed, and every output is compared with the committed notebook."""
+    return [Job("lessons", lesson.stem, partial(lesson_test, lesson, solutions=False), [KERNEL]) for lesson in chosen]
+
+
+def solution_jobs(chosen: Sequence[Path]) -> list[Job]:
+    """Lessons must run to the end with their reference answers, too."""
+    return [Job("solutions", f"{lesson.stem} with its solutions", partial(lesson_test, lesson, solutions=True), [KERNEL])
+            for lesson in chosen if lessons.BEGIN in lesson.read_text(encoding="utf-8")]
+
+
+def lesson_test(lesson: Path, solutions: bool) -> Result:
+    outcome = build(lesson, check=not solutions, solutions=solutions, jvm_options=[jdk.SHORT_LIVED])
+    return Result(passed=1) if outcome.ok else Result(failures=["; ".join(outcome.problems)])
+
+
+def generated_job(release: bool) -> Job:
+    """Compares what ./course build makes from the lessons' text: solutions/, the glossary, the index and, with `release`, exercises/."""
+    def work() -> Result:
+        from . import assignments, glossary, index
+        parts = assignments.build(lessons.all_lessons(), check=True, complete=True, release=release)
+        parts += [("glossary", glossary.build(True)), ("index", index.build(True))]
+        failures = [f"{name}: {problem}" for name, problem in parts if problem]
+        return Result(len(parts) - len(failures), failures)
+
+    return Job("assignments", "compare the generated files", work, [NBGRADER] * release)
