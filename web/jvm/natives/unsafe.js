@@ -83,7 +83,6 @@ implement(UNSAFE, {
 implement(`${UNSAFE}Constants`, {
   '<clinit>'() { Object.assign(staticsOf(`${UNSAFE}Constants`), { ADDRESS_SIZE0: 8, PAGE_SIZE: 4096, UNALIGNED_ACCESS: 1 }); },
 });
-implement('java/util/concurrent/atomic/AtomicLong', { VMSupportsCS8: () => 1 });
 
 // These are frequent, and arithmetic on offsets would be arithmetic on BigInts.
 implement('java/util/concurrent/ConcurrentHashMap', {
