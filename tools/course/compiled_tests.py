@@ -102,7 +102,17 @@ def compile_into(overlay: Path, changed: list[Path]) -> bool:
             module, _, side, _, *name = file.relative_to(ROOT).with_suffix("").parts
             old += class_files(ROOT / module / "target" / ("classes" if side == "main" else "test-classes"), Path(*name))
             new += class_files(overlay, Path(*name))
-    return signatures(old) <= signatures(new)
+    return is_harmless(signatures(old), signatures(new))
+
+
+def is_harmless(old: set[tuple[str, str]], new: set[tuple[str, str]]) -> bool:
+    """Whether other files would compile to the same code. A new overload, abstract method or enum constant could change that."""
+    def name(owner: str, line: str) -> tuple[str, str]:
+        return owner, line.partition("(")[0].split()[-1]
+
+    names = {name(*member) for member in old}
+    return old <= new and not any(name(owner, line) in names or " abstract " in line or "java.lang.Enum<" in owner
+                                  for owner, line in new - old)
 
 
 def class_files(folder: Path, name: Path) -> list[Path]:
@@ -116,7 +126,7 @@ def signatures(files: list[Path]) -> set[tuple[str, str]]:
     for line in tool("javap", "-package", "-constants", *files).stdout.splitlines() if files else ():
         owner = line if line.endswith("{") else owner
         found.add((owner, line))
-    return {(owner, line) for owner, line in found if not line.startswith("Compiled from") and line.strip() != "static {};"}
+    return {(owner, line) for owner, line in found if line.endswith(("{", ";")) and line.strip() != "static {};"}
 
 
 def tool(name: str, *arguments: str | Path) -> subprocess.CompletedProcess[str]:

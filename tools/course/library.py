@@ -38,15 +38,24 @@ def is_current() -> bool:
     return present() and not changed_since(SOURCES)
 
 
+def remove_stale_resources() -> None:
+    """Maven never removes its copy of a resource that was deleted, and the class path would still find it."""
+    for module in (LIBRARY, WILD):
+        for side, copies in (("main", module / "target/classes"), ("test", module / "target/test-classes")):
+            for copy in (copies / "distsys").rglob("*"):
+                original = module / "src" / side / "resources" / copy.relative_to(copies)
+                if copy.suffix != ".class" and copy.is_file() and not original.exists():
+                    copy.unlink(missing_ok=True)
+
+
 def build() -> None:
     if is_current():
         return
     before = json.dumps(source_digests())
-    changed = changed_since(SOURCES) if SOURCES.exists() else {"lib/pom.xml"}
-    if "lib/pom.xml" in changed:
+    if not SOURCES.exists() or "lib/pom.xml" in changed_since(SOURCES):
         shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
-    for module, resource in (file.split("/src/main/resources/") for file in changed if "/src/main/resources/" in file):
-        (ROOT / module / "target" / "classes" / resource).unlink(missing_ok=True)  # nor the copy of a resource that was deleted
+    remove_stale_resources()
+    SOURCES.unlink(missing_ok=True)  # a build that fails halfway leaves classes of neither version
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)
 

@@ -116,7 +116,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
 
 
 def checkstyle(root: Path, files: list[str]) -> Iterator[Finding]:
-    words = said(root, jdk.find().java, "-XX:+UseSerialGC", "-Xms500m", "-Xmn400m", "-classpath", CHECKSTYLE.read_text(),
+    words = said(root, jdk.find().java, "-XX:+UseSerialGC", jdk.SHORT_LIVED, "-Xms500m", "-Xmn400m", "-classpath", CHECKSTYLE.read_text(),
                  "com.puppycrawl.tools.checkstyle.Main", "-c", SETTINGS / "checkstyle.xml", "-f", "xml", *files)
     for file in ElementTree.fromstring(words).iter("file"):
         for found in file.iter("error"):

@@ -1,28 +1,35 @@
 """Tells whether two PNG files show the same picture. Another JDK or system may shade the edges of letters a little differently.
 
-It reads only what distsys.see.Png writes, a palette and rows without filters, which takes fewer lines than an image library would add
-megabytes to every learner's set-up. The format: https://www.w3.org/TR/png-3/, sections 5.3 (chunks), 7.2 (rows) and 11.2.
+It reads only what distsys.see.Png writes, a palette and rows without filters, so that learners need not install an image library.
+The format: https://www.w3.org/TR/png-3/, sections 5.3 (chunks), 7.2 (rows) and 11.2.
 """
 
 import struct
 import zlib
 
-BLOCK = 4  # pixels each way; a PNG has two for each pixel on the screen
-TOLERANCE = 64  # of 255, in a block's mean: a black edge may move by one pixel, but not by two
+TOLERANCE = 128  # of 255, in each of red, green and blue
 PALETTE = 3  # the colour type
+
+Pixels = list[list[bytes]]  # rows of colours
 
 
 def look_alike(one: bytes, other: bytes) -> bool:
-    """False also if either is another kind of PNG, or damaged."""
+    """Whether they differ only in pixels that lie on an edge in both, and there only moderately. False for any other kind of PNG."""
     try:
-        (size, sums), (other_size, other_sums) = block_sums(one), block_sums(other)
-    except (ValueError, KeyError, struct.error, zlib.error):
+        a, b = pixels(one), pixels(other)
+        unequal = ((x, y) for y, rows in enumerate(zip(a, b, strict=True)) if rows[0] != rows[1]
+                   for x, (p, q) in enumerate(zip(*rows, strict=True)) if p != q)
+        return all(is_edge(a, x, y) and is_edge(b, x, y) and all(abs(p - q) <= TOLERANCE for p, q in zip(a[y][x], b[y][x], strict=True))
+                   for x, y in unequal)
+    except (ValueError, LookupError, struct.error, zlib.error):  # zip raises the first if their sizes differ
         return False
-    return size == other_size and all(abs(a - b) <= TOLERANCE * BLOCK * BLOCK for a, b in zip(sums, other_sums, strict=True))
 
 
-def block_sums(png: bytes) -> tuple[tuple[int, int], list[int]]:
-    """The width and height, and the sum of each block in red, then green, then blue."""
+def is_edge(picture: Pixels, x: int, y: int) -> bool:
+    return any(near != picture[y][x] for row in picture[max(y - 1, 0):y + 2] for near in row[max(x - 1, 0):x + 2])
+
+
+def pixels(png: bytes) -> Pixels:
     chunks: dict[bytes, bytes] = {}
     at = 8
     while at < len(png):
@@ -36,10 +43,5 @@ def block_sums(png: bytes) -> tuple[tuple[int, int], list[int]]:
     rows = [data[start + 1:start + stride] for start in range(0, len(data), stride)]
     if depth == 4:
         rows = [bytes(half for pair in row for half in divmod(pair, 16))[:width] for row in rows]
-    sums: list[int] = []
-    for channel in range(3):
-        values = chunks[b"PLTE"][channel::3].ljust(256, b"\0")
-        for top in range(0, height, BLOCK):
-            columns = list(map(sum, zip(*(row.translate(values) for row in rows[top:top + BLOCK]), strict=True)))
-            sums += (sum(columns[left:left + BLOCK]) for left in range(0, width, BLOCK))
-    return (width, height), sums
+    palette = [chunks[b"PLTE"][start:start + 3] for start in range(0, len(chunks[b"PLTE"]), 3)]
+    return [[palette[index] for index in row] for row in rows]

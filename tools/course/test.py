@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
-from . import browser, compiled_tests, jobs, lessons, library_tests, process, test_parts
+from . import browser, compiled_tests, jobs, lessons, library, library_tests, process, test_parts
 from .cli_parser import Parser
 from .contents import GRADED
 from .failure import NO, WRONG_USE, YES, Failure
@@ -46,6 +46,8 @@ def options_of(arguments: list[str]) -> argparse.Namespace:
         raise Failure(f"test: there is no topic {unknown[0]}; there is {', '.join(library_tests.topics())}.", WRONG_USE)
     if options.fresh and not (options.all or options.classes or options.topics):
         raise Failure("test: --fresh goes with --all, or with a test class.", WRONG_USE)
+    if options.rewrite and options.all:
+        raise Failure("test: --rewrite doesn't go with --all; name a topic, or leave --all out to rewrite every topic.", WRONG_USE)
     if options.rewrite and (idle := [test.simple for test in options.classes if not test.writes_files]):
         raise Failure(f"test: {idle[0]} has nothing to rewrite; --rewrite goes with a topic, such as raft.", WRONG_USE)
     return options
@@ -144,8 +146,9 @@ def main(arguments: list[str]) -> int:
         else:
             chosen = of_topics(options) if options.topics else of_everything(options.all, options.fresh, options.part or PARTS)
         chosen = [job for job in chosen if job.part in (options.part or PARTS)]
-        if not chosen:
-            raise Failure(f"test: this run has no part {options.part[0]}; --all --fresh has all parts.", WRONG_USE)
+        if absent := [part for part in options.part or () if not any(job.part == part for job in chosen)]:
+            raise Failure(f"test: this run has no part {absent[0]}; --all --fresh has all parts.", WRONG_USE)
+        library.remove_stale_resources()
         done = run(chosen)
     slowest = sorted(done, key=lambda one: -one.seconds)
     write_atomically(TIMES, "".join(f"{one.seconds:7.1f} s  {one.job.part:<12}{one.job.name}\n" for one in slowest))

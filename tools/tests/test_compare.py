@@ -22,7 +22,7 @@ def chart(pixels: str, data: str = "data 12ab34cd", html: str = "") -> dict[str,
     return {"text/plain": f"A chart: it rises. {data}", "image/png": pixels} | ({"text/html": html} if html else {})
 
 
-def png(left: int = 8, edge: int = 0, width: int = 32, depth: int = 8) -> str:
+def png(left: int = 8, edge: int = 0, width: int = 32, depth: int = 8, bar: int = 0, ground: int = 255) -> str:
     """A black bar on white, with a column of this palette entry beside it."""
     def chunk(kind: bytes, data: bytes) -> bytes:
         return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
@@ -30,8 +30,8 @@ def png(left: int = 8, edge: int = 0, width: int = 32, depth: int = 8) -> str:
     row = bytes([0] * left + [1] * 6 + [edge]).ljust(width, b"\0")
     row = row if depth == 8 else bytes(16 * a + b for a, b in zip(row[::2], row[1::2], strict=True))
     return base64.b64encode(b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", struct.pack(">IIBBBBB", width, 8, depth, 3, 0, 0, 0))
-                            + chunk(b"PLTE", bytes([255] * 3 + [0] * 3 + [128] * 3)) + chunk(b"IDAT", zlib.compress((b"\0" + row) * 8))
-                            + chunk(b"IEND", b"")).decode()
+                            + chunk(b"PLTE", bytes([ground] * 3 + [bar] * 3 + [128] * 3))
+                            + chunk(b"IDAT", zlib.compress((b"\0" + row) * 8)) + chunk(b"IEND", b"")).decode()
 
 
 class Pictures(unittest.TestCase):
@@ -42,10 +42,14 @@ class Pictures(unittest.TestCase):
             self.assertEqual(text_of(fresh), text_of(committed))
 
     def test_a_png_in_which_something_has_moved_is_a_difference_although_its_data_is_the_same(self) -> None:
-        for other in (png(left=10), png(left=10, depth=4), png(width=36), png()[:60], "bmV3"):
+        for other in (png(left=10), png(left=10, depth=4), png(width=36), png(ground=250), png()[:60], "bmV3"):
             fresh, committed = notebook(chart(other)), notebook(chart(png()))
             self.assertEqual(keep_pictures(fresh, committed), 0)
             self.assertIn("image/png", str(next(differences(fresh, committed))))
+
+    def test_a_faint_line_may_neither_move_nor_vanish(self) -> None:
+        for other in (png(left=10, bar=230), png(bar=255)):
+            self.assertEqual(keep_pictures(notebook(chart(other)), notebook(chart(png(bar=230)))), 0)
 
     def test_other_data_takes_the_fresh_png(self) -> None:
         self.assertEqual(keep_pictures(notebook(chart(png(edge=2), "data 99999999")), notebook(chart(png()))), 0)

@@ -63,7 +63,8 @@ class Choice(unittest.TestCase):
 
     def test_wrong_use_gets_a_sentence(self):
         for arguments, words in ((["CartTest"], "did you mean ChartTest"), (["GradersTest"], "is abstract"), (["clok"], "no topic clok"),
-                                 (["--fresh"], "goes with --all"), (["ChartTest", "--rewrite"], "nothing to rewrite")):
+                                 (["--fresh"], "goes with --all"), (["ChartTest", "--rewrite"], "nothing to rewrite"),
+                                 (["--all", "--rewrite"], "doesn't go with --all")):
             with self.subTest(arguments), self.assertRaisesRegex(Failure, words):
                 test.options_of(arguments)
 
@@ -125,6 +126,9 @@ class QuickCompilation(unittest.TestCase):
     def test_a_constant_or_a_class_that_others_may_use_may_not(self):
         self.assertFalse(self.is_enough(self.USED.replace("N = 1", "N = 2")))
         self.assertFalse(self.is_enough(self.USED.replace("Inner", "Other")))
+
+    def test_an_overload_may_not_because_callers_might_now_mean_it(self):
+        self.assertFalse(self.is_enough(self.USED.replace("int f()", "int f(int n) { return n; } int f()")))
 
     def test_anything_may_in_a_class_that_no_other_names(self):
         self.assertTrue(self.is_enough("public class Used { }", user="class User { }"))

@@ -35,6 +35,7 @@ class PromiseTest {
             class A implements Cloneable { }               | class A { }                                      | has lost: extends Cloneable
             interface A { }                                | interface A { void f(); }                        | now requires f()
             interface A { }                                | interface A extends Runnable { }                 | now requires run()
+            interface A { void f(); }                      | interface A { default void f() {} }              | has lost: can be a lambda
             @interface A { int n() default 1; }            | @interface A { int n(); }                        | now requires n()
             enum A { X, Y }                                | enum A { X }                                     | has lost: final static A Y
             record A(int n) { }                            | record A(int n, int m) { public A(int n) { this(n, 0); } } | matches (int)
@@ -53,7 +54,7 @@ class PromiseTest {
             final class A { public final void f() {} }     | class A { public void f() {} }
             class A { protected final void f() {} }        | class A { public final void f() {} }
             class A { public void f(Long n) {} }           | class A extends B<Long> { } class B<T> { public void f(T n) {} }
-            interface A { void f(); }                      | interface A { default void f() {} default void g() {} }
+            interface A { void f(); void g(); }            | interface A { void f(); default void g() {} default void h() {} }
             abstract class A { A() {} }                    | abstract class A { A() {} abstract void f(); }
             """)
     void compatible(String before, String after) throws IOException {

@@ -94,6 +94,7 @@ final class Signatures {
         var lines = new ArrayList<>(List.of("is " + (isInner ? "inner " : "") + type.getKind().name().toLowerCase(java.util.Locale.ROOT)
                 + (type.getTypeParameters().isEmpty() ? "" : " " + generics(type.getTypeParameters()).strip())));
         if (isExtensible(type)) lines.add(EXTENSIBLE);
+        if (elements.isFunctionalInterface(type)) lines.add("can be a lambda");
         if (type.getKind() == ElementKind.CLASS && !isAbstract(type) && hasConstructor(type)) lines.add("can be instantiated");
         if (type.getKind() == ElementKind.RECORD) {
             lines.add("matches " + type.getRecordComponents().stream().map(c -> c.asType().toString())

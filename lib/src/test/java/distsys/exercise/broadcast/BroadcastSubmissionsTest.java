@@ -75,12 +75,12 @@ class BroadcastSubmissionsTest {
     void spreaders() throws Exception {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(10, "", spreader(STAR)));
-        table.put("storm", new Expected(3, "A broadcast storm",
-                spreader("seen.add(value); for (NodeId n : neighbours) send(n, new Gossip(List.of(value)));")));
         table.put("on-the-grid",
                 new Expected(5, "Too slow",
                 spreader("if (!seen.add(value)) return; for (NodeId n : neighbours) if (!n.equals(from)) send(n, new "
                 + "Gossip(List.of(value)));")));
+        table.put("storm", new Expected(3, "A broadcast storm",
+                spreader("seen.add(value); for (NodeId n : neighbours) send(n, new Gossip(List.of(value)));")));
         table.put("stub", new Expected(0, "not written yet", spreader(STUB)));
         table.put("endless", new Expected(0, "took more than", spreader("while (true) { }")));
         table.put("throws", new Expected(0, "NoSuchElementException", spreader("List.of().getFirst();")));

@@ -31,7 +31,7 @@ class ReferenceAnswersTest {
             Files.copy(Path.of("..", "solutions", id, file), Files.createDirectories(submitted.resolve(id)).resolve(file));
         }
         List<Result> results = GradeFolder.grade(
-                GradeOrder.plain(submitted, place.resolve("graded"), 1, 1, Apart.Patience.DEFAULT, Depth.of(4, Integer.MAX_VALUE)));
+                GradeOrder.plain(submitted, place.resolve("graded"), 1, 1, Apart.Patience.DEFAULT, Depth.of(12, Integer.MAX_VALUE)));
         assertEquals(ids, results.stream().map(Result::student).sorted().toList());
         return results.stream().map(result -> DynamicTest.dynamicTest(result.student(), () -> {
             assertEquals(Verdict.PASS, result.verdict(), result::why);

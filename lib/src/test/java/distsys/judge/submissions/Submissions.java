@@ -20,7 +20,7 @@ public final class Submissions {
     public static final String STUB = "throw new UnsupportedOperationException(\"not written yet\");";
 
     /** Enough for every mistake in these tests. */
-    static final int SEEDS = 60;
+    static final int SEEDS = Depth.of(20, 60);
 
     /** With {@code -Ddistsys.files=true} every kind of submission is handed in as a Java file instead of a notebook: the marks must be the same, if not each word. */
     static final boolean FILES = Boolean.getBoolean("distsys.files");
