@@ -1,7 +1,7 @@
 // What the browser tests share: how a check is told, the browser, and axe-core's source, to be run in a page.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { chromium, firefox } from 'playwright-core';
+import { chromium } from 'playwright-core';
 
 export const screens = process.env.COURSE_SCREENS;
 export const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -24,8 +24,10 @@ export function fail(name, problem) {
 export function demand(holds, why) {
   if (!holds) throw new Error(why);
 }
-// The channel makes Playwright drive an ordinary Firefox, over WebDriver BiDi, instead of the patched one that it would download.
-const launchFirefox = () => firefox.launch({ channel: 'moz-firefox', executablePath: process.env.COURSE_FIREFOX });
+// Playwright wants a patched Firefox of its own, while Puppeteer drives the installed one: https://pptr.dev/webdriver-bidi
+// kernel.mjs uses only what the two libraries have in common.
+const launchFirefox = async () => (await import('puppeteer-core'))
+  .launch({ browser: 'firefox', executablePath: process.env.COURSE_FIREFOX, protocolTimeout: 600_000 });
 const launchChromium = () => chromium.launch({
   executablePath: process.env.CHROMIUM,
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',

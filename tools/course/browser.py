@@ -20,7 +20,7 @@ PAGES = LIBRARY / "target" / "browser-pages"
 SITE = ROOT / "target" / "browser-site" / "copy"
 # Between them: charts, sweeps, client scripts, the explorer, checkers, graders and signatures. tab.mjs runs lesson 00.
 TAB_LESSONS = ("15", "17", "50")
-# What differs between browsers is how they run the JVM; the scripts that click and type rely on Chromium's protocol.
+# What differs between browsers is how they run the JVM; the scripts that click and type need Playwright: see checks.mjs.
 IN_FIREFOX = ("jvm.mjs", *(f"lessons.mjs {number}" for number in ("00", *TAB_LESSONS)))
 CHROMIUMS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 
