@@ -43,8 +43,8 @@ await check('what a browser cannot do is said in one sentence', async () => {
 });
 
 await check('every method that is implemented in JavaScript exists, and one that does not is reported', async () => {
-  const found = await kernel.misfits({ 'java/util/zip/Adler32': 'renamed' });
-  demand(found.length === 1 && found[0].includes('Adler32.renamed'), found.join('; ') || 'nothing is reported');
+  const found = await kernel.misfits({ 'java/util/concurrent/Exchanger': 'renamed' });  // a class that no cell above has loaded
+  demand(found.length === 1 && found[0].includes('Exchanger.renamed'), found.join('; ') || 'nothing is reported');
 });
 
 await check('a loop that never looks at the stop button ends the worker, and the next cell runs', async () => {
