@@ -2,13 +2,12 @@ package distsys.wild;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +46,7 @@ public final class Etcd extends Product {
     private String version;
     private Wires wires;
     private List<Integer> gateways;
-    private HttpClient client;
+    private volatile boolean runs;
 
     private Etcd(int members, boolean preVote) {
         super(members);
@@ -84,7 +83,7 @@ public final class Etcd extends Product {
 
     /** Who leads, as far as the first member that answers knows; "nobody" otherwise. */
     public String leader() {
-        if (client == null) return "nobody";
+        if (!runs) return "nobody";
         return IntStream.range(0, names().size()).mapToObj(this::status).map(s -> log.name(s.path("leader").asText()))
                 .filter(name -> name != null).findFirst().orElse("nobody");
     }
@@ -95,7 +94,7 @@ public final class Etcd extends Product {
 
     /** In words: the value that was read, "done", or why not. */
     private String answer(String member, String what, Map<String, ?> request) {
-        if (client == null) return NOT_HERE;
+        if (!runs) return NOT_HERE;
         int number = number(member);
         try {
             JsonNode answer = ask(number, what, request);
@@ -104,7 +103,7 @@ public final class Etcd extends Product {
             return value.isMissingNode() ? "nothing" : new String(Base64.getDecoder().decode(value.asText()), StandardCharsets.UTF_8);
         } catch (Refused refused) {
             return "refused: " + refused.getMessage();
-        } catch (HttpTimeoutException silent) {
+        } catch (SocketTimeoutException silent) {
             return "no answer within " + PATIENCE.toSeconds() + " s";
         } catch (IOException gone) {
             return "no answer: nobody listens";
@@ -112,15 +111,29 @@ public final class Etcd extends Product {
     }
 
     private JsonNode ask(int member, String what, Map<String, ?> request) throws IOException {
-        var json = new ObjectMapper();
-        ObjectNode body = json.valueToTree(request);
-        var post = HttpRequest.newBuilder(URI.create(http(gateways.get(member)) + "/v3/" + what)).timeout(PATIENCE)
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())).build();
+        if (Thread.interrupted()) throw Stop.pressed();
+        return post(gateways.get(member), what, request);
+    }
+
+    /**
+     * etcd 3.4 ends a refusal with a trailer (RFC 9112, section 7.1.2). The newer HttpClient asserts that there is none, so it fails in a
+     * JVM with {@code -ea}: ChunkedBodyParser in jdk.internal.net.http.ResponseContent.
+     */
+    static JsonNode post(int port, String what, Map<String, ?> request) throws IOException {
+        var call = (HttpURLConnection) URI.create(http(port) + "/v3/" + what).toURL().openConnection(Proxy.NO_PROXY);
+        byte[] body = new ObjectMapper().writeValueAsBytes(request);
+        call.setConnectTimeout((int) PATIENCE.toMillis());
+        call.setReadTimeout((int) PATIENCE.toMillis());
+        call.setRequestProperty("Connection", "close");              // a kept connection may lead to a member that has been killed since
+        call.setFixedLengthStreamingMode(body.length);               // otherwise a failed request would be sent again, unasked
+        call.setDoOutput(true);
         try {
-            HttpResponse<String> response = client.send(post, HttpResponse.BodyHandlers.ofString());
-            return parsed(response.statusCode(), response.body());
-        } catch (InterruptedException stopped) {
-            throw Stop.pressed();
+            call.getOutputStream().write(body);
+            int status = call.getResponseCode();
+            InputStream answer = status == 200 ? call.getInputStream() : call.getErrorStream();
+            return parsed(status, answer == null ? "{}" : new String(answer.readAllBytes(), StandardCharsets.UTF_8));
+        } finally {
+            call.disconnect();
         }
     }
 
@@ -161,7 +174,7 @@ public final class Etcd extends Product {
         data = store.shelf("etcd");
         wires = new Wires(names().size(), CALLER);
         gateways = Wires.free(names().size());
-        client = HttpClient.newHttpClient();
+        runs = true;
     }
 
     @Override String title() {
@@ -204,8 +217,7 @@ public final class Etcd extends Product {
     }
 
     @Override void release() {
-        if (client != null) client.shutdownNow();
-        client = null;
+        runs = false;
         if (wires != null) wires.close();
         Store.clear(data);
     }

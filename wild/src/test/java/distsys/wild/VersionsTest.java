@@ -47,7 +47,7 @@ class VersionsTest {
         Wild wild = Wild.start(store, List.of(etcd));
         try {
             putEventually(wild, etcd, "n1", "1");
-            assertTrue(etcd.put("n1", "", "1").startsWith("refused: etcdserver: key is not provided"), "the form of errors changed in 3.6");
+            assertEquals("refused: etcdserver: key is not provided", etcd.put("n1", "", "1"), "the form of errors changed in 3.6");
             String first = etcd.leader();
             wild.kill(first);
             putEventually(wild, etcd, first.equals("n1") ? "n2" : "n1", "2");
