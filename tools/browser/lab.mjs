@@ -21,8 +21,14 @@ export function startLab(desk) {
   return { lab, address };
 }
 
+/**
+ * Waits for the kernel's connection, because JupyterLab drops a cell that is run before that: CodeCell.execute in @jupyterlab/cells.
+ * The toolbar names the kernel sooner, as soon as it has been asked for.
+ */
 export async function openNotebook(page, { port, token }, path, workspace) {
-  await page.goto(`http://127.0.0.1:${port}/lab/workspaces/${workspace}/tree/${path}?reset&token=${token}`);
+  await Promise.all([
+    page.waitForEvent('websocket', { predicate: (socket) => socket.url().includes('/api/kernels/'), timeout: 120_000 }),
+    page.goto(`http://127.0.0.1:${port}/lab/workspaces/${workspace}/tree/${path}?reset&token=${token}`)]);
   await page.waitForSelector('.jp-Notebook .jp-Cell', { timeout: 60_000 });
   await page.waitForFunction(() => !document.querySelector('#jupyterlab-splash'), null, { timeout: 30_000 });
 }

@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
 import { codeCells, difference } from './outputs.mjs';
 import { folder, root, server, site } from './served.mjs';
+import { hasKernel } from './touching.mjs';
 
 const LESSON = '0-start-here/00-start-here.ipynb', MOST_BYTES = 6_000_000;
 mkdirSync(screens, { recursive: true });
@@ -27,6 +28,7 @@ const output = (words) => page.locator('.jp-OutputArea').getByText(words).first(
 
 /** Types into a new cell below the first code cell, and presses `key`. */
 async function type(source, key = 'Control+Enter') {
+  await hasKernel(page);
   await page.evaluate(() => { window.jupyterapp.shell.currentWidget.content.activeCellIndex = 1; });
   await command('notebook:insert-cell-below');
   await page.locator('.jp-mod-active .cm-content').click();

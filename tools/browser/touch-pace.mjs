@@ -54,7 +54,6 @@ rmSync(join(root, DESK), { recursive: true, force: true });
 const { lab, address } = startLab(DESK), server = await address;
 writeFileSync(join(root, DESK, 'pace.ipynb'), JSON.stringify(notebookOf(SIZES.map(source))));
 await openNotebook(page, server, `${DESK}/pace.ipynb`, 'pace');
-await page.getByText(/^Java 25/).first().waitFor();
 for (const [i, events] of SIZES.entries()) {
   const cell = page.locator(`.jp-Cell[data-windowed-list-index="${i}"]`);
   await cell.locator('.cm-content').click();

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { axe, check, demand, exitCode, launch, screens } from './checks.mjs';
 import { openNotebook, startLab } from './lab.mjs';
 import { root, site } from './served.mjs';
-import { choose, clickMessage, notebookOf, press, says } from './touching.mjs';
+import { choose, clickMessage, hasKernel, notebookOf, press, says } from './touching.mjs';
 
 const DESK = 'target/touch-desk', places = process.argv.length > 2 ? process.argv.slice(2) : ['lab', 'tab', 'page'];
 const cells = new Map(readFileSync(new URL('touch-cells.txt', import.meta.url), 'utf8').split(/^\/\/\/\/ /m).slice(1)
@@ -44,7 +44,6 @@ async function isAccessible(card) {
 async function inNotebook(place) {
   const named = (name, body) => check(`${place}: ${name}`, body);
   await named('two clicks lose a message, and show the difference, the verdict and the Java', async () => {
-    await page.getByText(/^Java 25/).first().waitFor();  // the toolbar names the kernel once there is one
     await run('imports');
     await cell('imports').getByText('library 0.1, ready').waitFor();
     await run('sale');
@@ -158,6 +157,7 @@ if (places.includes('tab')) {
   await page.evaluate((content) => window.jupyterapp.serviceManager.contents
     .save('touch.ipynb', { type: 'notebook', format: 'json', content }).then(() => {}), notebook);
   await page.goto(`${site}run/notebooks/index.html?path=touch.ipynb`);
+  await hasKernel(page);
   await inNotebook('tab');
   await check('tab: the guess is saved', async () => {
     const file = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('progress.json', { content: true }));

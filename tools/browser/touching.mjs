@@ -21,6 +21,10 @@ export async function clickMessage(card, pattern) {
   await card.page().mouse.click(...point);
 }
 
+/** For the site's notebook, which drops a cell that is run before it has a kernel, as JupyterLab does: see lab.mjs. */
+export const hasKernel = (page) => page
+  .waitForFunction(() => Boolean(window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel));
+
 /** A notebook with these cells. One whose source is a heading is folded. */
 export const notebookOf = (sources) => ({
   nbformat: 4, nbformat_minor: 5, metadata: { kernelspec: { name: 'distsys', display_name: 'Java', language: 'java' } },
