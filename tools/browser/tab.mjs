@@ -64,11 +64,13 @@ await check('on the page, a diagram goes live and an error is shown', async () =
   await page.locator('#cell-4 .ds-trace input[type=range]').waitFor();
   await page.locator('#cell-4 [role=status]:has-text("Done")').waitFor();
   await editor.fill('1 / 0');
-  await page.click('#cell-4 button');
+  await page.click('#cell-4 button:text("Run")');
   await page.locator('#cell-4 .error:has-text("ArithmeticException")').waitFor();
 });
 
-await check('its link leads to the same cell in the notebook, running', async () => {
+await check('after a reset, its link leads to the same cell in the notebook, running', async () => {
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.click('#cell-4 button:text("Reset")');
   asked.clear();
   await page.click('#cell-4 a:text("Open the notebook")');
   await page.locator('.jp-mod-active .ds-chart img').first().waitFor();
@@ -124,6 +126,11 @@ await check('a guess is in progress.json, in the format of the desk', async () =
   const file = await page.evaluate(() => window.jupyterapp.serviceManager.contents.get('progress.json', { content: true, format: 'text' }));
   const { version, lessons } = JSON.parse(file.content);
   demand(version === 1 && Object.values(lessons['00-start-here'].guesses).join() === '11', file.content);
+});
+
+await check('submit says how to hand in', async () => {
+  await type('submit("00-first-cell", MyCount.class)');
+  await output('Nothing has been sent.');
 });
 
 await check('a cell reads a text file and writes into a new folder', async () => {

@@ -20,8 +20,8 @@ PAGES = LIBRARY / "target" / "browser-pages"
 SITE = ROOT / "target" / "browser-site" / "copy"
 # Between them: charts, sweeps, client scripts, the explorer, checkers, graders and signatures. tab.mjs runs lesson 00.
 TAB_LESSONS = ("15", "17", "50")
-# What differs between browsers is how they run the JVM; the scripts that click and type need Playwright: see checks.mjs.
-IN_FIREFOX = ("jvm.mjs", *(f"lessons.mjs {number}" for number in ("00", *TAB_LESSONS)))
+# What differs between browsers is how they run the JVM and store work; the other scripts need Playwright: see checks.mjs.
+IN_FIREFOX = ("jvm.mjs", "work.mjs", *(f"lessons.mjs {number}" for number in ("00", *TAB_LESSONS)))
 CHROMIUMS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 
 
@@ -91,7 +91,7 @@ def jobs(compiled: Job, kernel: Job, full: bool) -> list[Job]:
 
     numbers = [lessons.number_of(lesson.stem) for lesson in lessons.all_lessons()] if full else TAB_LESSONS
     # A checkout has one JupyterLab: ./course lab would hand the second script the server of the first.
-    chosen = [job("drive.mjs", [packages, kernel], "JupyterLab"), job("tab.mjs", site), job("jvm.mjs", site),
+    chosen = [job("drive.mjs", [packages, kernel], "JupyterLab"), job("tab.mjs", site), job("jvm.mjs", site), job("work.mjs", site),
               job("touch.mjs", site, "JupyterLab"), *(job(f"lessons.mjs {number}", site) for number in numbers), job("site.mjs", site),
               *(job(script, pages) for script in ("trace.mjs", "protocols.mjs", "beliefs.mjs")), job("lint.mjs", [packages])]
     if not full:

@@ -22,6 +22,7 @@ VERBS = {
     "lab": ("lab", "open the notebooks in JupyterLab (sets up first)", True),
     "progress": ("progress", "show what you have done, and what comes next: docs/progress.md", False),
     "review": ("review", "ask some questions of lessons that you have read: docs/progress.md", False),
+    "import": ("importing", "add the zip of your work in a browser to your desk: docs/tab.md", True),
     "run": ("run", "execute notebooks without a browser and say what failed, where", True),
     "build": ("build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
     "site": ("site", "write a website on which the lessons can be read and run: docs/site.md", True),

@@ -44,10 +44,18 @@ class News:
 
 
 def read(file: Path) -> Notebook | None:
-    """None if there is no notebook in it. Files that Windows' editors saved begin with a byte order mark."""
+    """None if there is no notebook in it."""
     try:
-        notebook = json.loads(file.read_text(encoding="utf-8-sig"))
-    except (OSError, ValueError):
+        return parsed(file.read_bytes())
+    except OSError:
+        return None
+
+
+def parsed(content: bytes) -> Notebook | None:
+    """Files that Windows' editors saved begin with a byte order mark."""
+    try:
+        notebook = json.loads(content.decode("utf-8-sig"))
+    except ValueError:
         return None
     is_notebook = isinstance(notebook, dict) and isinstance(notebook.get("cells"), list) and all(map(is_cell, notebook["cells"]))
     return notebook if is_notebook else None

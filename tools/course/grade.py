@@ -2,7 +2,9 @@
 both, see its package distsys.judge.submissions."""
 
 import argparse
+import shutil
 import subprocess
+import tempfile
 from pathlib import Path
 
 from . import jdk, kernel, library, setup
@@ -53,8 +55,18 @@ def main(arguments: list[str]) -> int:
     place = Path(options.place)
     if not place.exists():
         raise Failure(f"grade: there is no {place}; name an answer's file or a folder of submissions.", WRONG_USE)
+    if place.is_file() and place.suffix.lower() == ".zip":  # one student's hand-in, so a class of one
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copy2(place, folder)
+            options.place, options.out = folder, options.out or f"{place.with_suffix('')}-graded"
+            return grade(options)
+    return grade(options)
+
+
+def grade(options: argparse.Namespace) -> int:
+    place = Path(options.place)
     if place.is_file() and place.suffix.lower() not in CHECKED:
-        raise Failure(f"grade: {place} is no answer; name a .java file, a notebook or a folder of submissions.", WRONG_USE)
+        raise Failure(f"grade: {place} is no answer; name a .java file, a notebook, a .zip or a folder of submissions.", WRONG_USE)
     single = is_answer(place)
     if single and (named := next((name for name in FOLDER_ONLY if getattr(options, name) is not None), None)):
         raise Failure(f"grade: --{named.replace('_', '-')} is for a folder of submissions, and {place} is one answer.", WRONG_USE)

@@ -3,9 +3,13 @@
 Three versions meet: what the copy was made from, what the learner made of it, and what the lesson is now. A cell is the smallest thing
 that moves: it is a program, an answer or a paragraph. (nbdime, the usual tool, also merges the lines within a cell, which makes programs
 that nobody wrote; and it takes cells with the same id for the same, but built notebooks number theirs.)
+
+web/notebook/update.js does the same in a browser; tools/tests/test_tab.py keeps the two equal.
 """
 
 import hashlib
+import re
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher
@@ -13,7 +17,8 @@ from typing import Any
 
 Cell = dict[str, Any]  # as nbformat writes it: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-types
 
-ALIKE = 0.5  # of two cells in the same place, from this share of equal characters on one is the other's new version
+ALIKE = 0.5  # of two cells in the same place, one is the other's new version if their likeness is above this
+WORD = re.compile(r"[A-Za-z0-9]+")
 OFFER = "offer"  # in a cell's metadata: it is the lesson's new version of the learner's cell below
 NOTE = {"code": "// The course has changed the cell below. This is its new version; yours stands.\n",
         "markdown": "*The course has changed the cell below. This is its new version; yours stands.*\n\n",
@@ -93,18 +98,26 @@ def reworded(before: Sequence[tuple[str, str]], here: range, after: Sequence[tup
     """Of cells that stand in the same gap the ones that are alike, in order."""
     pairs: dict[int, int] = {}
     start = there.start
+    bags = {j: words(after[j][1]) for j in there}
     for i in here:
-        best, likeness = -1, ALIKE
+        best, most, bag = -1, ALIKE, words(before[i][1])
         for j in range(start, there.stop):
-            if before[i][0] != after[j][0]:
-                continue
-            match = SequenceMatcher(None, before[i][1], after[j][1], autojunk=False)
-            if match.real_quick_ratio() > likeness and match.quick_ratio() > likeness and (ratio := match.ratio()) > likeness:
-                best, likeness = j, ratio
+            if before[i][0] == after[j][0] and (found := likeness(bag, bags[j])) > most:
+                best, most = j, found
         if best >= 0:
             pairs[i] = best
             start = best + 1
     return pairs
+
+
+def words(source: str) -> Counter[str]:
+    """For each word, the characters that all its occurrences take up: long words say more about a cell than short ones."""
+    return Counter({word: times * len(word) for word, times in Counter(WORD.findall(source)).items()})
+
+
+def likeness(one: Counter[str], other: Counter[str]) -> float:
+    """From 0 to 1, the Dice coefficient. A diff of the characters would take seconds for each lesson that has been rewritten."""
+    return 2 * (one & other).total() / max(one.total() + other.total(), 1)
 
 
 def merge(base: Sequence[Cell], mine: Sequence[Cell], theirs: Sequence[Cell], note: dict[str, str] = NOTE) -> Merged:
@@ -151,12 +164,12 @@ def kept(cell: Cell, was: Cell, new: Cell) -> Cell:
 
 def offer(new: Cell, note: dict[str, str]) -> Cell:
     cell = new | {"source": note[new["cell_type"]] + text(new)}
-    return cell | {"metadata": {"distsys": {OFFER: digest(cell)}}}
+    return cell | {"metadata": {"distsys": {OFFER: key(cell)[1]}}}
 
 
 def is_untouched_offer(cell: Cell) -> bool:
     ours = cell.get("metadata", {}).get("distsys", {})
-    return isinstance(ours, dict) and ours.get(OFFER) == digest(cell)
+    return isinstance(ours, dict) and ours.get(OFFER) in (key(cell)[1], digest(cell))  # earlier releases marked it with the digest
 
 
 def place_for(index: int, placed: list[Placed]) -> int:

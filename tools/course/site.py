@@ -1,5 +1,6 @@
 """./course site: the lessons and the manual as static files that any web server can serve. docs/site.md describes them."""
 
+import json
 import shlex
 import shutil
 import tempfile
@@ -61,6 +62,7 @@ def write(folder: Path) -> int:
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
     version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), kernel.EXTENSION.rglob("*.js"))
     worker = (TEMPLATES / "service-worker.js").read_text(encoding="utf-8").replace("{{ version }}", version)
+    worker = worker.replace("{{ java }}", json.dumps(tab.java_files()))
     assets.append((Path("service-worker.js"), worker.encode()))  # at the top, because it serves only the folder that it is in
     for place, content in [*pages(), *assets]:
         (folder / place).parent.mkdir(parents=True, exist_ok=True)

@@ -2,13 +2,14 @@
 
 import hashlib
 import json
+import lzma
 import os
 import re
 import shutil
 import tempfile
 import zipfile
 from collections.abc import Iterator
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from . import contents, copies, jdk, kernel, library, maven
@@ -16,14 +17,12 @@ from .failure import Failure
 from .paths import NOTEBOOKS, STATE, WEB
 from .process import must, without_java_options
 from .say import progress
-from .steps import Step, digest
+from .steps import Step, digest, write_atomically
 
 BUILT = STATE / "tab"  # the JVM and its packs, as the site serves them
 PLACE = "run"  # in the site
-# A port of zlib, so saved runs are compressed as the JDK compresses them. Browsers' own streams are asynchronous, which the JVM cannot be.
-PAKO = "org.webjars.npm:pako:2.1.0"
-PAKO_FILE = "META-INF/resources/webjars/pako/2.1.0/dist/pako.esm.mjs"
-PAKO_SHA256 = "8a7c072b6e15441bb736059ffaf212b1bb42e90cefc0532807cd1651bbbbbfea"
+# The cells of each lesson as release c43c48be handed them out. It saved copies without their base, and a merge needs one.
+FIRST_LESSONS = WEB / "first-lessons.json.xz"
 JAVAC_OPTIONS = ("-proc:none", "-XDstringConcat=inline")
 # The lessons use none of these, and each makes the notebook start later.
 UNUSED = [*(f"@jupyterlab/{name}-extension" for name in (
@@ -36,25 +35,48 @@ UNFIT = ["@jupyterlite/application-extension:service-worker-manager",
 LITE = {"appName": "Distributed Systems, Live", "appUrl": "./tree", "defaultKernelName": kernel.NAME, "exposeAppInBrowser": True,
         "faviconUrl": "../assets/site.svg", "contentsAllJsonFile": "all.json",
         "disabledExtensions": UNUSED + UNFIT,
+        # If the browser refuses storage, a notebook still opens and runs; web/notebook/saving.js says that it is not being saved.
+        "enableMemoryStorage": True,
+        **{f"{what}StorageDrivers": ["asyncStorage", "memoryStorageDriver"] for what in ("contents", "settings", "workspaces")},
         "settingsOverrides": {"@jupyterlab/docmanager-extension:plugin": {"autosaveInterval": 5},
+                              # Otherwise a cell that is run before there is a kernel is dropped without a word.
+                              "@jupyterlab/notebook-extension:tracker": {"enableKernelInitNotification": True},
                               # The first completion can take longer than the default, one second.
                               "@jupyterlab/completer-extension:manager": {"providerTimeout": 30_000}}}
 LEGAL = re.compile(r"(META-INF/|licenses/)?[^/]*(LICEN[SC]E|NOTICE)[^/]*", re.I)
 NO_TIME = "2025-01-01T00:00:00Z"  # equal courses make equal sites
 
 
+@dataclass(frozen=True)
+class Script:
+    """A file of an npm package, which comes as a WebJar so that building the site needs no Node."""
+
+    name: str
+    version: str
+    file: str
+    sha256: str  # of the jar
+
+
+# A port of zlib, so saved runs are compressed as the JDK compresses them. Browsers' own streams are asynchronous, which the JVM cannot be.
+PAKO = Script("pako", "2.1.0", "dist/pako.esm.mjs", "8a7c072b6e15441bb736059ffaf212b1bb42e90cefc0532807cd1651bbbbbfea")
+# Writes and reads the zip of a learner's work, and verifies its checksums.
+JSZIP = Script("jszip", "3.10.1", "dist/jszip.min.js", "a27502e24894bd7a081df8db715c7b393670f258885f5254db7244b4d8b25110")
+
+
 def class_path() -> list[Path]:
     return [kernel.jjava(), library.JAR, *sorted(library.JARS.glob("*.jar"))]
 
 
-def pako(scratch: Path) -> bytes:
-    maven.run(["--non-recursive", "dependency:copy", f"-Dartifact={PAKO}", f"-DoutputDirectory={scratch}"], "tab-pako",
-              "pako could not be downloaded (check your network connection)")
-    jar = next(scratch.glob("pako*.jar"))
-    if hashlib.sha256(jar.read_bytes()).hexdigest() != PAKO_SHA256:
-        raise Failure(f"the download of {PAKO} is not the expected file; delete it from ~/.m2/repository and run this again.")
-    with zipfile.ZipFile(jar) as files:
-        return files.read(PAKO_FILE)
+def download(script: Script) -> bytes:
+    with tempfile.TemporaryDirectory() as scratch:
+        maven.run(["--non-recursive", "dependency:copy", f"-Dartifact=org.webjars.npm:{script.name}:{script.version}",
+                   f"-DoutputDirectory={scratch}"], f"tab-{script.name}",
+                  f"{script.name} could not be downloaded (check your network connection)")
+        jar = next(Path(scratch).glob("*.jar"))
+        if hashlib.sha256(jar.read_bytes()).hexdigest() != script.sha256:
+            raise Failure(f"the download of {script.name} is not the expected file; delete it from ~/.m2/repository and run this again.")
+        with zipfile.ZipFile(jar) as files:
+            return files.read(f"META-INF/resources/webjars/{script.name}/{script.version}/{script.file}")
 
 
 def pack() -> None:
@@ -71,8 +93,7 @@ def pack() -> None:
 
 
 def copy_machine() -> None:
-    with tempfile.TemporaryDirectory() as scratch:
-        zlib = pako(Path(scratch))
+    zlib = download(PAKO)
     shutil.rmtree(BUILT / "jvm", ignore_errors=True)
     shutil.copytree(WEB / "jvm", BUILT / "jvm")
     (BUILT / "jvm" / "pako.js").write_bytes(zlib)
@@ -82,8 +103,10 @@ STEPS = [
     Step("tab-packs", "packing the JDK and the library for the browser",
          lambda: digest(jdk.find().home / "release", Path(__file__), (WEB / "src").rglob("*.java"), WEB / "together.txt", library.JAR,
                         library.WILD_JAR, kernel.jjava()), (BUILT / "packs" / "index.bin").exists, pack, 20),
-    Step("tab-jvm", "assembling the JVM for the browser", lambda: digest(PAKO, (WEB / "jvm").rglob("*.js")),
+    Step("tab-jvm", "assembling the JVM for the browser", lambda: digest(PAKO.sha256, (WEB / "jvm").rglob("*.js")),
          (BUILT / "jvm" / "pako.js").exists, copy_machine),
+    Step("tab-zip", "downloading JSZip", lambda: JSZIP.sha256, (BUILT / "jszip.js").exists,
+         lambda: write_atomically(BUILT / "jszip.js", download(JSZIP).decode())),
 ]
 
 
@@ -92,6 +115,11 @@ def notebooks() -> Iterator[tuple[str, bytes]]:
     for lesson in contents.lessons():
         copy = copies.working_copy(json.loads((NOTEBOOKS / lesson.notebook).read_text(encoding="utf-8")))
         yield lesson.notebook, json.dumps(copy, ensure_ascii=False, indent=1).encode()
+
+
+def first_lessons() -> Iterator[tuple[Path, str]]:
+    for path, cells in json.loads(lzma.decompress(FIRST_LESSONS.read_bytes())).items():
+        yield Path("first", path), json.dumps({"cells": cells}, ensure_ascii=False)
 
 
 def listings(files: dict[str, bytes]) -> Iterator[tuple[Path, str]]:
@@ -127,12 +155,26 @@ def build_lite(python: Path, folder: Path) -> None:
         page.write_text(page.read_text(encoding="utf-8").replace("<head>", f"<head>\n{head}", 1), encoding="utf-8")
 
 
+def lesson_packs() -> list[str]:
+    return (BUILT / "packs" / "together.txt").read_text(encoding="utf-8").split()
+
+
+def machine_scripts() -> list[str]:
+    return sorted(file.relative_to(BUILT).as_posix() for file in BUILT.glob("jvm/**/*.js"))
+
+
+def java_files() -> list[str]:
+    """What the lessons need to run, by its place in the site."""
+    own = sorted(script.name for script in (WEB / "notebook").glob("*.js"))
+    packs = [f"packs/{name}" for name in ("index.bin", *lesson_packs())]
+    return [f"{PLACE}/{name}" for name in (*own, "settings.js", *machine_scripts(), *packs)]
+
+
 def settings() -> str:
     """For web/notebook/worker.js. `scripts` are the files that the worker itself consists of, which the page cannot see it load."""
-    packs = (BUILT / "packs" / "together.txt").read_text(encoding="utf-8").split()
-    scripts = ["worker.js", "progress.js", "settings.js", *sorted(file.relative_to(BUILT).as_posix() for file in BUILT.glob("jvm/**/*.js"))]
+    scripts = ["worker.js", "progress.js", "settings.js", *machine_scripts()]
     lessons = [asdict(lesson) for lesson in contents.lessons()]
-    return f"export default {json.dumps({'packs': packs, 'scripts': scripts, 'lessons': lessons})};\n"
+    return f"export default {json.dumps({'packs': lesson_packs(), 'scripts': scripts, 'lessons': lessons})};\n"
 
 
 def licenses(folder: Path) -> None:
@@ -157,12 +199,12 @@ def write(python: Path, site: Path) -> None:
     build_lite(python, folder)
     for part in ("jvm", "packs"):
         shutil.copytree(BUILT / part, folder / part)
-    for script in (WEB / "notebook").glob("*.js"):
+    for script in [*(WEB / "notebook").glob("*.js"), BUILT / "jszip.js"]:
         shutil.copyfile(script, folder / script.name)
     licenses(folder / "licenses")
     files = dict(notebooks())
     written = [(Path("files", path), content) for path, content in files.items()]
-    written += [(place, text.encode()) for place, text in [*listings(files), (Path("settings.js"), settings())]]
+    written += [(place, text.encode()) for place, text in [*listings(files), *first_lessons(), (Path("settings.js"), settings())]]
     for place, content in written:
         (folder / place).parent.mkdir(parents=True, exist_ok=True)
         (folder / place).write_bytes(content)

@@ -1,6 +1,7 @@
 """What the site's notebook gets from Python. tools/browser/tab.mjs, jvm.mjs and lessons.mjs run it in a browser."""
 
 import json
+import lzma
 import random
 import re
 import shutil
@@ -10,7 +11,9 @@ import unittest
 from dataclasses import asdict
 from pathlib import Path
 
-from course import contents, progress, tab
+from course import contents, importing, progress, tab
+from course.combine import combine
+from course.merge import merge, text
 from course.paths import ROOT, WEB
 
 CALLS = """
@@ -40,6 +43,65 @@ def without(value, *names):
     if isinstance(value, dict):
         return {name: without(part, *names) for name, part in value.items() if name not in names}
     return [without(part, *names) for part in value] if isinstance(value, list) else value
+
+
+def edited(cells, draw, who):
+    """With cells deleted, reworded, rewritten, tagged, added and moved."""
+    out = []
+    for index, cell in enumerate(cells):
+        change = draw.choices([None, {}, {"source": f"{text(cell)} {who}{index}"}, {"source": f"{who} wrote {index} → 𝄞 \n"},
+                               {"metadata": {"tags": [who]}}], [1, 12, 2, 1, 1])[0]
+        out += [] if change is None else [cell | change]
+        if draw.random() < 0.1:
+            out.append(draw.choice(cells) | {"id": f"{who}-{index}"} | draw.choice([{}, {"source": f"new {who}{index}"}]))
+    if out and draw.random() < 0.3:
+        out.insert(draw.randrange(len(out)), out.pop())
+    return out
+
+
+def corpus():
+    """Each lesson of release c43c48be, with three sets of edits."""
+    draw = random.Random(3)
+    for cells in json.loads(lzma.decompress(tab.FIRST_LESSONS.read_bytes())).values():
+        yield cells, edited(cells, draw, "me"), edited(cells, draw, "them"), draw
+
+
+def numbered(cells):
+    return [cell | {"id": f"c{index:03d}"} for index, cell in enumerate(cells)]
+
+
+@unittest.skipUnless(shutil.which("node"), "needs Node")
+class DeskAndTab(unittest.TestCase):
+    def assert_same_in_node(self, module, function, python, calls):
+        expected = [asdict(python(*call)) for call in calls]
+        self.assertGreater(sum(one["both"] for one in expected), 20, "the corpus has conflicts")
+        for number, (in_tab, on_desk) in enumerate(zip(in_node(module, function, calls), expected, strict=True)):
+            self.assertTrue(in_tab == on_desk, f"case {number}")
+
+    def test_both_update_a_lesson_alike(self):
+        calls = []
+        for base, mine, theirs, draw in corpus():
+            lesson = numbered(theirs)
+            calls += [[base, mine, lesson], [base, without(mine, "id"), lesson],
+                      [lesson, merge(base, mine, lesson).cells, numbered(edited(lesson, draw, "later"))]]
+        self.assert_same_in_node("update.js", "update", merge, calls)
+
+    def test_both_combine_two_copies_alike_and_lose_nothing(self):
+        calls = [[base, mine, theirs] for base, mine, theirs, _ in corpus()]
+        self.assert_same_in_node("combine.js", "combine", combine, calls)
+        for base, mine, theirs in calls:
+            cells = combine(base, mine, theirs).cells
+            written = {text(cell) for cell in mine + theirs} - set(map(text, base))
+            self.assertEqual([one for one in written if not any(text(cell).endswith(one) for cell in cells)], [])
+            self.assertEqual(len({cell["id"] for cell in cells}), len(cells))
+            self.assertEqual(sorted(map(text, combine(base, cells, theirs).cells)), sorted(map(text, cells)), "a second import")
+            self.assertEqual(combine(base, base, theirs).cells, theirs)
+            self.assertEqual(combine(base, mine, base).cells, mine)
+
+    def test_both_join_progress_alike(self):
+        lessons, draw = contents.lessons(), random.Random(4)
+        calls = [[some_progress(lessons, draw), some_progress(lessons, draw)] for _ in range(40)]
+        self.assertEqual(in_node("merge.js", "joined", calls), [importing.joined(*call) for call in calls])
 
 
 class Tab(unittest.TestCase):

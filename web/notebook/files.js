@@ -1,19 +1,11 @@
 // Keeps a kernel's files and the notebook's file browser in step.
 import { merge } from './merge.js';
 import { DESK } from './session.js';
+import { bytesOf, stored } from './storage.js';
 
 const PROGRESS = 'progress.json';
 const folderOf = path => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const encoded = text => new TextEncoder().encode(text), decoded = bytes => new TextDecoder().decode(bytes);
-
-/** Text is saved as text. Given a .json file as base64, JupyterLite would parse it, and round its long numbers. */
-function stored(bytes) {
-  try {
-    return { format: 'text', content: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
-  } catch {
-    return { format: 'base64', content: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) };
-  }
-}
 
 export class Files {
   /** progress.json as the kernel last had it from here; null if there was none. */
@@ -25,11 +17,7 @@ export class Files {
   }
 
   /** In the format in which it is stored: JupyterLite 0.8 converts text to base64 with btoa, which fails beyond Latin-1. */
-  async read(path) {
-    const { content, format } = await this.contents.get(path, { content: true });
-    if (format === 'base64') return Uint8Array.from(atob(content), character => character.charCodeAt(0));
-    return encoded(format === 'json' ? JSON.stringify(content, null, 2) : content);
-  }
+  async read(path) { return bytesOf(await this.contents.get(path, { content: true })); }
 
   /** The files in a folder, without notebooks; with `deep`, those in its subfolders too. */
   async list(folder, deep) {

@@ -1,17 +1,26 @@
-// Runs cells on a lesson's page, where the reader already is. It starts sooner than the notebook and suits a phone, but saves nothing.
+// Runs cells on a lesson's page, where the reader already is. It starts sooner than the notebook and suits a phone.
 import { connect } from './extensions/distsys-course/static/live.js';
+import { Drafts } from './drafts.js';
 import { needed } from './needs.js';
 import { Session } from './session.js';
 
 const COLORS = /\x1b\[[0-9;]*m/g;
 const NOTEBOOK = new URL(document.querySelector('.start').href), PATH = NOTEBOOK.searchParams.get('path');
 
-// Without a desk, no progress is kept.
-const session = new Session(PATH, { DISTSYS_DESK: '' });
+/** Starts when the first cell is run. Without a desk, no progress is kept. */
+let session = null;
+const start = () => (session ??= new Session(PATH, { DISTSYS_DESK: '' })).ready;
+const lesson = fetch(new URL(`files/${PATH}`, import.meta.url)).then(response => response.json());
 /** The page does not show every cell's code, so it comes from the notebook. A cell last ran as `ran`, in the worker `life`. */
-const cells = fetch(new URL(`files/${PATH}`, import.meta.url)).then(async response => (await response.json()).cells
+const cells = lesson.then(notebook => notebook.cells
   .filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.includes('live'))
-  .map(({ id, source, metadata }) => ({ id, source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null })));
+  .map(({ id, source, metadata }) => (
+    { id, source, original: source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null, editor: null })));
+export const drafts = Promise.all([lesson, cells]).then(([notebook, all]) => new Drafts(PATH, notebook, (id, source) => {
+  const cell = all.find(one => one.id === id), link = document.querySelector(`.run-cell[href$="&run=${CSS.escape(id)}"]`);
+  if (cell && link && source !== cell.source) new Editor(link.closest('.cell'), cell);
+  if (cell?.editor && source !== cell.source) cell.editor.restore(source);
+}));
 /** The editor whose cell is running, or the output that is being woken. */
 let running = null;
 
@@ -37,28 +46,57 @@ function show(outputs, type, content) {
 class Editor {
   constructor(place, cell) {
     this.cell = cell;
+    cell.editor = this;
     this.text = element('textarea', { className: 'code', value: cell.source, ariaLabel: 'Java code', spellcheck: false, wrap: 'off' });
     this.text.setAttribute('autocapitalize', 'off');
     this.button = element('button', { onclick: () => running === this ? this.stop() : this.run() }, 'Run');
     this.status = element('span', { role: 'status' });
     this.outputs = element('div', { className: 'outputs' }, ...place.querySelectorAll(':scope > .shown, :scope > .printed'));
-    this.text.oninput = () => this.changed();
+    this.reset = element('button', { className: 'reset', onclick: () => this.resetIfConfirmed() }, 'Reset');
+    this.text.oninput = () => this.edited();
     this.text.onkeydown = event => {
       if (event.key !== 'Enter' || !(event.shiftKey || event.ctrlKey || event.metaKey)) return;
       event.preventDefault();
       this.run();
     };
     const link = Object.assign(place.querySelector('.run-cell'), { className: '', textContent: 'Open the notebook' });
-    const controls = element('p', { className: 'controls' }, this.button, this.status, link);
+    link.onclick = async event => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      await (await drafts).save();
+      location.assign(link);
+    };
+    const controls = element('p', { className: 'controls' }, this.button, this.reset, this.status, link);
     place.querySelector('.code').replaceWith(this.text, controls, this.outputs);
     this.changed();
-    this.text.focus({ preventScroll: true });
-    this.button.scrollIntoView({ block: 'nearest' });
   }
 
   changed() {
     this.cell.source = this.text.value;
     this.text.rows = this.text.value.split('\n').length;
+    this.reset.hidden = this.cell.source === this.cell.original;
+  }
+
+  edited() {
+    this.changed();
+    drafts.then(all => all.write(this.cell.id, this.cell.source));
+  }
+
+  /** Shows code that was saved earlier or in another tab. */
+  restore(source) {
+    this.text.value = source;
+    this.changed();
+    this.outputs.classList.add('old');
+    this.status.textContent = 'This is the code that you saved. Run it to see its result.';
+  }
+
+  resetIfConfirmed() {
+    if (!confirm('Replace your code in this cell with the lesson’s?')) return;
+    this.text.value = this.cell.original;
+    this.edited();
+    this.text.focus();
+    this.outputs.classList.add('old');
+    this.status.textContent = 'This is the lesson’s code again.';
   }
 
   stop() {
@@ -74,12 +112,11 @@ class Editor {
     this.button.textContent = 'Stop';
     this.outputs.classList.add('old');
     this.status.textContent = 'Starting Java…';
-    await session.ready;
+    await start();
     const isReached = await this.runAbove();
     if (isReached) await this.runOwn();
     this.button.textContent = 'Run';
-    this.status.textContent = this.isStopped ? 'Stopped.' : !isReached ? 'Not run.'
-      : 'Done. Shift-Enter runs it again. Changes on this page are not saved.';
+    this.status.textContent = this.isStopped ? 'Stopped.' : !isReached ? 'Not run.' : 'Done. Shift-Enter runs it again.';
     running = null;
   }
 
@@ -127,7 +164,7 @@ async function execute(cell, hear) {
 }
 
 /** Connects an output to the kernel, if its cell has run there; promises whether it has. */
-export const join = output => connect(output, question => session.answer(question), output.closest('.cell'));
+export const join = async output => Boolean(session) && connect(output, question => session.answer(question), output.closest('.cell'));
 
 /**
  * Brings an output of the page to life. That takes its cell and the cells which declare what it uses; if those are not enough, all above.
@@ -139,7 +176,7 @@ export async function wake(output, say) {
   try {
     const all = await cells, id = idOf(output.closest('.cell')), upTo = all.slice(0, all.findIndex(cell => cell.id === id) + 1);
     say('Starting Java…');
-    await session.ready;
+    await start();
     if (await join(output)) return;
     await runAll(needed(upTo), say, cell => cell.ran !== cell.source || cell.life !== session.worker);
     if (await join(output)) return;
@@ -166,6 +203,12 @@ const idOf = place => new URL(place.querySelector('a[href*="run="]').href).searc
 
 /** Turns the cell with this link into an editor, and runs it. */
 export async function open(link) {
+  start();
   const id = idOf(link.closest('.cell')), cell = (await cells).find(one => one.id === id);
-  if (link.matches('.run-cell')) new Editor(link.closest('.cell'), cell).run();  // not twice for a double click
+  await (await drafts).ready;
+  if (cell.editor) return;  // a double click
+  const editor = new Editor(link.closest('.cell'), cell);
+  editor.text.focus({ preventScroll: true });
+  editor.button.scrollIntoView({ block: 'nearest' });
+  editor.run();
 }

@@ -5,6 +5,8 @@ import { openSession } from './session.js';
 /** The name is that of the installed kernel (tools/course/kernel.py), so a notebook opens in both. */
 const SPECIFICATION = { name: 'distsys', display_name: 'Java 25 (in this tab)', language: 'java', argv: [], resources: {} };
 const LANGUAGE = { name: 'java', version: '25', mimetype: 'text/x-java', file_extension: '.jshell', codemirror_mode: 'text/x-java' };
+const SUBMITS = /(?<![.\w])submit\(\s*"/;
+const HAND_IN = 'Nothing has been sent. To hand in your work, choose File, Download All My Work, and give the zip to your instructor.\n';
 
 const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
   session = openSession(this.location);
@@ -33,6 +35,7 @@ const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
     };
     await this.session.execute(code, this.files.changed(), (type, content) => hearers[type](content));
     await this.files.save(written);
+    if (reply.status === 'ok' && SUBMITS.test(code)) this.stream({ name: 'stdout', text: HAND_IN });
     return reply;
   }
 

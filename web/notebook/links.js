@@ -1,4 +1,5 @@
 // Links into and out of the notebook.
+import { opened } from './saving.js';
 
 const SITE = new URL('../', import.meta.url);
 /** JupyterLab resolves a link that leaves the lessons as if the top of the file browser were the top of the course. */
@@ -6,7 +7,7 @@ const OUTSIDE = /\/run\/files\/((?:docs|notebooks|exercises|lib)\/[^#]*|[A-Z]+\.
 
 /** A page of the site links to `?path=…&run=ID`: this runs the cells up to that one, and shows it. */
 async function runUpTo(panel, id, actions) {
-  await Promise.all([panel.context.ready, panel.sessionContext.ready]);
+  await Promise.all([opened(panel.context), panel.sessionContext.ready]);
   const notebook = panel.content, index = notebook.widgets.findIndex(cell => cell.model.id === id);
   if (index < 0) return;
   const target = notebook.widgets[index], show = () => notebook.scrollToCell(target, 'start');

@@ -8,9 +8,16 @@ const DELAY = 12_000;
 const worker = new Promise((resolve) => setTimeout(resolve, DELAY))
   .then(() => navigator.serviceWorker.register(new URL("service-worker.js", SITE))).then(() => navigator.serviceWorker.ready, () => null);
 
+const used = new Set();
+
 export async function keep(addresses) {
-  (await worker)?.active.postMessage(addresses.filter((address) => address.startsWith(SITE.href)));
+  const ours = addresses.filter((address) => address.startsWith(SITE.href));
+  for (const address of ours) used.add(address);
+  (await worker)?.active.postMessage(ours);
 }
+
+// After an update of the site, this page's files have gone to the old worker's cache, which the new one deletes.
+worker.then((registration) => registration && navigator.serviceWorker.addEventListener("controllerchange", () => keep([...used])));
 
 keep([location.href]);
 new PerformanceObserver((list) => keep(list.getEntries().map((entry) => entry.name))).observe({type: "resource", buffered: true});

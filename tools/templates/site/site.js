@@ -1,4 +1,4 @@
-// Remembers a reader's guesses in this browser, and opens the result once the guess is made. The pages can be read without it.
+// Brings a page to life: guesses, cells and pictures, and the reader's saved work. The pages can be read without it.
 
 import "./offline.js";
 import {watch} from "../run/extensions/distsys-course/static/live.js";
@@ -42,10 +42,22 @@ dark.onchange();
 const current = document.querySelector(".lessons [aria-current]");
 if (current) current.closest("nav").scrollTop = current.offsetTop - 120;
 
-/** Java, which is started only when a reader asks for something that needs it. */
+/** Runs cells. Java itself is started only when a reader asks for something that needs it. */
 let java = null;
-const startJava = () => java ??= import("../run/inline.js");
+const loadCells = () => java ??= import("../run/inline.js");
 const canRunJava = Boolean(globalThis.Iterator?.prototype.forEach);
+
+// Code that the reader has saved takes the place of the lesson's.
+if (canRunJava && document.querySelector(".start")) loadCells().catch(() => { java = null; });
+
+for (const button of document.querySelectorAll(".work button")) {
+  button.onclick = async () => {
+    const archive = await import("../run/archive.js");
+    if (button.name === "import") return archive.chooseAndImport();
+    await (await (await java)?.drafts)?.save();
+    await archive.downloadAll();
+  };
+}
 
 // A run to touch or a knob gets a button. One that a changed cell has just made needs none.
 watch(async (output) => {
@@ -60,7 +72,7 @@ watch(async (output) => {
     if (button.ariaDisabled === "true") return;
     button.ariaDisabled = "true";
     try {
-      await (await startJava()).wake(output, (text) => { status.textContent = text; });
+      await (await loadCells()).wake(output, (text) => { status.textContent = text; });
       const hadFocus = [button, document.body].includes(document.activeElement);
       bar.remove();
       if (hadFocus) output.querySelector("select, input")?.focus({preventScroll: true});
@@ -78,5 +90,5 @@ addEventListener("click", (event) => {
   const link = event.target.closest(".run-cell");
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !canRunJava) return;
   event.preventDefault();
-  startJava().then(({open}) => open(link)).catch(() => location.assign(link));
+  loadCells().then(({open}) => open(link)).catch(() => location.assign(link));
 });

@@ -8,11 +8,11 @@
   globalThis._JUPYTERLAB['distsys-tab'] = {
     init(scope) { packages = scope; },
     async get() {
-      const [{ kernelPlugin }, { linksPlugin }, services, notebook] = await Promise.all([
-        import(new URL('kernel.js', top)), import(new URL('links.js', top)),
-        shared('@jupyterlite/services'), shared('@jupyterlab/notebook'),
+      const [{ kernelPlugin }, { linksPlugin }, { savingPlugin }, services, notebook, menus] = await Promise.all([
+        ...['kernel.js', 'links.js', 'saving.js'].map(file => import(new URL(file, top))),
+        ...['@jupyterlite/services', '@jupyterlab/notebook', '@jupyterlab/mainmenu'].map(shared),
       ]);
-      return () => ({ default: [kernelPlugin(services), linksPlugin(notebook)], __esModule: true });
+      return () => ({ default: [kernelPlugin(services), linksPlugin(notebook), savingPlugin(menus)], __esModule: true });
     },
   };
 })();

@@ -1,0 +1,149 @@
+"""./course import: adds the zip that "Download all my work" gives to the desk. web/notebook/archive.js does the same in a browser."""
+
+import json
+import re
+import zipfile
+import zlib
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from . import desk, moving_in, progress
+from .cli_parser import Parser
+from .combine import combine
+from .desk import GIVEN, Notebook
+from .failure import WRONG_USE, YES, Failure
+from .merge import Cell, merge
+from .paths import DESK, shown
+from .say import counted, result
+
+MOST_BYTES, MOST_FILES = 200_000_000, 5_000
+OUTSIDE = re.compile(r"^/|^[A-Za-z]:|\\|(^|/)\.\.(/|$)")
+HIDDEN = re.compile(r"(^|/)(\.|__MACOSX/)")
+LESSON_FOLDER = re.compile(r"\d-")
+PROGRESS = "progress.json"
+
+
+def parser() -> Parser:
+    parser = Parser("import", "add the work that you have downloaded from the course's site to your desk; nothing there is overwritten")
+    parser.add_argument("file", metavar="FILE.zip", help="what “Download all my work” gave you")
+    return parser
+
+
+def needs_cache(arguments: list[str]) -> bool:
+    """No kernel is started."""
+    return False
+
+
+def refusal(file: Path, why: str) -> Failure:
+    return Failure(f"import: {file} {why}, so nothing was imported.")
+
+
+def unpacked(file: Path) -> dict[str, bytes]:
+    """ZipFile reads no more than an entry's stated size, and verifies its CRC: ZipExtFile._read1 in Python's zipfile."""
+    try:
+        with zipfile.ZipFile(file) as archive:
+            entries = [entry for entry in archive.infolist() if not entry.is_dir()]
+            if len(entries) > MOST_FILES or sum(entry.file_size for entry in entries) > MOST_BYTES:
+                raise refusal(file, f"holds more than {MOST_BYTES // 1_000_000} MB or {MOST_FILES:,} files")
+            if any(OUTSIDE.search(entry.filename) for entry in entries):
+                raise refusal(file, "holds a path that leads outside its folder")
+            return {entry.filename: archive.read(entry) for entry in entries if not HIDDEN.search(entry.filename)}
+    except (zipfile.BadZipFile, zlib.error, EOFError, OSError, ValueError, RuntimeError):
+        raise refusal(file, "is damaged, encrypted or not a zip file") from None
+
+
+def unwrapped(files: dict[str, bytes]) -> dict[str, bytes]:
+    """Safari unpacks downloads, and packing that folder again puts it around everything."""
+    top, slash, _ = next(iter(files), "").partition("/")
+    is_wrapper = slash and not LESSON_FOLDER.match(top) and all(path.startswith(f"{top}/") for path in files)
+    return {path.removeprefix(f"{top}/"): content for path, content in files.items()} if is_wrapper else files
+
+
+def base_of(notebook: Notebook) -> list[Cell] | None:
+    """The lesson's cells that a browser's copy was made from: docs/tab.md."""
+    cells = progress.part(progress.part(notebook, "metadata"), "distsys").get("base")
+    return cells if isinstance(cells, list) and all(desk.is_cell(cell) and "id" in cell for cell in cells) else None
+
+
+def joined(mine: Any, theirs: Any) -> Any:
+    """Everything that either progress file records. Where they differ mine is kept, but the better result of an exercise counts."""
+    if not isinstance(mine, dict) or not isinstance(theirs, dict):
+        return mine
+    if (progress.number(theirs, "points") or 0) > (progress.number(mine, "points") or 0):
+        mine, theirs = theirs, mine
+    return theirs | {name: joined(value, theirs.get(name)) for name, value in mine.items()}
+
+
+def free_name(file: Path, content: bytes) -> Path:
+    """The file itself, unless that would overwrite something else."""
+    found, number = file, 1
+    while found.exists() and not (found.is_file() and found.read_bytes() == content):
+        found, number = file.with_stem(f"{file.stem} (imported{f' {number}' * (number > 1)})"), number + 1
+    return found
+
+
+def into_lesson(path: str, content: bytes) -> int | None:
+    """Returns how many cells both sides have changed, or None if this is no copy of a lesson on the desk."""
+    given, mine, theirs = desk.read(GIVEN / path), desk.read(DESK / path), desk.parsed(content)
+    if not given or not mine or not theirs:
+        return None
+    lesson = given["cells"]
+    # Merging with an unchanged lesson gives the cells their ids back, if an editor has dropped them.
+    here = merge(lesson, mine["cells"], lesson)
+    there = merge(base_of(theirs) or lesson, theirs["cells"], lesson)
+    merged = combine(lesson, here.cells, there.cells)
+    desk.write(DESK / path, mine | {"cells": merged.cells})
+    return there.both + merged.both
+
+
+def add(files: dict[str, bytes]) -> Iterator[str]:
+    """Yields what the learner should know."""
+    for path, content in files.items():
+        if (both := into_lesson(path, content)) is None:
+            target = free_name(DESK / path, content)
+            target.parent.mkdir(parents=True, exist_ok=True)
+            target.write_bytes(content)
+            if target != DESK / path:
+                yield f"{path} is already there, so the imported one is called {target.name}"
+        elif both:
+            yield f"{path}: {counted(both, 'cell')} had two versions; both are there"
+
+
+def progress_in(files: dict[str, bytes], file: Path) -> progress.Part:
+    try:
+        found = json.loads(files.pop(PROGRESS).decode("utf-8-sig")) if PROGRESS in files else {"version": progress.VERSION}
+    except ValueError:
+        found = None
+    if not isinstance(found, dict) or found.get("version") != progress.VERSION:
+        raise refusal(file, f"holds a {PROGRESS} that is damaged or from a newer version of the course")
+    return found
+
+
+def check_places(files: dict[str, bytes], file: Path) -> None:
+    for path in files:
+        if not (DESK / path).resolve().is_relative_to(DESK.resolve()):  # through a link on the desk
+            raise refusal(file, "holds a path that leads outside its folder")
+        if taken := next((folder for folder in Path(path).parents if str(folder) in files or (DESK / folder).is_file()), None):
+            raise refusal(file, f"needs a folder {taken}, which is the name of a file")
+
+
+def main(arguments: list[str]) -> int:
+    file = Path(parser().parse_args(arguments).file)
+    if not file.is_file():
+        raise Failure(f"import: there is no file {file}; name the zip that “Download all my work” gave you.", WRONG_USE)
+    files = unwrapped(unpacked(file))
+    if not (count := len(files)):
+        raise refusal(file, "is empty")
+    theirs = progress_in(files, file)
+    check_places(files, file)
+    progress.read(DESK / PROGRESS)  # if it is damaged, fail before anything has changed
+    news = desk.News()
+    moving_in.move_in(news)
+    desk.update(news)
+    for line in [*news.lines(), *add(files)]:
+        result(line)
+    with progress.changing(DESK) as mine:
+        mine |= joined(mine, theirs)
+    result(f"{counted(count, 'file')} added to {shown(DESK)}. If JupyterLab has one of them open, choose File, Reload Notebook from Disk.")
+    return YES

@@ -1,0 +1,152 @@
+// All of a learner's work as one zip, laid out like a desk. tools/course/importing.py imports it into an installed course.
+import './jszip.js';
+import { baseOf, findBase, lessonAt, withBase } from './bases.js';
+import { combine } from './combine.js';
+import { joined } from './merge.js';
+import { counted, notice, offerDownload } from './notice.js';
+import { answer, bytesOf, notebookIn, put, saves, stored, transaction } from './storage.js';
+import { update } from './update.js';
+
+const { JSZip } = globalThis;
+const MOST_BYTES = 200_000_000, MOST_FILES = 5_000;
+const TOO_MUCH = `holds more than ${MOST_BYTES / 1e6} MB or ${MOST_FILES.toLocaleString('en-US')} files`;
+const OUTSIDE = /^\/|^[A-Za-z]:|\\|(^|\/)\.\.(\/|$)/, HIDDEN = /(^|\/)(\.|__MACOSX\/)/, LESSON_FOLDER = /^\d-/;
+const PROGRESS = 'progress.json';
+
+/** Its message continues a sentence that begins with the file's name. */
+class Refusal extends Error {}
+
+const savedFiles = async () => (await transaction('readonly', store => answer(store.getAll()))).filter(one => one.type !== 'directory');
+
+/** For a copy of a lesson, its notebook with its base, and the lesson; otherwise null. */
+async function asCopy(record) {
+  const notebook = notebookIn(record), lesson = notebook && await lessonAt(record.path);
+  return lesson && { lesson, notebook: withBase(notebook, await findBase(record.path, notebook, lesson), record.path) };
+}
+
+export async function downloadAll() {
+  try {
+    const zip = new JSZip(), records = await savedFiles();
+    if (!records.length) return notice('archive', 'You have not saved any work in this browser yet.');
+    for (const record of records) {
+      const copy = await asCopy(record);
+      zip.file(record.path, bytesOf(copy ? { format: 'json', content: copy.notebook } : record), { date: new Date(record.last_modified) });
+    }
+    offerDownload('my-work.zip', await zip.generateAsync({ type: 'blob', compression: 'DEFLATE' }));
+  } catch (problem) {
+    notice('archive', `Your work could not be downloaded (${problem.message}).`);
+  }
+}
+
+/** A zip may lie about its sizes, so they are counted: https://stuk.github.io/jszip/documentation/api_streamhelper.html */
+const sizeOf = (entry, most) => new Promise((resolve, reject) => {
+  let size = 0;
+  const stream = entry.internalStream('uint8array').on('error', reject).on('end', () => resolve(size));
+  stream.on('data', chunk => {
+    if ((size += chunk.length) <= most) return;
+    stream.pause();
+    reject(new Refusal(TOO_MUCH));
+  }).resume();
+});
+
+/**
+ * Promises records like those in storage.
+ * JSZip takes ".." out of names, but keeps the originals: https://stuk.github.io/jszip/documentation/api_jszip/load_async.html
+ */
+async function unpacked(file) {
+  if (file.size > MOST_BYTES) throw new Refusal(TOO_MUCH);
+  const entries = (await JSZip.loadAsync(file)).filter((_, entry) => !entry.dir);
+  if (entries.length > MOST_FILES) throw new Refusal(TOO_MUCH);
+  if (entries.some(entry => OUTSIDE.test(entry.unsafeOriginalName))) throw new Refusal('holds a path that leads outside its folder');
+  let room = MOST_BYTES;
+  for (const entry of entries) room -= await sizeOf(entry, room);
+  const checked = (await JSZip.loadAsync(file, { checkCRC32: true })).filter((path, entry) => !entry.dir && !HIDDEN.test(path));
+  if (!checked.length) throw new Refusal('is empty');
+  // Safari unpacks downloads, and packing that folder again puts it around everything.
+  const top = checked[0].name.replace(/(?<=\/).*/s, '');
+  const isWrapper = top.endsWith('/') && !LESSON_FOLDER.test(top) && checked.every(entry => entry.name.startsWith(top));
+  return Promise.all(checked.map(async entry => (
+    { path: entry.name.slice(isWrapper ? top.length : 0), ...stored(await entry.async('uint8array')) })));
+}
+
+function progressIn(record) {
+  try {
+    const progress = JSON.parse(new TextDecoder().decode(bytesOf(record)));
+    return progress.version === 1 ? progress : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns how many cells have two versions. `known` is the saved copy as it was before the transaction, for its base. */
+function addLesson(store, path, { lesson, notebook }, saved, known) {
+  const there = update(baseOf(notebook), notebook.cells, lesson.cells);
+  const here = saved ? update(baseOf(saved) ?? baseOf(known?.notebook ?? notebook), saved.cells, lesson.cells) : lesson;
+  const { cells, both } = combine(lesson.cells, here.cells, there.cells);
+  put(store, path, 'json', withBase({ ...saved ?? notebook, cells }, lesson.cells, path));
+  return both + there.both;
+}
+
+/** Under its own name, unless that would overwrite something else. Returns whether it got another name. */
+async function addFile(store, record) {
+  const notebook = record.path.endsWith('.ipynb') && notebookIn(record);
+  const { format, content } = notebook ? { format: 'json', content: notebook } : record;
+  const fingerprint = one => stored(bytesOf(one)).content;
+  for (let number = 0; ; number++) {
+    const path = !number ? record.path : record.path.replace(/(?=\.[^./]*$)|$/, ` (imported${number > 1 ? ` ${number}` : ''})`);
+    const taken = await answer(store.get(path));
+    if (taken && (taken.type === 'directory' || fingerprint(taken) !== fingerprint({ format, content }))) continue;
+    put(store, path, format, content);
+    return number > 0;
+  }
+}
+
+async function checkFolders(store, records) {
+  const paths = new Set(records.map(record => record.path));
+  for (const folder of new Set([...paths].flatMap(path => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))))) {
+    const isFile = paths.has(folder) || ((await answer(store.get(folder)))?.type ?? 'directory') !== 'directory';
+    if (isFile) throw new Refusal(`needs a folder ${folder}, which is the name of a file`);
+  }
+}
+
+/** All in one transaction, so that a failure changes nothing. Promises the sentence for the learner. */
+async function add(records) {
+  if (records.some(record => record.path === PROGRESS && !progressIn(record))) {
+    throw new Refusal(`holds a ${PROGRESS} that is damaged or from a newer version of the course`);
+  }
+  const copies = async all => new Map(await Promise.all(all.map(async record => [record.path, await asCopy(record)])));
+  const [theirs, known] = await Promise.all([copies(records), savedFiles().then(copies)]);
+  let both = 0, renamed = 0;
+  await transaction('readwrite', async store => {
+    await checkFolders(store, records);
+    for (const record of records) {
+      const { path } = record, own = await answer(store.get(path));
+      if (theirs.get(path) && (!own || notebookIn(own))) both += addLesson(store, path, theirs.get(path), notebookIn(own), known.get(path));
+      else if (path !== PROGRESS || !progressIn(own)) renamed += await addFile(store, record);
+      else put(store, path, 'text', JSON.stringify(joined(progressIn(own), progressIn(record)), null, 2));
+    }
+  });
+  // A channel does not hear itself, and this tab may have one of the notebooks open.
+  const messenger = new BroadcastChannel(saves.name);
+  for (const { path } of records) messenger.postMessage(path);
+  return `Imported ${counted(records.length, 'file')}.${both ? ` ${counted(both, 'cell')} had two versions; both are there.` : ''}${
+    renamed ? ` ${counted(renamed, 'name')} had been taken; look for “(imported)”.` : ''}`;
+}
+
+export async function importFile(file) {
+  try {
+    const records = await unpacked(file).catch(problem => {
+      throw problem instanceof Refusal ? problem : new Refusal('is damaged, encrypted or not a zip file');
+    });
+    notice('archive', await add(records));
+  } catch (problem) {
+    const why = problem instanceof Refusal ? problem.message : `could not be saved in this browser (${problem.name})`;
+    notice('archive', `${file.name} ${why}, so nothing was imported.`);
+  }
+}
+
+export function chooseAndImport() {
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.zip' });
+  input.onchange = () => importFile(input.files[0]);
+  input.click();
+}

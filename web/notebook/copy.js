@@ -1,0 +1,138 @@
+// A notebook that is open, on its lesson's page or in JupyterLite, kept in step with the saved one and so with other tabs.
+import { baseOf, brought, findBase, isLesson, lessonAt, withBase } from './bases.js';
+import { combine } from './combine.js';
+import { counted, notice, offerDownload, withdraw } from './notice.js';
+import { answer, notebookIn, put, saves, transaction } from './storage.js';
+import { key, same, update } from './update.js';
+
+/** In milliseconds. Further typing does not put the save off. */
+const SAVE_DELAY = 1_000, RETRY_DELAY = 5_000;
+/** A lesson that gets another name keeps at least this share of its cells, as in tools/course/desk.py. */
+const SAME_LESSON = 0.5;
+
+/** The record of a lesson that the site no longer has, if `lesson` is the same one under a new name. */
+async function predecessor(store, lesson) {
+  const cells = new Set(lesson.cells.map(key));
+  for (const path of await answer(store.getAllKeys())) {
+    const record = path.endsWith('.ipynb') && !isLesson(path) && await answer(store.get(path)), notebook = record && notebookIn(record);
+    const base = notebook && notebook.metadata?.distsys?.lesson === path && baseOf(notebook);
+    if (base && base.filter(cell => cells.has(key(cell))).length >= SAME_LESSON * base.length) return record;
+  }
+  return undefined;
+}
+
+export class Copy {
+  /** How many changes the editor has reported, and how many of them are saved. */
+  changes = 0;
+  saved = 0;
+  timer = null;
+  queue = Promise.resolve();
+
+  /**
+   * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `show(cells)`; and `onSaved()`.
+   * `lesson` is the site's version, if the caller has it.
+   */
+  constructor(editor, lesson = lessonAt(editor.path)) {
+    this.editor = editor;
+    /** What the editor showed after the last save. Whatever differs from it is this tab's change. */
+    this.seen = editor.read();
+    this.ready = this.queue = this.open(lesson);
+    const listeners = new AbortController(), listen = (target, type, act) => target.addEventListener(type, act, listeners);
+    listen(saves, 'message', ({ data }) => data === editor.path && this.save());
+    listen(document, 'visibilitychange', () => this.isUnsaved && this.save());
+    listen(window, 'beforeunload', event => this.isUnsaved && (this.save(), event.preventDefault()));
+    this.close = () => {
+      listeners.abort();
+      clearTimeout(this.timer);
+    };
+  }
+
+  get isUnsaved() { return this.saved < this.changes; }
+
+  async open(site) {
+    const { path } = this.editor, lesson = await site;
+    this.base = await findBase(path, this.seen, lesson);
+    const saved = await transaction('readonly', async store => notebookIn(await answer(store.get(path)))).catch(() => null);
+    await this.exchange(lesson, saved && await findBase(path, saved, lesson));
+  }
+
+  changed() {
+    if (this.isShowing) return;
+    this.changes++;
+    this.timer ??= setTimeout(() => this.save(), SAVE_DELAY);
+  }
+
+  /** Saves this tab's changes and shows those of others. Promises whether that worked. */
+  save() {
+    clearTimeout(this.timer);
+    this.timer = null;
+    return this.queue = this.queue.then(() => this.exchange());
+  }
+
+  async exchange(lesson, savedBase) {
+    try {
+      const { changes, seen, wrote } = await transaction('readwrite', store => this.merge(store, lesson, savedBase));
+      Object.assign(this, { saved: changes, seen });
+      if (wrote) saves.postMessage(this.editor.path);
+      if (!this.isUnsaved) this.editor.onSaved();
+      withdraw('saving');
+      return true;
+    } catch (problem) {
+      this.alarm(problem);
+      if (this.isUnsaved) this.timer ??= setTimeout(() => this.save(), RETRY_DELAY);
+      return false;
+    }
+  }
+
+  /** Nothing waits between reading the editor and showing the result, so no keystroke can fall in between. */
+  async merge(store, lesson, savedBase) {
+    const { editor } = this, own = await answer(store.get(editor.path)), record = own ?? (lesson ? await predecessor(store, lesson) : own);
+    const { changes } = this, mine = editor.read(), saved = notebookIn(record);
+    if (!saved && !this.isUnsaved) return { changes, seen: mine };
+    const was = saved ? baseOf(saved) ?? savedBase ?? this.base : this.base, base = lesson?.cells ?? was;
+    const [before, here] = [this.seen, mine].map(notebook => brought(notebook.cells, this.base, base).cells);
+    const updated = brought((saved ?? this.seen).cells, was, base);
+    // Notebooks older than nbformat 4.5 have no ids. Merging with an unchanged base gives them those of the editor.
+    const there = updated.cells.every(cell => cell.id) ? updated.cells : update(before, updated.cells, before).cells;
+    const { cells, both } = combine(before, here, there);
+    const isUpdated = !same(was, base), wrote = this.isUnsaved || isUpdated || record !== own;
+    if (wrote) put(store, editor.path, 'json', withBase({ ...mine, cells }, base, editor.path));
+    if (record !== own) store.delete(record.path);
+    // Ids are positions in a lesson, so an editor that holds another version cannot show these cells. Its changes are still saved.
+    if (same(this.base, base)) this.show(cells);
+    else notice('update', 'This lesson has been updated. Your work is still being saved; reload the page to see the new version.');
+    if (isUpdated && same(this.base, base)) this.tellUpdate(updated.both);
+    if (both) notice('both', `You changed ${counted(both, 'cell')} here and in another tab. The notebook has both versions.`);
+    return { changes, seen: editor.read(), wrote };
+  }
+
+  show(cells) {
+    this.isShowing = true;
+    try {
+      this.editor.show(cells);
+    } finally {
+      this.isShowing = false;
+    }
+  }
+
+  tellUpdate(both) {
+    notice('update', `This lesson has been updated, and your work has been kept.${!both ? '' : ` The course has changed ${
+      counted(both, 'cell')} that you had changed too; the notebook has the new version above yours.`}`);
+  }
+
+  alarm(problem) {
+    const why = problem.name === 'QuotaExceededError' ? 'the browser’s storage is full' : 'the browser does not let this site store it';
+    const download = () => offerDownload(this.editor.path.split('/').at(-1),
+      new Blob([JSON.stringify(withBase(this.editor.read(), this.base, this.editor.path), null, 1)]));
+    console.warn(problem);
+    notice('saving', `Your work is not being saved, because ${why}. Download it before you leave.`,
+      { alarm: true, actions: { 'Download this notebook': download } });
+  }
+}
+
+/** Merges the site's version of a lesson into the saved copy, if there is one. */
+export async function bringUpToDate(path) {
+  const lesson = await lessonAt(path), copy = lesson && new Copy({ path, read: () => lesson, show() {}, onSaved() {} }, lesson);
+  await copy?.ready;
+  copy?.close();
+}

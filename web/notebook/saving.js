@@ -1,0 +1,118 @@
+// How JupyterLite saves. By itself it would let a second tab or a rename overwrite a notebook, and never update a lesson.
+import { says } from './combine.js';
+import { bringUpToDate, Copy } from './copy.js';
+import { notice } from './notice.js';
+
+const copies = new WeakMap();
+
+/** Promises that the notebook of this document context is loaded and up to date. */
+export const opened = async context => (await copies.get(context)).ready;
+
+/** Touches only the cells that differ, so that the cursor stays where it is. `shared` is an ISharedNotebook of @jupyter/ydoc. */
+function show(shared, cells) {
+  const wanted = new Map(cells.map(cell => [cell.id, cell]));
+  for (let index = shared.cells.length - 1; index >= 0; index--) {
+    const cell = shared.getCell(index);
+    if (wanted.get(cell.id)?.cell_type !== cell.cell_type) shared.deleteCell(index);
+  }
+  for (const [index, cell] of cells.entries()) {
+    const at = shared.cells.findIndex(one => one.id === cell.id);
+    if (at < 0) shared.insertCell(index, cell);
+    else if (at !== index) shared.moveCell(at, index);
+    const own = shared.getCell(index);
+    if (says(own) === says(cell)) continue;
+    own.setSource([cell.source].flat().join(''));
+    own.setOutputs?.(cell.outputs);
+  }
+}
+
+function copyOf(context) {
+  const { model } = context;
+  model.sharedModel.nbformat_minor = 5;  // below that, toJSON leaves the ids out
+  return new Copy({
+    get path() { return context.path; },
+    read: () => model.toJSON(),
+    show: cells => show(model.sharedModel, cells),
+    onSaved() { model.dirty = false; },
+  });
+}
+
+/** Takes over saving, because Jupyter's own compares times, and then asks a question that the next keystroke answers. */
+function keepNotebook(context) {
+  let copy = null;
+  const start = loaded => copies.set(context, loaded.then(() => copy = copyOf(context))).get(context);
+  const revert = context.revert.bind(context);
+  start(context.ready);
+  context.model.contentChanged.connect(() => copy?.changed());
+  context.disposed.connect(() => copy?.close());
+  context.save = async () => {
+    (await copies.get(context)).changed();
+    await copy.save();
+  };
+  // What is loaded may be another version of the lesson, and is not a change that this tab has made.
+  context.revert = async () => {
+    await revert();
+    copy.close();
+    await start(Promise.resolve());
+  };
+}
+
+function updateBeforeLoading(contents) {
+  const get = contents.get.bind(contents);
+  contents.get = async (path, options) => {
+    if (options?.type === 'notebook' && options.content) await bringUpToDate(path);
+    return get(path, options);
+  };
+}
+
+/** A text file has no cells to merge, so what another tab has saved in it is kept as a copy. */
+function keepText(context, contents) {
+  const save = context.save.bind(context);
+  context.lastModifiedCheckMargin = Infinity;
+  context.save = async () => {
+    const now = await contents.get(context.path, { content: false }).catch(() => null);
+    if (now && now.last_modified !== context.contentsModel.last_modified) {
+      const { name } = await contents.copy(context.path, context.path.split('/').slice(0, -1).join('/'));
+      notice('both', `This file has also been changed somewhere else. That version is now called ${name}.`);
+    }
+    await save();
+  };
+}
+
+/** With status 409, JupyterLab would offer to overwrite, which fails halfway for a lesson: renameFile in docmanager/src/dialogs.ts. */
+function guardRenames(contents) {
+  const rename = contents.rename.bind(contents);
+  contents.rename = async (from, to) => {
+    const taken = await contents.get(to, { content: false }).catch(() => null);
+    if (taken && from === to) return taken;
+    if (taken) throw Object.assign(new Error(`“${to}” already exists. Choose another name.`), { response: { status: 400 } });
+    return rename(from, to);
+  };
+}
+
+function addCommands(app, menu) {
+  const archive = () => import('./archive.js');
+  app.commands.addCommand('distsys:download-all', {
+    label: 'Download All My Work',
+    async execute() {
+      const context = app.shell.currentWidget?.context;
+      if (context?.model.dirty) await context.save();
+      await (await archive()).downloadAll();
+    },
+  });
+  app.commands.addCommand('distsys:import', { label: 'Import My Work…', execute: async () => (await archive()).chooseAndImport() });
+  menu.fileMenu.addGroup([{ command: 'distsys:download-all' }, { command: 'distsys:import' }], 6);
+}
+
+/** `menus` is the module @jupyterlab/mainmenu. */
+export const savingPlugin = ({ IMainMenu }) => ({
+  id: 'distsys-tab:saving', autoStart: true, requires: [IMainMenu],
+  activate(app, menu) {
+    const { contents } = app.serviceManager;
+    guardRenames(contents);
+    updateBeforeLoading(contents);
+    app.docRegistry.addWidgetExtension('Notebook', { createNew: (_, context) => void (copies.has(context) || keepNotebook(context)) });
+    app.docRegistry.addWidgetExtension('Editor', { createNew: (_, context) => keepText(context, contents) });
+    addCommands(app, menu);
+  },
+});
