@@ -55,8 +55,10 @@ async function openNotebook(path = LESSON, first) {
 }
 const openPage = () => newPage(`notebooks/${LESSON.replace('.ipynb', '.html')}`);
 const sources = (tab) => tab.evaluate(() => window.jupyterapp.shell.currentWidget.model.toJSON().cells.map((cell) => cell.source));
-const shows = (tab, words) => until(tab, `the notebook has “${words}”`,
-  (wanted) => window.jupyterapp.shell.currentWidget.model.toJSON().cells.some((cell) => cell.source.includes(wanted)), words);
+const shows = (tab, ...words) => until(tab, `the notebook has “${words.join('”, “')}”`, (all) => {
+  const { cells } = window.jupyterapp.shell.currentWidget.model.toJSON();
+  return all.every((wanted) => cells.some((cell) => cell.source.includes(wanted)));
+}, words);
 const tells = (tab, words) => until(tab, `a notice says “${words}”`,
   (wanted) => [...document.querySelectorAll('.distsys-notice')].some((line) => line.textContent.includes(wanted)), words);
 const everything = (tab) => tab.evaluate(async (address) => {
@@ -84,7 +86,7 @@ async function type(tab, words, nth = 0) {
   await tab.keyboard.type(words);
 }
 
-/** Until `window.isFull` is false again, each write fails as it does on a full disk: the request is accepted, and the transaction aborts. */
+/** While `window.isFull`, each write fails as it does on a full disk: the request is accepted, and the transaction aborts. */
 const fillStorage = (tab) => tab.evaluate(() => {
   const { put } = IDBObjectStore.prototype;
   window.isFull = true;
@@ -130,7 +132,7 @@ await check('two tabs that type into one notebook keep each other’s work, and 
   [page, second] = [await openNotebook(), await openNotebook()];
   await type(page, '// the first tab ');
   await type(second, '// I just keep typing in the second tab ', 1);
-  for (const tab of [page, second]) for (const words of ['// the first tab ', '// I just keep typing in the second tab ']) await shows(tab, words);
+  for (const tab of [page, second]) await shows(tab, '// the first tab ', '// I just keep typing in the second tab ');
 });
 
 await check('while storage is full the learner is told, and can download the notebook', async () => {
@@ -140,13 +142,16 @@ await check('while storage is full the learner is told, and can download the not
   await page.screenshot({ path: join(screens, 'work-full.png') });
   const file = await downloaded(page, () => document.querySelector('.distsys-notice button').click());
   demand(file.includes('// not saved yet '), 'the download lacks what was typed');
+  writeFileSync(join(scratch, 'full.zip'), await downloaded(page, () => window.jupyterapp.commands.execute('distsys:download-all')));
+  const zipped = python(`import zipfile; print(zipfile.ZipFile("${scratch}/full.zip").read("${LESSON}"))`);
+  demand(zipped.includes('// not saved yet '), 'so does the zip');
 });
 
 await check('saving resumes by itself, and a cell that both tabs have changed is kept twice', async () => {
   await type(second, '// meanwhile ');
   await isSaved(second, '// meanwhile ');
   await page.evaluate(() => { window.isFull = false; });
-  for (const tab of [page, second]) for (const words of ['// not saved yet ', '// meanwhile ']) await shows(tab, words);
+  for (const tab of [page, second]) await shows(tab, '// not saved yet ', '// meanwhile ');
   await until(page, 'the alarm is gone', () => !document.querySelector('.distsys-notice[role=alert]'));
   demand((await sources(page)).length === lesson.cells.length + 1, 'there is more than one extra cell');
 });
@@ -158,10 +163,25 @@ await check('what is typed without a pause is saved, and survives a tab that is 
   await shows(page, '// mid-sentence ');
 });
 
-await check('a rename onto another notebook is refused', async () => {
+await check('after cut, undo and paste, both cells can be changed', async () => {
+  await type(page, '// twin ', 1);
+  await page.evaluate(async () => {
+    for (const name of ['cut-cell', 'undo-cell-action', 'paste-cell-below']) await window.jupyterapp.commands.execute(`notebook:${name}`);
+  });
+  await type(page, '// original ', 1);
+  await isSaved(page, '// original ');
+  const twins = (await sources(page)).filter((source) => source.includes('// twin '));
+  demand(twins.length === 2 && twins[0] !== twins[1], `there are ${twins.length}, ${new Set(twins).size} different`);
+});
+
+await check('a rename onto another notebook is refused, but a lesson can get its own name back', async () => {
+  await until(page, 'all is saved', () => !window.jupyterapp.shell.currentWidget.context.model.dirty);
   const before = await everything(page);
   const said = await page.evaluate((paths) => window.jupyterapp.serviceManager.contents.rename(...paths).catch(String), [OTHER, LESSON]);
   demand(/already exists/.test(said) && await everything(page) === before, `it said: ${said}`);
+  await page.evaluate(async (path) => {
+    for (const paths of [[path, 'mine.ipynb'], ['mine.ipynb', path]]) await window.jupyterapp.serviceManager.contents.rename(...paths);
+  }, LESSON);
   await page.close();
 });
 
@@ -208,7 +228,7 @@ await check('another browser imports it, and keeps its own work', async () => {
   await isSaved(page, '// my own');
   const said = await importZip(page, zip);
   demand(said === 'Imported 2 files.', said);
-  for (const words of [ANSWER, '// my own']) await shows(page, words);
+  await shows(page, ANSWER, '// my own');
   await isSaved(page, '15-lock');
 });
 
@@ -245,7 +265,7 @@ await check('an updated lesson is merged with the learner’s copy, even while a
   page = await openNotebook();
   await tells(page, 'This lesson has been updated');
   await second.$eval(editor, (area) => Object.assign(area, { value: `${area.value} // late` }).dispatchEvent(new Event('input')));
-  for (const words of ['A new opening.', ' Corrected.', '// A new hint.', `${ANSWER} // just now // late`, '// my own']) await shows(page, words);
+  await shows(page, 'A new opening.', ' Corrected.', '// A new hint.', `${ANSWER} // just now // late`, '// my own');
   demand((await sources(page)).length === before + 2, `${(await sources(page)).length - before} cells were added`);
   await page.screenshot({ path: join(screens, 'work-update.png') });
   await second.close();
@@ -253,8 +273,8 @@ await check('an updated lesson is merged with the learner’s copy, even while a
 
 await check('so is a copy that release c43c48be has saved, without a base', async () => {
   const { cells } = JSON.parse(original(`run/first/${OTHER}`)), mine = { ...cells.at(-1), id: 'mine', source: 'My own note.' };
-  await page.evaluate(([path, content]) => window.jupyterapp.serviceManager.contents.save(path, { type: 'notebook', format: 'json', content }),
-    [OTHER, { ...lesson, cells: [mine, ...cells] }]);
+  await page.evaluate(([path, content]) => window.jupyterapp.serviceManager.contents
+    .save(path, { type: 'notebook', format: 'json', content }), [OTHER, { ...lesson, cells: [mine, ...cells] }]);
   await page.close();
   const fresh = publishUpdate(OTHER);
   page = await openNotebook(OTHER);
@@ -262,11 +282,19 @@ await check('so is a copy that release c43c48be has saved, without a base', asyn
   demand(found.includes(mine.source) && found.filter((source) => source !== mine.source).join() === fresh.join(), 'it has other cells');
 });
 
+await check('and one from a version in between, whose ids mean other cells', async () => {
+  const cells = [{ ...lesson.cells[0], source: 'Since removed.' }, ...lesson.cells].map((cell, index) => ({ ...cell, id: `v${index}` }));
+  const base = await page.evaluate(async ([address, ...parts]) => (await import(address)).findBase(...parts),
+    [`${site}run/bases.js`, LESSON, { cells }, lesson]);
+  demand(base.length === lesson.cells.length && base.every((cell, index) => cell.id === `v${index + 1}`), 'the base has other ids');
+});
+
 await check('after an update of the site, what worked offline still does', async () => {
   const isCached = (version) => until(page, `version ${version} has cached the page’s files`, async (wanted) => {
     const cacheName = (await caches.keys()).find((name) => name.includes(wanted)), worker = await navigator.serviceWorker.ready;
     const files = [location.href, ...performance.getEntriesByType('resource').map((entry) => entry.name)].map((file) => file.split('?')[0]);
-    const found = await Promise.all(files.filter((file) => /\.(js|html|ipynb)$/.test(file)).map((file) => caches.match(file, { cacheName })));
+    const found = await Promise.all(files.filter((file) => /\.(js|html|ipynb)$/.test(file))
+      .map((file) => caches.match(file, { cacheName })));
     return cacheName && !worker.installing && !worker.waiting && worker.active.state === 'activated' && found.every(Boolean);
   }, version);
   await isCached('distsys');
@@ -286,7 +314,7 @@ await check('if the browser refuses storage, the notebook opens and says so at o
   page = await openNotebook(LESSON, () => {
     IDBFactory.prototype.open = () => { throw new DOMException('', 'SecurityError'); };
   });
-  await tells(page, 'not being saved, because the browser does not let this site store it');
+  await tells(page, 'not being saved, because the browser is blocking');
 });
 
 await browser.close();

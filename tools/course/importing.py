@@ -19,8 +19,8 @@ from .say import counted, result
 
 MOST_BYTES, MOST_FILES = 200_000_000, 5_000
 OUTSIDE = re.compile(r"^/|^[A-Za-z]:|\\|(^|/)\.\.(/|$)")
-HIDDEN = re.compile(r"(^|/)(\.|__MACOSX/)")
-LESSON_FOLDER = re.compile(r"\d-")
+HIDDEN = re.compile(r"(^|/)(\.(?!given/)|__MACOSX/)")
+WRAPPER = re.compile(r"(?!\d-|\.given/)[^/]+/(?=\d-[^/]*/|progress\.json$)")
 PROGRESS = "progress.json"
 
 
@@ -55,14 +55,14 @@ def unpacked(file: Path) -> dict[str, bytes]:
 
 def unwrapped(files: dict[str, bytes]) -> dict[str, bytes]:
     """Safari unpacks downloads, and packing that folder again puts it around everything."""
-    top, slash, _ = next(iter(files), "").partition("/")
-    is_wrapper = slash and not LESSON_FOLDER.match(top) and all(path.startswith(f"{top}/") for path in files)
-    return {path.removeprefix(f"{top}/"): content for path, content in files.items()} if is_wrapper else files
+    top = next((match[0] for path in files if (match := WRAPPER.match(path))), "")
+    is_wrapper = all(path.startswith(top) for path in files)
+    return {path.removeprefix(top): content for path, content in files.items()} if is_wrapper else files
 
 
-def base_of(notebook: Notebook) -> list[Cell] | None:
-    """The lesson's cells that a browser's copy was made from: docs/tab.md."""
-    cells = progress.part(progress.part(notebook, "metadata"), "distsys").get("base")
+def base_of(notebook: Notebook, given: Notebook | None) -> list[Cell] | None:
+    """The lesson's cells that a copy was made from. A desk keeps them in .given/, and a browser in the copy itself: docs/tab.md."""
+    cells = given["cells"] if given else progress.part(progress.part(notebook, "metadata"), "distsys").get("base")
     return cells if isinstance(cells, list) and all(desk.is_cell(cell) and "id" in cell for cell in cells) else None
 
 
@@ -83,31 +83,31 @@ def free_name(file: Path, content: bytes) -> Path:
     return found
 
 
-def into_lesson(path: str, content: bytes) -> int | None:
+def into_lesson(path: str, content: bytes, their_given: bytes) -> int | None:
     """Returns how many cells both sides have changed, or None if this is no copy of a lesson on the desk."""
     given, mine, theirs = desk.read(GIVEN / path), desk.read(DESK / path), desk.parsed(content)
-    if not given or not mine or not theirs:
+    if not given or not mine or not theirs or not (base := base_of(theirs, desk.parsed(their_given))):
         return None
     lesson = given["cells"]
     # Merging with an unchanged lesson gives the cells their ids back, if an editor has dropped them.
     here = merge(lesson, mine["cells"], lesson)
-    there = merge(base_of(theirs) or lesson, theirs["cells"], lesson)
-    merged = combine(lesson, here.cells, there.cells)
+    there = merge(base, theirs["cells"], lesson)
+    merged = combine(lesson, there.cells, here.cells)
     desk.write(DESK / path, mine | {"cells": merged.cells})
     return there.both + merged.both
 
 
-def add(files: dict[str, bytes]) -> Iterator[str]:
+def add(files: dict[str, bytes], bases: dict[str, bytes]) -> Iterator[str]:
     """Yields what the learner should know."""
     for path, content in files.items():
-        if (both := into_lesson(path, content)) is None:
+        if (both := into_lesson(path, content, bases.get(f"{GIVEN.name}/{path}", b""))) is None:
             target = free_name(DESK / path, content)
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(content)
             if target != DESK / path:
                 yield f"{path} is already there, so the imported one is called {target.name}"
         elif both:
-            yield f"{path}: {counted(both, 'cell')} had two versions; both are there"
+            yield f"{path}: both versions of {counted(both, 'cell')} were kept, with the imported one last"
 
 
 def progress_in(files: dict[str, bytes], file: Path) -> progress.Part:
@@ -133,6 +133,7 @@ def main(arguments: list[str]) -> int:
     if not file.is_file():
         raise Failure(f"import: there is no file {file}; name the zip that “Download all my work” gave you.", WRONG_USE)
     files = unwrapped(unpacked(file))
+    bases = {path: files.pop(path) for path in list(files) if path.startswith(f"{GIVEN.name}/")}
     if not (count := len(files)):
         raise refusal(file, "is empty")
     theirs = progress_in(files, file)
@@ -141,7 +142,7 @@ def main(arguments: list[str]) -> int:
     news = desk.News()
     moving_in.move_in(news)
     desk.update(news)
-    for line in [*news.lines(), *add(files)]:
+    for line in [*news.lines(), *add(files, bases)]:
         result(line)
     with progress.changing(DESK) as mine:
         mine |= joined(mine, theirs)

@@ -20,8 +20,8 @@ Cell = dict[str, Any]  # as nbformat writes it: https://nbformat.readthedocs.io/
 ALIKE = 0.5  # of two cells in the same place, one is the other's new version if their likeness is above this
 WORD = re.compile(r"[A-Za-z0-9]+")
 OFFER = "offer"  # in a cell's metadata: it is the lesson's new version of the learner's cell below
-NOTE = {"code": "// The course has changed the cell below. This is its new version; yours stands.\n",
-        "markdown": "*The course has changed the cell below. This is its new version; yours stands.*\n\n",
+NOTE = {"code": "// The course has changed the cell below. This is its new version; yours is kept.\n",
+        "markdown": "*The course has changed the cell below. This is its new version; yours is kept.*\n\n",
         "raw": ""}
 
 

@@ -167,7 +167,7 @@ def java_files() -> list[str]:
     """What the lessons need to run, by its place in the site."""
     own = sorted(script.name for script in (WEB / "notebook").glob("*.js"))
     packs = [f"packs/{name}" for name in ("index.bin", *lesson_packs())]
-    return [f"{PLACE}/{name}" for name in (*own, "settings.js", *machine_scripts(), *packs)]
+    return [f"{PLACE}/{name}" for name in (*own, "settings.js", "jszip.js", *machine_scripts(), *packs)]
 
 
 def settings() -> str:

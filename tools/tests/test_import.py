@@ -49,15 +49,24 @@ class ImportTest(unittest.TestCase):
         self.pack({f"my-work/{LESSON}": json.dumps(lesson | {"cells": in_tab, "metadata": {"distsys": {"base": older}}}),
                    "my-work/notes.txt": "theirs", "__MACOSX/my-work/._notes.txt": "",
                    "my-work/progress.json": '{"version": 1, "exercises": {"a": {"points": 3}, "b": {"points": 9}}}'})
-        self.assertIn("1 cell had two versions", self.run_import().stdout)
+        self.assertIn("both versions of 1 cell", self.run_import().stdout)
         sources = [cell["source"] for cell in json.loads((self.desk / LESSON).read_text(encoding="utf-8"))["cells"]]
-        self.assertTrue(sources[0].endswith("in the tab"))
-        self.assertEqual(sources[1:], ["on the desk", *(cell["source"] for cell in cells[1:-2]), "my answer", cells[-1]["source"]])
+        self.assertTrue(sources[0].endswith("on the desk"))
+        self.assertEqual(sources[1:], ["in the tab", *(cell["source"] for cell in cells[1:-2]), "my answer", cells[-1]["source"]])
         self.assertEqual([(self.desk / name).read_text() for name in ("notes.txt", "notes (imported).txt")], ["mine", "theirs"])
         self.assertEqual(json.loads((self.desk / "progress.json").read_text())["exercises"], {"a": {"points": 7}, "b": {"points": 9}})
         before = self.state()
         self.assertEqual(self.run_import().stderr, "")
         self.assertTrue(self.state() == before)
+
+    def test_another_desk_brings_its_own_bases(self):
+        lesson = json.loads((self.desk / LESSON).read_text(encoding="utf-8"))
+        older = [cell | {"id": f"c{index:03d}"} for index, cell in enumerate(lesson["cells"][1:])]
+        self.pack({f"desk/.given/{LESSON}": json.dumps(lesson | {"cells": older}),
+                   f"desk/{LESSON}": json.dumps(lesson | {"cells": [*older[:-1], older[-1] | {"source": "my answer"}]})})
+        self.assertIn("1 file added", self.run_import().stdout)
+        self.assertEqual(json.loads((self.desk / LESSON).read_text(encoding="utf-8"))["cells"],
+                         [*lesson["cells"][:-1], lesson["cells"][-1] | {"source": "my answer"}])
 
     def assert_refused(self, why):
         before = self.state()

@@ -2,6 +2,7 @@
 import './jszip.js';
 import { baseOf, findBase, lessonAt, withBase } from './bases.js';
 import { combine } from './combine.js';
+import { saveAll } from './copy.js';
 import { joined } from './merge.js';
 import { counted, notice, offerDownload } from './notice.js';
 import { answer, bytesOf, notebookIn, put, saves, stored, transaction } from './storage.js';
@@ -10,7 +11,11 @@ import { update } from './update.js';
 const { JSZip } = globalThis;
 const MOST_BYTES = 200_000_000, MOST_FILES = 5_000;
 const TOO_MUCH = `holds more than ${MOST_BYTES / 1e6} MB or ${MOST_FILES.toLocaleString('en-US')} files`;
-const OUTSIDE = /^\/|^[A-Za-z]:|\\|(^|\/)\.\.(\/|$)/, HIDDEN = /(^|\/)(\.|__MACOSX\/)/, LESSON_FOLDER = /^\d-/;
+const OUTSIDE = /^\/|^[A-Za-z]:|\\|(^|\/)\.\.(\/|$)/, HIDDEN = /(^|\/)(\.(?!given\/)|__MACOSX\/)/;
+/** Safari unpacks downloads, and packing that folder again puts it around everything. */
+const WRAPPER = /^(?!\d-|\.given\/)[^/]+\/(?=\d-[^/]*\/|progress\.json$)/;
+/** Where a desk keeps the bases of its copies. */
+const GIVEN = '.given/';
 const PROGRESS = 'progress.json';
 
 /** Its message continues a sentence that begins with the file's name. */
@@ -18,19 +23,22 @@ class Refusal extends Error {}
 
 const savedFiles = async () => (await transaction('readonly', store => answer(store.getAll()))).filter(one => one.type !== 'directory');
 
-/** For a copy of a lesson, its notebook with its base, and the lesson; otherwise null. */
-async function asCopy(record) {
+/** For a copy of a lesson, its notebook with its base, and the lesson; otherwise null. `given` is the record of its base on a desk. */
+async function asCopy(record, given) {
   const notebook = notebookIn(record), lesson = notebook && await lessonAt(record.path);
-  return lesson && { lesson, notebook: withBase(notebook, await findBase(record.path, notebook, lesson), record.path) };
+  const base = lesson && (notebookIn(given)?.cells ?? await findBase(record.path, notebook, lesson));
+  return base && { lesson, notebook: withBase(notebook, base, record.path) };
 }
 
 export async function downloadAll() {
   try {
-    const zip = new JSZip(), records = await savedFiles();
+    const zip = new JSZip(), unsaved = await saveAll();
+    const saved = await savedFiles().catch(problem => unsaved.length ? [] : Promise.reject(problem)), records = [...saved, ...unsaved];
     if (!records.length) return notice('archive', 'You have not saved any work in this browser yet.');
     for (const record of records) {
       const copy = await asCopy(record);
-      zip.file(record.path, bytesOf(copy ? { format: 'json', content: copy.notebook } : record), { date: new Date(record.last_modified) });
+      const date = new Date(record.last_modified ?? Date.now());
+      zip.file(record.path, bytesOf(copy ? { format: 'json', content: copy.notebook } : record), { date });
     }
     offerDownload('my-work.zip', await zip.generateAsync({ type: 'blob', compression: 'DEFLATE' }));
   } catch (problem) {
@@ -62,11 +70,9 @@ async function unpacked(file) {
   for (const entry of entries) room -= await sizeOf(entry, room);
   const checked = (await JSZip.loadAsync(file, { checkCRC32: true })).filter((path, entry) => !entry.dir && !HIDDEN.test(path));
   if (!checked.length) throw new Refusal('is empty');
-  // Safari unpacks downloads, and packing that folder again puts it around everything.
-  const top = checked[0].name.replace(/(?<=\/).*/s, '');
-  const isWrapper = top.endsWith('/') && !LESSON_FOLDER.test(top) && checked.every(entry => entry.name.startsWith(top));
-  return Promise.all(checked.map(async entry => (
-    { path: entry.name.slice(isWrapper ? top.length : 0), ...stored(await entry.async('uint8array')) })));
+  const top = checked.map(entry => WRAPPER.exec(entry.name)?.[0]).find(Boolean) ?? '';
+  const skipped = checked.every(entry => entry.name.startsWith(top)) ? top.length : 0;
+  return Promise.all(checked.map(async entry => ({ path: entry.name.slice(skipped), ...stored(await entry.async('uint8array')) })));
 }
 
 function progressIn(record) {
@@ -82,7 +88,7 @@ function progressIn(record) {
 function addLesson(store, path, { lesson, notebook }, saved, known) {
   const there = update(baseOf(notebook), notebook.cells, lesson.cells);
   const here = saved ? update(baseOf(saved) ?? baseOf(known?.notebook ?? notebook), saved.cells, lesson.cells) : lesson;
-  const { cells, both } = combine(lesson.cells, here.cells, there.cells);
+  const { cells, both } = combine(lesson.cells, there.cells, here.cells);
   put(store, path, 'json', withBase({ ...saved ?? notebook, cells }, lesson.cells, path));
   return both + there.both;
 }
@@ -110,12 +116,14 @@ async function checkFolders(store, records) {
 }
 
 /** All in one transaction, so that a failure changes nothing. Promises the sentence for the learner. */
-async function add(records) {
+async function add(all) {
+  const byPath = new Map(all.map(record => [record.path, record])), records = all.filter(record => !record.path.startsWith(GIVEN));
   if (records.some(record => record.path === PROGRESS && !progressIn(record))) {
     throw new Refusal(`holds a ${PROGRESS} that is damaged or from a newer version of the course`);
   }
-  const copies = async all => new Map(await Promise.all(all.map(async record => [record.path, await asCopy(record)])));
-  const [theirs, known] = await Promise.all([copies(records), savedFiles().then(copies)]);
+  const copies = async (some, bases) => new Map(await Promise.all(
+    some.map(async record => [record.path, await asCopy(record, bases?.get(GIVEN + record.path))])));
+  const [theirs, known] = await Promise.all([copies(records, byPath), savedFiles().then(copies)]);
   let both = 0, renamed = 0;
   await transaction('readwrite', async store => {
     await checkFolders(store, records);
@@ -129,8 +137,9 @@ async function add(records) {
   // A channel does not hear itself, and this tab may have one of the notebooks open.
   const messenger = new BroadcastChannel(saves.name);
   for (const { path } of records) messenger.postMessage(path);
-  return `Imported ${counted(records.length, 'file')}.${both ? ` ${counted(both, 'cell')} had two versions; both are there.` : ''}${
-    renamed ? ` ${counted(renamed, 'name')} had been taken; look for “(imported)”.` : ''}`;
+  return [`Imported ${counted(records.length, 'file')}.`,
+    both && `Both versions of ${counted(both, 'cell')} were kept, with the imported one last.`,
+    renamed && 'Where a name was already in use, “(imported)” was added.'].filter(Boolean).join(' ');
 }
 
 export async function importFile(file) {

@@ -1,6 +1,9 @@
 // A copy of a lesson carries its base, the cells that it was made from, in its metadata. An update is a three-way merge with them.
 import settings from './settings.js';
-import { key, same, update } from './update.js';
+import { aligned, key, same, update } from './update.js';
+
+/** A lesson that gets another name keeps at least this share of its cells, as in tools/course/desk.py. */
+const SAME_LESSON = 0.5;
 
 export const isLesson = path => settings.lessons.some(lesson => lesson.notebook === path);
 
@@ -15,23 +18,37 @@ export function withBase(notebook, base, path) {
   return { ...notebook, nbformat: 4, nbformat_minor: 5, metadata: { ...notebook.metadata, ...ours } };
 }
 
+/** Null if the site has no such file, and undefined if it cannot be reached. */
 const download = (folder, path) => fetch(new URL(`${folder}/${path}`, import.meta.url))
-  .then(response => response.ok ? response.json() : null).catch(() => null);
+  .then(response => response.ok ? response.json() : null).catch(() => undefined);
 
-/** The lesson as the site has it now; null if this is no lesson, or if it cannot be downloaded. */
+/** The lesson as the site has it now; nothing if this is no lesson, or if it cannot be downloaded. */
 export const lessonAt = async path => isLesson(path) ? download('files', path) : null;
+
+/** Of `cells`, those that say the same as one of `others`. */
+function shared(cells, others) {
+  const keys = new Set(others.map(key));
+  return cells.filter(cell => keys.has(key(cell)));
+}
+
+export const resembles = (cells, lesson) => shared(cells, lesson.cells).length >= SAME_LESSON * cells.length;
 
 /**
  * A copy without a base was saved by release c43c48be, or comes from a desk. Its base is then the version with which it shares the
- * most cells. A wrong guess loses nothing, because a merge drops only cells that say what the base says.
+ * most cells. Promises null if that cannot be told now.
  */
 export async function findBase(path, notebook, lesson) {
   if (baseOf(notebook) || !lesson) return baseOf(notebook);
-  const own = new Map(notebook.cells.map(cell => [cell.id, key(cell)])), texts = new Set(own.values());
-  const share = cells => cells.filter(cell => own.get(cell.id) === key(cell)).length + cells.filter(cell => texts.has(key(cell))).length;
-  if (share(lesson.cells) === 2 * lesson.cells.length) return lesson.cells;
-  const first = await download('first', path);
-  return first && share(first.cells) > share(lesson.cells) ? first.cells : lesson.cells;
+  const own = new Map(notebook.cells.map(cell => [cell.id, key(cell)]));
+  const inPlace = cells => cells.filter(cell => own.get(cell.id) === key(cell)).length;
+  if (inPlace(lesson.cells) === lesson.cells.length) return lesson.cells;
+  const first = await download('first', path), score = cells => inPlace(cells) + shared(cells, notebook.cells).length;
+  if (first === undefined) return null;
+  const base = first && score(first.cells) > score(lesson.cells) ? first.cells : lesson.cells;
+  const pairs = [...aligned(notebook.cells, base)], isEqual = ([i, j]) => key(notebook.cells[i]) === key(base[j]);
+  if (!notebook.cells.every(cell => cell.id) || pairs.filter(isEqual).every(([i, j]) => notebook.cells[i].id === base[j].id)) return base;
+  // It was made from a version in between, whose ids mean other cells.
+  return pairs.sort(([, a], [, b]) => a - b).map(([i, j]) => ({ ...base[j], id: notebook.cells[i].id }));
 }
 
 /** The `cells` of a copy that was made from `base`, brought to the version `target`. Either may be null, for unknown. */

@@ -1,22 +1,23 @@
 // A notebook that is open, on its lesson's page or in JupyterLite, kept in step with the saved one and so with other tabs.
-import { baseOf, brought, findBase, isLesson, lessonAt, withBase } from './bases.js';
+import { keep } from '../assets/offline.js';
+import { baseOf, brought, findBase, isLesson, lessonAt, resembles, withBase } from './bases.js';
 import { combine } from './combine.js';
 import { counted, notice, offerDownload, withdraw } from './notice.js';
 import { answer, notebookIn, put, saves, transaction } from './storage.js';
-import { key, same, update } from './update.js';
+import { same, update } from './update.js';
 
 /** In milliseconds. Further typing does not put the save off. */
 const SAVE_DELAY = 1_000, RETRY_DELAY = 5_000;
-/** A lesson that gets another name keeps at least this share of its cells, as in tools/course/desk.py. */
-const SAME_LESSON = 0.5;
+/** So that work can be downloaded offline, too. */
+const FOR_DOWNLOADS = ['archive.js', 'jszip.js', 'merge.js'].map(file => new URL(file, import.meta.url).href);
+const copies = new Set();
 
 /** The record of a lesson that the site no longer has, if `lesson` is the same one under a new name. */
 async function predecessor(store, lesson) {
-  const cells = new Set(lesson.cells.map(key));
   for (const path of await answer(store.getAllKeys())) {
     const record = path.endsWith('.ipynb') && !isLesson(path) && await answer(store.get(path)), notebook = record && notebookIn(record);
     const base = notebook && notebook.metadata?.distsys?.lesson === path && baseOf(notebook);
-    if (base && base.filter(cell => cells.has(key(cell))).length >= SAME_LESSON * base.length) return record;
+    if (base && resembles(base, lesson)) return record;
   }
   return undefined;
 }
@@ -30,9 +31,9 @@ export class Copy {
 
   /**
    * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `show(cells)`; and `onSaved()`.
-   * `lesson` is the site's version, if the caller has it.
+   * `lesson` is the site's version, if there is one.
    */
-  constructor(editor, lesson = lessonAt(editor.path)) {
+  constructor(editor, lesson) {
     this.editor = editor;
     /** What the editor showed after the last save. Whatever differs from it is this tab's change. */
     this.seen = editor.read();
@@ -41,7 +42,9 @@ export class Copy {
     listen(saves, 'message', ({ data }) => data === editor.path && this.save());
     listen(document, 'visibilitychange', () => this.isUnsaved && this.save());
     listen(window, 'beforeunload', event => this.isUnsaved && (this.save(), event.preventDefault()));
+    copies.add(this);
     this.close = () => {
+      copies.delete(this);
       listeners.abort();
       clearTimeout(this.timer);
     };
@@ -49,11 +52,15 @@ export class Copy {
 
   get isUnsaved() { return this.saved < this.changes; }
 
-  async open(site) {
-    const { path } = this.editor, lesson = await site;
+  get notebook() { return withBase(this.editor.read(), this.base, this.editor.path); }
+
+  async open(lesson) {
+    const { path } = this.editor;
     this.base = await findBase(path, this.seen, lesson);
     const saved = await transaction('readonly', async store => notebookIn(await answer(store.get(path)))).catch(() => null);
-    await this.exchange(lesson, saved && await findBase(path, saved, lesson));
+    /** For a saved copy that does not state its base. */
+    this.likelyBase = saved ? await findBase(path, saved, lesson) : this.base;
+    await this.exchange(lesson);
   }
 
   changed() {
@@ -69,11 +76,12 @@ export class Copy {
     return this.queue = this.queue.then(() => this.exchange());
   }
 
-  async exchange(lesson, savedBase) {
+  async exchange(lesson) {
     try {
-      const { changes, seen, wrote } = await transaction('readwrite', store => this.merge(store, lesson, savedBase));
+      const { changes, seen, wrote } = await transaction('readwrite', store => this.merge(store, lesson));
       Object.assign(this, { saved: changes, seen });
       if (wrote) saves.postMessage(this.editor.path);
+      if (wrote) this.isKept ??= keep(FOR_DOWNLOADS);
       if (!this.isUnsaved) this.editor.onSaved();
       withdraw('saving');
       return true;
@@ -85,22 +93,23 @@ export class Copy {
   }
 
   /** Nothing waits between reading the editor and showing the result, so no keystroke can fall in between. */
-  async merge(store, lesson, savedBase) {
+  async merge(store, lesson) {
     const { editor } = this, own = await answer(store.get(editor.path)), record = own ?? (lesson ? await predecessor(store, lesson) : own);
     const { changes } = this, mine = editor.read(), saved = notebookIn(record);
     if (!saved && !this.isUnsaved) return { changes, seen: mine };
-    const was = saved ? baseOf(saved) ?? savedBase ?? this.base : this.base, base = lesson?.cells ?? was;
+    const was = saved ? baseOf(saved) ?? this.likelyBase : this.base, base = was && (lesson?.cells ?? was);
     const [before, here] = [this.seen, mine].map(notebook => brought(notebook.cells, this.base, base).cells);
     const updated = brought((saved ?? this.seen).cells, was, base);
-    // Notebooks older than nbformat 4.5 have no ids. Merging with an unchanged base gives them those of the editor.
-    const there = updated.cells.every(cell => cell.id) ? updated.cells : update(before, updated.cells, before).cells;
+    // Notebooks older than nbformat 4.5 have no ids, and others may repeat one. Merging with an unchanged base repairs that.
+    const hasIds = new Set(updated.cells.map(cell => cell.id).filter(Boolean)).size === updated.cells.length;
+    const there = hasIds ? updated.cells : update(before, updated.cells, before).cells;
     const { cells, both } = combine(before, here, there);
     const isUpdated = !same(was, base), wrote = this.isUnsaved || isUpdated || record !== own;
     if (wrote) put(store, editor.path, 'json', withBase({ ...mine, cells }, base, editor.path));
     if (record !== own) store.delete(record.path);
     // Ids are positions in a lesson, so an editor that holds another version cannot show these cells. Its changes are still saved.
     if (same(this.base, base)) this.show(cells);
-    else notice('update', 'This lesson has been updated. Your work is still being saved; reload the page to see the new version.');
+    else if (base) notice('update', 'This lesson has been updated. Your work is still being saved; reload to see the new version.');
     if (isUpdated && same(this.base, base)) this.tellUpdate(updated.both);
     if (both) notice('both', `You changed ${counted(both, 'cell')} here and in another tab. The notebook has both versions.`);
     return { changes, seen: editor.read(), wrote };
@@ -121,18 +130,24 @@ export class Copy {
   }
 
   alarm(problem) {
-    const why = problem.name === 'QuotaExceededError' ? 'the browser’s storage is full' : 'the browser does not let this site store it';
-    const download = () => offerDownload(this.editor.path.split('/').at(-1),
-      new Blob([JSON.stringify(withBase(this.editor.read(), this.base, this.editor.path), null, 1)]));
+    const why = problem.name === 'QuotaExceededError' ? 'the browser’s storage is full' : 'the browser is blocking this site’s storage';
+    const download = () => offerDownload(this.editor.path.split('/').at(-1), new Blob([JSON.stringify(this.notebook, null, 1)]));
     console.warn(problem);
     notice('saving', `Your work is not being saved, because ${why}. Download it before you leave.`,
       { alarm: true, actions: { 'Download this notebook': download } });
   }
 }
 
-/** Merges the site's version of a lesson into the saved copy, if there is one. */
+/** Merges the site's version of a lesson into the saved copy, if there is one. Promises that version. */
 export async function bringUpToDate(path) {
   const lesson = await lessonAt(path), copy = lesson && new Copy({ path, read: () => lesson, show() {}, onSaved() {} }, lesson);
   await copy?.ready;
   copy?.close();
+  return lesson;
+}
+
+/** Saves what this tab has open. Promises, as records, the notebooks for which that has failed. */
+export async function saveAll() {
+  await Promise.all([...copies].map(copy => copy.save()));
+  return [...copies].filter(copy => copy.isUnsaved).map(copy => ({ path: copy.editor.path, format: 'json', content: copy.notebook }));
 }

@@ -13,7 +13,7 @@ export class Drafts {
       read: () => ({ ...lesson, cells: this.cells }),
       show: cells => {
         this.cells = cells;
-        for (const cell of cells) onSource(cell.id, text(cell));
+        for (const cell of cells) if (cell.cell_type === 'code') onSource(cell.id, text(cell));
       },
       onSaved() {},
     }, lesson);
@@ -21,9 +21,10 @@ export class Drafts {
   }
 
   write(id, source) {
-    // The learner may have deleted the cell in the notebook.
-    const present = new Set([id, ...this.cells.map(cell => cell.id)]);
-    this.cells = order(this.cells, this.lesson.cells.filter(cell => present.has(cell.id)))
+    // In the notebook, the learner may have deleted the cell, or turned it into text.
+    const own = this.cells.map(cell => cell.id === id && cell.cell_type !== 'code' ? { ...cell, id: `${id}-text` } : cell);
+    const present = new Set([id, ...own.map(cell => cell.id)]);
+    this.cells = order(own, this.lesson.cells.filter(cell => present.has(cell.id)))
       .map(cell => cell.id === id ? { ...cell, source, outputs: [], execution_count: null } : cell);
     this.copy.changed();
   }

@@ -16,7 +16,7 @@ const cells = lesson.then(notebook => notebook.cells
   .filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.includes('live'))
   .map(({ id, source, metadata }) => (
     { id, source, original: source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null, editor: null })));
-export const drafts = Promise.all([lesson, cells]).then(([notebook, all]) => new Drafts(PATH, notebook, (id, source) => {
+const drafts = Promise.all([lesson, cells]).then(([notebook, all]) => new Drafts(PATH, notebook, (id, source) => {
   const cell = all.find(one => one.id === id), link = document.querySelector(`.run-cell[href$="&run=${CSS.escape(id)}"]`);
   if (cell && link && source !== cell.source) new Editor(link.closest('.cell'), cell);
   if (cell?.editor && source !== cell.source) cell.editor.restore(source);

@@ -1,25 +1,41 @@
 // How JupyterLite saves. By itself it would let a second tab or a rename overwrite a notebook, and never update a lesson.
+import { lessonAt, resembles } from './bases.js';
 import { says } from './combine.js';
 import { bringUpToDate, Copy } from './copy.js';
 import { notice } from './notice.js';
+import { answer, notebookIn, transaction } from './storage.js';
 
-const copies = new WeakMap();
+const copies = new WeakMap(), ids = new WeakMap();
+/** By path, as they were when their notebooks were loaded. */
+const lessons = new Map();
 
 /** Promises that the notebook of this document context is loaded and up to date. */
 export const opened = async context => (await copies.get(context)).ready;
 
+/** Cut, undo and paste leave two cells with one id. The newer gets another, here and in what is saved. */
+function idsOf(shared) {
+  const taken = new Set(shared.cells.map(cell => ids.get(cell)));
+  return shared.cells.map(cell => {
+    for (let number = 0; !ids.has(cell); number++) {
+      const id = number ? `${cell.id.slice(0, 50)}-own-${number}` : cell.id;
+      if (!taken.has(id)) taken.add(ids.set(cell, id).get(cell));
+    }
+    return ids.get(cell);
+  });
+}
+
 /** Touches only the cells that differ, so that the cursor stays where it is. `shared` is an ISharedNotebook of @jupyter/ydoc. */
 function show(shared, cells) {
   const wanted = new Map(cells.map(cell => [cell.id, cell]));
-  for (let index = shared.cells.length - 1; index >= 0; index--) {
-    const cell = shared.getCell(index);
-    if (wanted.get(cell.id)?.cell_type !== cell.cell_type) shared.deleteCell(index);
+  for (const [index, id] of [...idsOf(shared).entries()].reverse()) {
+    if (wanted.get(id)?.cell_type !== shared.getCell(index).cell_type) shared.deleteCell(index);
   }
   for (const [index, cell] of cells.entries()) {
-    const at = shared.cells.findIndex(one => one.id === cell.id);
+    const at = ids.get(shared.getCell(index)) === cell.id ? index : idsOf(shared).indexOf(cell.id);
     if (at < 0) shared.insertCell(index, cell);
     else if (at !== index) shared.moveCell(at, index);
     const own = shared.getCell(index);
+    ids.set(own, cell.id);  // a move makes a new object
     if (says(own) === says(cell)) continue;
     own.setSource([cell.source].flat().join(''));
     own.setOutputs?.(cell.outputs);
@@ -31,10 +47,13 @@ function copyOf(context) {
   model.sharedModel.nbformat_minor = 5;  // below that, toJSON leaves the ids out
   return new Copy({
     get path() { return context.path; },
-    read: () => model.toJSON(),
+    read() {
+      const notebook = model.toJSON();
+      return { ...notebook, cells: idsOf(model.sharedModel).map((id, index) => ({ ...notebook.cells[index], id })) };
+    },
     show: cells => show(model.sharedModel, cells),
     onSaved() { model.dirty = false; },
-  });
+  }, lessons.get(context.path));
 }
 
 /** Takes over saving, because Jupyter's own compares times, and then asks a question that the next keystroke answers. */
@@ -60,7 +79,7 @@ function keepNotebook(context) {
 function updateBeforeLoading(contents) {
   const get = contents.get.bind(contents);
   contents.get = async (path, options) => {
-    if (options?.type === 'notebook' && options.content) await bringUpToDate(path);
+    if (options?.type === 'notebook' && options.content) lessons.set(path, await bringUpToDate(path));
     return get(path, options);
   };
 }
@@ -79,27 +98,27 @@ function keepText(context, contents) {
   };
 }
 
+/** A lesson's name is always taken, by the site's file. If the learner has no copy there, a backup of that lesson may have it. */
+async function isRestore(from, to) {
+  const [source, target] = await transaction('readonly', store => Promise.all([from, to].map(path => answer(store.get(path)))));
+  const lesson = !target && notebookIn(source) && await lessonAt(to);
+  return lesson && resembles(lesson.cells, notebookIn(source));
+}
+
 /** With status 409, JupyterLab would offer to overwrite, which fails halfway for a lesson: renameFile in docmanager/src/dialogs.ts. */
 function guardRenames(contents) {
   const rename = contents.rename.bind(contents);
   contents.rename = async (from, to) => {
     const taken = await contents.get(to, { content: false }).catch(() => null);
     if (taken && from === to) return taken;
-    if (taken) throw Object.assign(new Error(`“${to}” already exists. Choose another name.`), { response: { status: 400 } });
-    return rename(from, to);
+    if (!taken || await isRestore(from, to)) return rename(from, to);
+    throw Object.assign(new Error(`“${to}” already exists. Choose another name.`), { response: { status: 400 } });
   };
 }
 
 function addCommands(app, menu) {
   const archive = () => import('./archive.js');
-  app.commands.addCommand('distsys:download-all', {
-    label: 'Download All My Work',
-    async execute() {
-      const context = app.shell.currentWidget?.context;
-      if (context?.model.dirty) await context.save();
-      await (await archive()).downloadAll();
-    },
-  });
+  app.commands.addCommand('distsys:download-all', { label: 'Download All My Work', execute: async () => (await archive()).downloadAll() });
   app.commands.addCommand('distsys:import', { label: 'Import My Work…', execute: async () => (await archive()).chooseAndImport() });
   menu.fileMenu.addGroup([{ command: 'distsys:download-all' }, { command: 'distsys:import' }], 6);
 }

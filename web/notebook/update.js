@@ -2,8 +2,8 @@
 
 const ALIKE = 0.5;
 const NOTE = {
-  code: '// The course has changed the cell below. This is its new version; yours stands.\n',
-  markdown: '*The course has changed the cell below. This is its new version; yours stands.*\n\n',
+  code: '// The course has changed the cell below. This is its new version; yours is kept.\n',
+  markdown: '*The course has changed the cell below. This is its new version; yours is kept.*\n\n',
   raw: '',
 };
 

@@ -51,12 +51,9 @@ const canRunJava = Boolean(globalThis.Iterator?.prototype.forEach);
 if (canRunJava && document.querySelector(".start")) loadCells().catch(() => { java = null; });
 
 for (const button of document.querySelectorAll(".work button")) {
-  button.onclick = async () => {
-    const archive = await import("../run/archive.js");
-    if (button.name === "import") return archive.chooseAndImport();
-    await (await (await java)?.drafts)?.save();
-    await archive.downloadAll();
-  };
+  button.onclick = () => import("../run/archive.js")
+    .then((archive) => button.name === "import" ? archive.chooseAndImport() : archive.downloadAll(),
+      () => alert("This could not be loaded. Check your connection, then reload the page."));
 }
 
 // A run to touch or a knob gets a button. One that a changed cell has just made needs none.
