@@ -36,11 +36,15 @@ async function newPage(address, first = () => {}) {
   return made;
 }
 
-/** Asks from here, because a tab in the background gets no animation frames, and `question` may be asynchronous. */
+/**
+ * Asks from here, because a tab in the background gets no animation frames, and `question` may be asynchronous.
+ * It returns true, or anything else that says what is missing.
+ */
 async function until(tab, what, question, argument) {
-  for (const end = Date.now() + +(process.env.COURSE_PATIENCE ?? 90_000); !await tab.evaluate(question, argument).catch(() => false);) {
-    demand(Date.now() < end, `still waiting until ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 100));
+  const end = Date.now() + +(process.env.COURSE_PATIENCE ?? 90_000);
+  for (let said; (said = await tab.evaluate(question, argument).catch(String)) !== true;) {
+    demand(Date.now() < end, `still waiting until ${what}: ${said}`);
+    await new Promise((resolve) => setTimeout(resolve, 200));
   }
 }
 
@@ -290,18 +294,19 @@ await check('and one from a version in between, whose ids mean other cells', asy
 });
 
 await check('after an update of the site, what worked offline still does', async () => {
-  const isCached = (version) => until(page, `version ${version} has cached the page’s files`, async (wanted) => {
-    const cacheName = (await caches.keys()).find((name) => name.includes(wanted)), worker = await navigator.serviceWorker.ready;
-    const files = [location.href, ...performance.getEntriesByType('resource').map((entry) => entry.name)].map((file) => file.split('?')[0]);
-    const found = await Promise.all(files.filter((file) => /\.(js|html|ipynb)$/.test(file))
-      .map((file) => caches.match(file, { cacheName })));
-    return cacheName && !worker.installing && !worker.waiting && worker.active.state === 'activated' && found.every(Boolean);
-  }, version);
+  const files = await page.evaluate(() => [location.href, ...performance.getEntriesByType('resource').map((entry) => entry.name)]
+    .map((file) => file.split('?')[0]).filter((file) => /\.(js|html|ipynb)$/.test(file)));
+  const isCached = (version) => until(page, `version ${version} has cached the notebook’s files`, async ([wanted, all]) => {
+    const cacheName = (await caches.keys()).find((name) => name.includes(wanted));
+    for (const file of all) if (!cacheName || !await caches.match(file, { cacheName })) return `${file} is missing`;
+    return !(await navigator.serviceWorker.ready).installing;
+  }, [version, files]);
   await isCached('distsys');
   await page.close();
   published.set('service-worker.js', original('service-worker.js').toString().replace(/VERSION = "\w+"/, 'VERSION = "next"'));
   page = await newPage('docs/tab.html');
   await page.evaluate(async () => void await (await navigator.serviceWorker.ready).update());
+  // The browser decides when the new worker takes over, which may be minutes later. Its cache is complete before that.
   await isCached('next');
   network.isDown = true;
   page = await openNotebook(OTHER);
