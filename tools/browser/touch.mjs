@@ -142,9 +142,7 @@ if (places.includes('lab')) {
     await openNotebook(page, server, `${DESK}/touch.ipynb`, 'next-day');
     await live('sale').getByText('To change this run, run this cell.').waitFor();
     await live('sale').locator('.ds-trace input[type=range]').waitFor();
-    // Around a restart, JupyterLab sometimes rejects a kernel message that has no session. No output depends on that message.
-    const ours = errors.filter((error) => !error.includes("Kernel message validation error: Missing property 'session'"));
-    demand(ours.length === 0, ours.join('; '));
+    demand(errors.length === 0, errors.join('; '));
   });
   await page.close();
   lab.kill();

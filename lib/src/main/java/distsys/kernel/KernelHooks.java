@@ -5,6 +5,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -17,14 +18,16 @@ import java.util.function.Consumer;
 
 /**
  * Doors in the kernel's classes that its extension API lacks: around the evaluation of a cell, at the formatting of an error, at
- * the stop button, where requests must wait until the {@linkplain WarmUp warm-up} is over, before a picture is shown, and where the kernel
- * begins to listen. They depend on JJava's private code, so each must find its place: if one doesn't, {@link Agent} stops the kernel.
+ * the stop button, where requests must wait until the {@linkplain WarmUp warm-up} is over, before a picture is shown, where the kernel
+ * begins to listen, and in the header of a message. They depend on JJava's private code, so each must find its place: if one doesn't,
+ * {@link Agent} stops the kernel.
  */
 final class KernelHooks implements ClassFileTransformer {
 
     static final String KERNEL = "org/dflib/jjava/kernel/JavaKernel";
     static final String PICTURES = "org/dflib/jjava/jupyter/kernel/DisplayStream";
     static final String CONNECTION = "org/dflib/jjava/jupyter/channels/JupyterConnection";
+    static final String HEADER = "org/dflib/jjava/jupyter/messages/Header";
     /** Whether the doors of {@link #KERNEL} are in place. */
     static volatile boolean open;
     /** Whether those of {@link #PICTURES} are. */
@@ -43,7 +46,8 @@ final class KernelHooks implements ClassFileTransformer {
     static final Map<String, Set<String>> HOOKED = Map.of(
             KERNEL, Set.of("doEval", "formatError", "interrupt", "complete", "isComplete", "addToClasspath"),
             PICTURES, Set.of("display", "updateDisplay"),
-            CONNECTION, Set.of("connect"));
+            CONNECTION, Set.of("connect"),
+            HEADER, Set.of("getSessionId"));
 
     /** Kept for {@link #check}, because the JVM ignores what a transformer throws (see the Javadoc of {@link ClassFileTransformer}). */
     private volatile IllegalStateException failure;
@@ -93,6 +97,8 @@ final class KernelHooks implements ClassFileTransformer {
             case "connect" -> first(builder -> builder.aload(0)
                     .invokestatic(REQUESTS, "connected", MethodTypeDesc.of(ConstantDescs.CD_void, LISTENS)), placed);
             case "display", "updateDisplay" -> first(builder -> builder.invokestatic(EVALUATION, "beforePicture", NOTHING), placed);
+            case "getSessionId" -> last(builder -> builder
+                    .invokestatic(REQUESTS, "session", MethodTypeDesc.of(ConstantDescs.CD_String, ConstantDescs.CD_String)), placed);
             default -> throw new IllegalArgumentException("there is no hook for " + method);
         };
     }
@@ -109,6 +115,17 @@ final class KernelHooks implements ClassFileTransformer {
             public void accept(CodeBuilder builder, CodeElement element) {
                 builder.with(element);
             }
+        };
+    }
+
+    /** Inserts code before each return, where the result is on the stack. */
+    private static CodeTransform last(Consumer<CodeBuilder> code, Runnable placed) {
+        return (builder, element) -> {
+            if (element instanceof ReturnInstruction) {
+                code.accept(builder);
+                placed.run();
+            }
+            builder.with(element);
         };
     }
 

@@ -19,6 +19,17 @@ public final class Requests {
 
     private Requests() {}
 
+    /**
+     * The session in a message's header. JJava copies the request's, so the status {@code starting}, which answers no request, has none.
+     * JupyterLab hears that status if it reconnects in time after a restart, and rejects it, because every header needs a session
+     * (<a href="https://jupyter-client.readthedocs.io/en/stable/messaging.html#message-header">the messaging protocol</a>).
+     *
+     * @param copied null if there is no request
+     */
+    public static String session(String copied) {
+        return copied == null ? "distsys-" + ProcessHandle.current().pid() : copied;
+    }
+
     /** The kernel has said what it answers, and begins to listen. */
     public static void connected(JupyterConnection connection) {
         connection.setHandler(MessageType.EXECUTE_REQUEST, new StopOnError(connection, connection.getHandler(MessageType.EXECUTE_REQUEST)));
