@@ -26,6 +26,13 @@ final class TraceFile {
     /** A string in a class file holds 65,535 bytes at most (JVMS 4.4.7); escapes are some of them. */
     private static final int LONGEST = 50_000;
 
+    /** Not a lambda, which a plain program would print as an address. */
+    private record Words(String text) implements Shown {
+        @Override public String toString() {
+            return text;
+        }
+    }
+
     private TraceFile() {}
 
     static Shown write(String name, SpaceTime picture) {
@@ -37,7 +44,7 @@ final class TraceFile {
             default -> trace.toText();
         };
         String said = String.format(Locale.ROOT, "%s: %,d events, %,d KB", name, trace.events().size(), kilobytes(name, text));
-        return () -> said;
+        return new Words(said);
     }
 
     /** Writes text to a file; gives how many kilobytes it is. */
@@ -60,6 +67,10 @@ final class TraceFile {
 
             @Override public String html() {
                 return page.html(said);
+            }
+
+            @Override public String toString() {
+                return text();
             }
         };
     }
@@ -120,10 +131,10 @@ final class TraceFile {
             var pieces = new StringJoiner("\",\n    \"", "replay(String.join(\"\",\n    \"", "\"))");
             for (int i = 0; i < packed.length(); i += LONGEST) pieces.add(packed.substring(i, Math.min(packed.length(), i + LONGEST)));
             String cell = pieces.toString();
-            return () -> cell;
+            return new Words(cell);
         }
         String block = trace.toText().replace("\\", "\\\\").replace("\"\"\"", "\\\"\"\"").indent(4);
         String cell = "replay(\"\"\"\n" + block + "    \"\"\")";
-        return () -> cell;
+        return new Words(cell);
     }
 }

@@ -23,6 +23,7 @@ import distsys.run.explore.Refused;
 import distsys.run.explore.Scope;
 import distsys.run.explore.Step;
 import distsys.run.explore.Used;
+import distsys.see.Shown;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -121,6 +122,17 @@ class RulesOfPlaceTest {
         Set<String> shared = names(Lab.class);
         shared.retainAll(names(Node.class));
         assertEquals(Set.of("micros", "ms", "seconds"), shared);
+    }
+
+    @Test @DisplayName("whatever a notebook can draw has a toString() for plain programs")
+    void shownValuesPrint() {
+        assertEquals(List.of(), LIBRARY.stream().filter(type -> type.isAssignableTo(Shown.class) && !type.isInterface())
+                .filter(type -> !hasOwnToString(type)).map(JavaClass::getName).sorted().toList());
+    }
+
+    /** The one that javac generates for a record is final. */
+    private static boolean hasOwnToString(JavaClass type) {
+        return type.tryGetMethod("toString").filter(method -> !method.getModifiers().contains(JavaModifier.FINAL)).isPresent();
     }
 
     private static Set<String> names(Class<?> type) {

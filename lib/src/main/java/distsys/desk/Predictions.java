@@ -26,6 +26,10 @@ public final class Predictions {
             return Poll.html(question, options, guess, text.substring(text.lastIndexOf('\n') + 1),
                     clicked -> lock(progress, question, clicked, options).guess());
         }
+
+        @Override public String toString() {
+            return text();
+        }
     }
 
     /** The first guess counts, unless the lesson has new answers since and it is none of them. */

@@ -172,4 +172,8 @@ public final class Atlas implements Shown {
     @Override public String html() {
         return new AtlasPage(this, places, evidence, brokenBy()).html();
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -287,4 +287,8 @@ public final class Beliefs extends Copyable<Beliefs> implements Shown {
         if (picture.isBlank()) return null;
         return PixelCanvas.densePng(Sheet.BELIEFS, canvas -> BeliefsFigure.draw(canvas, this, true));
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -221,4 +221,8 @@ public final class Busy implements Shown {
     @Override public byte[] png() {
         return PixelCanvas.longPng(Sheet.BUSY, 1_000, canvas -> BusyFigure.draw(canvas, this, true));
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

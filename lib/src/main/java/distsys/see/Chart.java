@@ -352,4 +352,8 @@ public final class Chart implements Shown {
     @Override public String html() {
         return ChartData.html(this);
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

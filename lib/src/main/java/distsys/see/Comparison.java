@@ -130,4 +130,8 @@ public final class Comparison implements Shown {
         if (column == 3 && r.agrees() != null) return "white-space:nowrap;font-weight:600;color:" + (r.agrees() ? "#00795c" : "#b3270f");
         return "";
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

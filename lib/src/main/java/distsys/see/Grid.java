@@ -143,4 +143,8 @@ public final class Grid implements Shown {
                 + Escape.xml(cell.proof)
                 + "</div></details>";
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

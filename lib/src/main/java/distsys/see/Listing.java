@@ -63,4 +63,8 @@ public final class Listing implements Shown {
         }
         return out.append("</ol>").toString();
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

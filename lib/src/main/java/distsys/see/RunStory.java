@@ -488,4 +488,8 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         }
         return null;
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -6,6 +6,7 @@ package distsys.see;
  * <p>Every representation that is not null is sent together, and each viewer picks the richest it trusts: a notebook
  * that was just downloaded shows the PNG where a running one shows live HTML. So offer a PNG beside whatever moves.
  * Never put a bare {@code <svg>} into {@link #html()}: an untrusted JupyterLab strips it to its text.
+ * Let {@code toString()} return {@link #text()}, for programs that print the value outside a notebook.
  */
 public interface Shown {
 

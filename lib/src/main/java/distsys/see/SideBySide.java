@@ -90,4 +90,8 @@ public final class SideBySide implements Shown {
         }
         return out.append("</tbody></table>").toString();
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -427,4 +427,8 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         return isPart() ? PixelCanvas.smallPng(Sheet.DIAGRAM, canvas -> Figure.draw(canvas, this, true))
                 : PixelCanvas.png(Sheet.DIAGRAM, canvas -> Figure.draw(canvas, this, true));
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

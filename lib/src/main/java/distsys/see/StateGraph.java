@@ -236,4 +236,8 @@ public final class StateGraph<S> implements Shown {
     @Override public byte[] png() {
         return PixelCanvas.png(Sheet.DIAGRAM, canvas -> GraphFigure.draw(canvas, this));
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

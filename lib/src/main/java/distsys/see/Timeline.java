@@ -109,4 +109,8 @@ public final class Timeline implements Shown {
     @Override public byte[] png() {
         return PixelCanvas.png(Sheet.DIAGRAM, canvas -> TimelineFigure.draw(canvas, this));
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -139,4 +139,8 @@ public final class Topologies implements Shown {
             if (of.steps()[i] > 0) canvas.text("num", x[i], y[i] + 4, Integer.toString(of.steps()[i]));
         }
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }

@@ -224,4 +224,8 @@ public final class Walk implements Shown {
         }
         out.append(']');
     }
+
+    @Override public String toString() {
+        return text();
+    }
 }
