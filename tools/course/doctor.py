@@ -7,7 +7,9 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import asdict, dataclass
+from pathlib import Path
 
 from . import environment, jdk, kernel, library, maven
 from .cli_parser import Parser
@@ -92,10 +94,28 @@ def writable() -> Finding:
 
 def memory() -> Finding:
     try:
-        total = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 1e9
+        total = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
     except (ValueError, OSError):
         return Finding("memory", True, "unknown")
-    return Finding("memory", total >= MEMORY_GB * 0.9, f"{total:.1f} GB", f"{MEMORY_GB} GB carries the server and one kernel")
+    usable = min([total, *memory_limits()])
+    found = f"{usable / 1e9:.1f} GB" + (f", the container's share of {total / 1e9:.1f} GB" if usable < total else "")
+    return Finding("memory", usable >= MEMORY_GB * 0.9e9, found, f"{MEMORY_GB} GB carries the server and one kernel")
+
+
+def memory_limits(root: Path = Path("/")) -> Iterator[int]:
+    """In bytes, those of this process's control group and of the groups above it, which bind it too.
+
+    The files: https://docs.kernel.org/admin-guide/cgroup-v2.html and https://docs.kernel.org/admin-guide/cgroup-v1/memory.html
+    """
+    with suppress(OSError):  # not Linux
+        for line in (root / "proc/self/cgroup").read_text().splitlines():
+            _, controllers, group = line.split(":", 2)
+            if controllers not in ("", "memory"):
+                continue
+            name, below = "memory.limit_in_bytes" if controllers else "memory.max", Path(group.lstrip("/"))
+            for folder in (below, *below.parents):
+                with suppress(OSError, ValueError):  # a container sees only its own group, at the top; "max" is no limit
+                    yield int((root / "sys/fs/cgroup" / controllers / folder / name).read_text())
 
 
 def port() -> Finding:

@@ -80,6 +80,10 @@ public final class Cassandra extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 700 * names().size() + Jars.MEGABYTES;
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         for (int i = 0; i < names().size(); i++) {
             try (var free = new ServerSocket(0, 1, InetAddress.getByName(address(i)))) {

@@ -2,13 +2,12 @@ package distsys.wild;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +46,7 @@ public final class Etcd extends Product {
     private String version;
     private Wires wires;
     private List<Integer> gateways;
-    private HttpClient client;
+    private boolean runs;
 
     private Etcd(int members, boolean preVote) {
         super(members);
@@ -84,7 +83,7 @@ public final class Etcd extends Product {
 
     /** Who leads, as far as the first member that answers knows; "nobody" otherwise. */
     public String leader() {
-        if (client == null) return "nobody";
+        if (!runs) return "nobody";
         return IntStream.range(0, names().size()).mapToObj(this::status).map(s -> log.name(s.path("leader").asText()))
                 .filter(name -> name != null).findFirst().orElse("nobody");
     }
@@ -95,7 +94,7 @@ public final class Etcd extends Product {
 
     /** In words: the value that was read, "done", or why not. */
     private String answer(String member, String what, Map<String, ?> request) {
-        if (client == null) return NOT_HERE;
+        if (!runs) return NOT_HERE;
         int number = number(member);
         try {
             JsonNode answer = ask(number, what, request);
@@ -104,7 +103,7 @@ public final class Etcd extends Product {
             return value.isMissingNode() ? "nothing" : new String(Base64.getDecoder().decode(value.asText()), StandardCharsets.UTF_8);
         } catch (Refused refused) {
             return "refused: " + refused.getMessage();
-        } catch (HttpTimeoutException silent) {
+        } catch (SocketTimeoutException silent) {
             return "no answer within " + PATIENCE.toSeconds() + " s";
         } catch (IOException gone) {
             return "no answer: nobody listens";
@@ -112,15 +111,29 @@ public final class Etcd extends Product {
     }
 
     private JsonNode ask(int member, String what, Map<String, ?> request) throws IOException {
-        var json = new ObjectMapper();
-        ObjectNode body = json.valueToTree(request);
-        var post = HttpRequest.newBuilder(URI.create(http(gateways.get(member)) + "/v3/" + what)).timeout(PATIENCE)
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())).build();
+        if (Thread.interrupted()) throw Stop.pressed();
+        return posted(URI.create(http(gateways.get(member)) + "/v3/" + what), new ObjectMapper().writeValueAsBytes(request), PATIENCE);
+    }
+
+    /**
+     * Not with {@code java.net.http}, which fails on the HTTP trailer that etcd 3.4.16, conda-forge's, sends after a refusal.
+     *
+     * @throws Refused if that is the answer
+     */
+    static JsonNode posted(URI address, byte[] body, Duration patience) throws IOException {
+        var post = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
         try {
-            HttpResponse<String> response = client.send(post, HttpResponse.BodyHandlers.ofString());
-            return parsed(response.statusCode(), response.body());
-        } catch (InterruptedException stopped) {
-            throw Stop.pressed();
+            post.setConnectTimeout((int) patience.toMillis());
+            post.setReadTimeout((int) patience.toMillis());
+            post.setRequestProperty("Connection", "close");              // a kept one would be dead after the member's restart
+            post.setFixedLengthStreamingMode(body.length);               // else a failed request is silently sent again
+            post.setDoOutput(true);
+            post.getOutputStream().write(body);
+            int status = post.getResponseCode();
+            InputStream answer = status == 200 ? post.getInputStream() : post.getErrorStream();
+            return parsed(status, answer == null ? "" : new String(answer.readAllBytes(), StandardCharsets.UTF_8));
+        } finally {
+            post.disconnect();
         }
     }
 
@@ -154,6 +167,10 @@ public final class Etcd extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 30 * names().size();
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         program = store.onThePath("etcd");
         if (program == null) throw new Missing("there is no etcd on the PATH (Debian: apt install etcd-server)");
@@ -161,7 +178,7 @@ public final class Etcd extends Product {
         data = store.shelf("etcd");
         wires = new Wires(names().size(), CALLER);
         gateways = Wires.free(names().size());
-        client = HttpClient.newHttpClient();
+        runs = true;
     }
 
     @Override String title() {
@@ -204,8 +221,7 @@ public final class Etcd extends Product {
     }
 
     @Override void release() {
-        if (client != null) client.shutdownNow();
-        client = null;
+        runs = false;
         if (wires != null) wires.close();
         Store.clear(data);
     }

@@ -133,6 +133,10 @@ public final class Hdfs extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 155 * names().size() + Jars.MEGABYTES;
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         jars = new Jars(store, "hdfs-jars.txt", "hdfs-" + VERSION, "HdfsClient", "hdfs-client.txt");
         // Its servers look for the folders of their web pages, which are in no jar (HttpServer2.getWebAppsPath).

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /** The jars of a system in Java, and JVMs that run with them. Nothing of them comes near the notebook's class path. */
 final class Jars {
 
+    /** Roughly what one such JVM occupies. */
+    static final int MEGABYTES = 150;
+
     private static final String LOG = "-Dorg.slf4j.simpleLogger.";
 
     private final String classPath;
@@ -19,7 +22,7 @@ final class Jars {
      * @param place the system's folder in the store, which names the version
      * @param type  the simple name of a class that is compiled where these jars are
      * @param text  the resource that is its source
-     * @throws Missing with the reason if a jar cannot be had
+     * @throws Missing with the reason if a jar is not available, or not even one JVM fits into memory
      */
     Jars(Store store, String list, String place, String type, String text) throws Missing, IOException {
         this(store, list, place, type, text, List.of());
@@ -28,6 +31,7 @@ final class Jars {
     /** @param more jars that are not in the list, for they depend on the machine */
     Jars(Store store, String list, String place, String type, String text, List<Path> more) throws Missing, IOException {
         store.worthWhile();
+        store.fit(MEGABYTES);
         var jars = new ArrayList<>(store.jars(list));
         jars.addAll(more);
         Path classes = store.compiled(place, type, text, jars);

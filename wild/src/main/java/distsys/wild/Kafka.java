@@ -97,6 +97,10 @@ public final class Kafka extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 150 * names().size() + Jars.MEGABYTES;
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         jars = new Jars(store, "kafka-jars.txt", "kafka-" + VERSION, "KafkaClient", "kafka-client.txt");
         data = store.shelf("kafka");

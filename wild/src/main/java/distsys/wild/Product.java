@@ -46,6 +46,9 @@ public abstract sealed class Product permits Serf, ScaleCube, Etcd, Hdfs, Kafka,
         return names;
     }
 
+    /** Roughly how much memory all members and the client need together, in MB. */
+    abstract int megabytes();
+
     /** Finds the program, fetches it if need be, and takes what a run needs. */
     abstract void prepare(Store store) throws Missing, IOException;
 

@@ -69,6 +69,10 @@ public final class Redis extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 15 * names().size();
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         program = store.onThePath("redis-server");
         cli = store.onThePath("redis-cli");

@@ -39,6 +39,10 @@ public final class ScaleCube extends Product {
         return new ScaleCube(members);
     }
 
+    @Override int megabytes() {
+        return 110 * names().size();
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         List<Path> jars = store.jars("scalecube-jars.txt");
         Path classes = store.compiled("scalecube-" + VERSION, "ScaleCubeMember", "scalecube-member.txt", jars);

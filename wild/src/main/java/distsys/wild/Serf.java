@@ -38,6 +38,10 @@ public final class Serf extends Product {
         return new Serf(members);
     }
 
+    @Override int megabytes() {
+        return 20 * names().size();
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         program = store.onThePath("serf");
         if (program == null) {

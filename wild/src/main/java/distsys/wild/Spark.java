@@ -127,11 +127,15 @@ public final class Spark {
 
     /** Its master's address, for {@link distsys.Sweep#onSpark}, which says so if there is no Spark here. */
     public String address() {
+        return address(Store.here());
+    }
+
+    String address(Store store) {
         try {
-            start(this, Store.here());
+            start(this, store);
             return address(ports);
         } catch (Missing | IOException missing) {
-            return SparkSweep.NOWHERE;
+            return SparkSweep.nowhere(missing.getMessage());
         }
     }
 
@@ -155,7 +159,7 @@ public final class Spark {
         try {
             spark.leftovers = new Leftovers(store.folder().resolve("processes"));
             spark.leftovers.end();
-            spark.home = SparkHome.in(store);
+            spark.home = SparkHome.in(store, 2 + 2 * spark.workers);      // master and driver; each worker has an executor
             running = spark;
             Ending.once();
             spark.begin();

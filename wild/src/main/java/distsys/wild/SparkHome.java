@@ -26,9 +26,13 @@ record SparkHome(Path folder, Path classes, Path shelf, String classPath) {
     static final String AS_KERNEL = "-Xss4m -XX:+UseSerialGC -Djava.awt.headless=true -Dfile.encoding=UTF-8 -Duser.language=en "
             + "-Duser.country=US -Duser.timezone=UTC";
 
-    /** Finds its jars, or fetches them. */
-    static SparkHome in(Store store) throws Missing, IOException {
+    /** What one of Spark's JVMs occupies on average, in MB. */
+    private static final int MEGABYTES = 200;
+
+    /** Finds its jars, or fetches them, if that many more JVMs fit into memory. */
+    static SparkHome in(Store store, int jvms) throws Missing, IOException {
         store.worthWhile();
+        store.fit(jvms * MEGABYTES);
         List<Path> jars = store.jars("spark-jars.txt");
         Path folder = store.folder().resolve(PLACE), links = Files.createDirectories(folder.resolve("jars"));
         for (Path jar : jars) {

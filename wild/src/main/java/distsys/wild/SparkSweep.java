@@ -20,12 +20,19 @@ public final class SparkSweep implements Elsewhere {
 
     /** The driver of the last sweep, kept for the next one, for it takes seconds to start. */
     private static volatile Driver last;
+    private static volatile String whyNowhere = "it did not start";
 
     private record Driver(String master, SparkHome home, SparkJobs jobs) {
         void end() {
             jobs.stop();
             home.close();
         }
+    }
+
+    /** The address of a Spark that did not start; a sweep that is sent there gives this reason. */
+    static String nowhere(String why) {
+        whyNowhere = why;
+        return NOWHERE;
     }
 
     /** For {@link java.util.ServiceLoader}. */
@@ -71,7 +78,8 @@ public final class SparkSweep implements Elsewhere {
         last = null;
         var leftovers = new Leftovers(store.folder().resolve("processes"));
         leftovers.end();
-        SparkHome home = SparkHome.in(store);
+        if (master.equals(NOWHERE)) throw new Missing(whyNowhere);
+        SparkHome home = SparkHome.in(store, 1);
         if (!master.startsWith("local")) knock(master);
         Ending.once();
         var settings = new HashMap<>(Map.of("spark.master", master, "spark.app.name", "sweep"));
@@ -87,7 +95,7 @@ public final class SparkSweep implements Elsewhere {
         try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return;
         } catch (IOException | IllegalArgumentException nobody) {
-            throw new Missing(master.equals(NOWHERE) ? "it did not start" : "nobody listens at " + master);
+            throw new Missing("nobody listens at " + master);
         }
     }
 

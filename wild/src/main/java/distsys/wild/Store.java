@@ -44,7 +44,7 @@ final class Store {
 
     /**
      * @param folder      where files are fetched to; it need not exist
-     * @param environment the variables of the process: PATH, and CI, with which nothing is fetched
+     * @param environment the variables of the process: PATH; CI, with which nothing is fetched; and a hub's MEM_LIMIT
      */
     Store(Path folder, Map<String, String> environment) {
         this.folder = folder;
@@ -59,6 +59,11 @@ final class Store {
     void worthWhile() throws Missing {
         boolean unseen = environment.getOrDefault("DISTSYS_PROGRESS", "").equals("off");
         if (unseen) throw new Missing("it is left out when a notebook runs without a browser");
+    }
+
+    /** @throws Missing if a system of that many MB doesn't fit into memory; ask before anything is fetched */
+    void fit(int megabytes) throws Missing {
+        Memory.here(environment).fit(megabytes);
     }
 
     /** That of the checkout in which this process runs, {@code .course/wild}; of none, a temporary folder. */

@@ -78,6 +78,7 @@ public final class Wild implements Shown {
         Wild wild = null;
         boolean complete = false;
         try {
+            store.fit(product.megabytes());
             product.prepare(store);
             wild = new Wild(product, "");
             running = wild;

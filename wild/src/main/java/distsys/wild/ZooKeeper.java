@@ -120,6 +120,10 @@ public final class ZooKeeper extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 120 * names().size() + Jars.MEGABYTES;
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         jars = new Jars(store, "zookeeper-jars.txt", "zookeeper-" + VERSION, "ZooKeeperClient", "zookeeper-client.txt");
         data = store.shelf("zookeeper");

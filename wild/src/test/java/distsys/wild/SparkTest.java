@@ -24,7 +24,7 @@ class SparkTest {
 
     private static void assumeThere() {
         try {
-            SparkHome.in(RealSystems.store()).close();
+            SparkHome.in(RealSystems.store(), 1).close();
         } catch (Missing | IOException missing) {
             RealSystems.needs(false, missing.getMessage());
         }
