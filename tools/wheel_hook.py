@@ -4,6 +4,7 @@ See https://hatch.pypa.io/latest/plugins/build-hook/custom/.
 """
 
 import json
+import os
 import sys
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,9 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface  # type
 
 class Library(BuildHookInterface):  # type: ignore[misc]  # see the import
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        if os.name != "posix":  # pip hides what a build says, so let it succeed: the command then gives the same advice
+            self.app.display_warning("The course runs on Linux, macOS and WSL; on Windows, install it inside WSL.")
+            return
         sys.path.insert(0, str(Path(self.root, "tools")))
         from course import artifact, library
         from course.failure import Failure

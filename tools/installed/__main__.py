@@ -5,15 +5,14 @@ import sys
 from pathlib import Path
 from typing import NoReturn
 
-from . import desk, unpacking
-
 # Settings of another Python must not reach the course's own.
 FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONSTARTUP")
 
 
 def main() -> NoReturn:
     if os.name != "posix":
-        sys.exit("distsys: the course runs on Linux, macOS and WSL; install it in WSL.")
+        sys.exit("distsys: the course runs on Linux, macOS and WSL; on Windows, run `wsl --install`, then install the course inside WSL.")
+    from . import desk, unpacking  # only now: they import modules that Windows lacks
     try:
         course = unpacking.course()
         chosen = desk.near(Path.cwd())
