@@ -12,16 +12,18 @@ jobs:
   build:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
+      # Binder's address on the front page. The variable: https://docs.github.com/en/actions/reference/workflows-and-actions/variables
+      - run: sed -i "s|/gh/OWNER/REPOSITORY/|/gh/$GITHUB_REPOSITORY/|" README.md
       - run: ./course site target/site
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
@@ -36,7 +38,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
     outputs:
       address: ${{ steps.deployment.outputs.page_url }}
 
@@ -50,7 +52,7 @@ jobs:
     env:
       SITE: ${{ needs.deploy.outputs.address }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       # The bot's name and address: https://github.com/actions/checkout#push-a-commit-using-the-built-in-token
       - run: |
           sed -i "1s|](.*)|](${SITE%/}/run/notebooks/index.html?path=0-start-here/00-start-here.ipynb)|" README.md

@@ -23,16 +23,16 @@ jobs:
     # 360 is the most that a hosted runner allows.
     timeout-minutes: ${{ (github.event_name == 'pull_request' || github.event_name == 'push') && 90 || 360 }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: "20"
       - if: github.event_name == 'pull_request' || github.event_name == 'push'
@@ -40,7 +40,7 @@ jobs:
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: bash .ci/run --fresh
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: |

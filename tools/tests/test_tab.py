@@ -71,7 +71,7 @@ class Tab(unittest.TestCase):
 
     @unittest.skipUnless(b"GNU" in subprocess.run(["sed", "--version"], capture_output=True).stdout, "the workflow runs on Linux")
     def test_the_workflow_points_the_first_line_of_the_readme_at_the_first_lesson(self):
-        command = re.search(r"sed -i .*", (ROOT / ".github/workflows/site.yml").read_text(encoding="utf-8"))[0]
+        command = re.search(r'sed -i "1s.*', (ROOT / ".github/workflows/site.yml").read_text(encoding="utf-8"))[0]
         before = (ROOT / "README.md").read_text(encoding="utf-8").splitlines()
         with tempfile.TemporaryDirectory() as folder:
             shutil.copy(ROOT / "README.md", folder)
