@@ -2,10 +2,12 @@
 
 import locale
 import os
+import re
 import signal
 import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
+from itertools import takewhile
 from pathlib import Path
 
 from .failure import Failure
@@ -13,6 +15,10 @@ from .paths import COMMAND, LOGS, ROOT, shown
 
 # A stray option in one of these changes what the kernel prints, or is announced on its stderr.
 JAVA_OPTION_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+
+# Maven 3.9 says why a download failed on an indented line, for a dependency below one that names it (seen with 3.9.16).
+CAUSE = re.compile(r"\[ERROR\] (\t.+|dependency: .+)")
+CAUSE_LINES = 2
 
 _running: set[subprocess.Popen[bytes]] = set()
 _stopped: set[subprocess.Popen[bytes]] = set()
@@ -99,5 +105,12 @@ def must(command: Sequence[str | Path], log_name: str, what: str, *, environment
     code, log = logged(command, log_name, environment=environment, folder=folder)
     if code != 0:
         lines = log.read_text(errors="replace").splitlines()
-        line = next((line for word in telling for line in lines if word in line), lines[-1] if lines else f"exit code {code}")
-        raise Failure(f"{what}: {line.strip()} (the whole story: {shown(log)})")
+        first = next((at for word in telling for at, line in enumerate(lines) if word in line), len(lines) - 1)
+        reason = with_cause(lines[first:]) if lines else f"exit code {code}"
+        raise Failure(f"{what}: {reason} (the whole story: {shown(log)})")
+
+
+def with_cause(lines: Sequence[str]) -> str:
+    """The first line, and the cause if it follows on lines of its own."""
+    causes = takewhile(bool, map(CAUSE.fullmatch, lines[1:1 + CAUSE_LINES]))
+    return " ".join([lines[0].strip(), *(cause[1].strip() for cause in causes if cause)])
