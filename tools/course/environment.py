@@ -6,17 +6,30 @@ import sys
 from pathlib import Path
 
 from . import packages
-from .paths import LOCKS, ROOT, STATE, VENV
+from .paths import DESK, LOCKS, ROOT, STATE, VENV
 from .process import logged
 from .steps import Step, digest, write_atomically
 
 REQUIREMENTS = LOCKS / "course.txt"
 # Names the container's prefix when set-up was asked to use it (./course setup --in-place).
 IN_PLACE = STATE / "prefix"
+# The desk that this set-up filled.
+IN_PLACE_DESK = STATE / "desk"
 
 
 def use_current_python() -> None:
     write_atomically(IN_PLACE, sys.prefix)
+    write_atomically(IN_PLACE_DESK, str(DESK))
+
+
+def for_kernels() -> dict[str, str]:
+    """What a container's kernels cannot find out: its own server starts them, not ./course lab, and their jars are outside the course.
+
+    Not DISTSYS_DESK itself: a kernel specification overrides the server's variables, and a hub may give each user another desk.
+    """
+    if not IN_PLACE_DESK.exists():
+        return {}
+    return {"DISTSYS_DEFAULT_DESK": IN_PLACE_DESK.read_text(encoding="utf-8"), "DISTSYS_COURSE": str(ROOT)}
 
 
 def in_place() -> bool:

@@ -43,7 +43,7 @@ def execute(notebook: NotebookNode, folder: Path, on_cell: Callable[[int, int], 
     """Runs all cells, outputs go into the notebook. A cell tagged raises-exception may fail; any other failure ends it."""
     folder.mkdir(parents=True, exist_ok=True)
     environment = os.environ | {"DISTSYS_PROGRESS": "off"}  # how long something took is no output of a lesson
-    environment.pop("DISTSYS_DESK", None)  # nobody learns here: no progress is read or written
+    environment["DISTSYS_DESK"] = ""  # nobody learns here: no progress is read or written
     position = 0
 
     def started(cell: NotebookNode, cell_index: int) -> None:

@@ -69,9 +69,15 @@ def write_specification(java: Path, jar: Path, flags: tuple[str, ...]) -> None:
         "display_name": DISPLAY_NAME,
         "language": "java",
         "interrupt_mode": "message",  # JJava does not understand signals
-        "env": ENVIRONMENT,
+        "env": ENVIRONMENT | environment.for_kernels(),
         "metadata": {"debugger": False},
     }
+    write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
+
+
+def update_environment() -> None:
+    """Gives the installed kernel today's variables; they are no reason to install it and train its cache again."""
+    specification = json.loads(specification_file().read_text(encoding="utf-8")) | {"env": ENVIRONMENT | environment.for_kernels()}
     write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
 
 

@@ -79,6 +79,10 @@ def main(arguments: list[str]) -> int:
         ensure([artifact.STEP])
     if options.in_place:  # a container's own server opens the desk, not ./course lab
         desk.update(desk.News())
+        kernel.update_environment()
+    if options.in_place and options.maven:  # an image must work without a network
+        from .answer import fetch_test_runner  # not at the top: it imports this module
+        fetch_test_runner()
     found = {"java": str(jdk.find().home), "java-version": jdk.find().version, "python": str(environment.python()),
              "kernel": str(kernel.specification_file())}
     result(json.dumps(found) if options.json else f"ready: {COMMAND} lab opens the first notebook")

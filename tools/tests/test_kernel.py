@@ -4,10 +4,13 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 import time
 import unittest
+from pathlib import Path
+from unittest import mock
 
-from course import jdk, library
+from course import environment, jdk, library
 
 try:
     from jupyter_client.kernelspec import KernelSpecManager, NoSuchKernel
@@ -519,7 +522,7 @@ class Queue(KernelCase):
         self.assertEqual(reply["msg_type"], "kernel_info_reply")
 
 
-class Help(KernelCase):
+class Requests(KernelCase):
     def shown(self, code: str) -> str:
         """What Shift-Tab shows where the bar stands."""
         reply = self.client.inspect(code.replace("|", ""), code.index("|"), reply=True, timeout=120)["content"]
@@ -537,6 +540,41 @@ class Help(KernelCase):
 
     def test_nothing_is_found_where_nothing_is(self) -> None:
         self.assertEqual(self.shown("|"), "")
+
+    def test_a_message_that_answers_no_request_has_a_whole_header(self) -> None:
+        """The kernel says `starting` before a new client can listen, so a cell says it again as JupyterConnection.connect does."""
+        self.client.execute("""{
+            var comms = org.dflib.jjava.jupyter.kernel.BaseKernel.notebookKernel().getCommManager();
+            var iopub = comms.getClass().getDeclaredField("iopub");
+            iopub.setAccessible(true);
+            var starting = org.dflib.jjava.jupyter.messages.publish.PublishStatus.STARTING;
+            ((org.dflib.jjava.jupyter.channels.JupyterSocket) iopub.get(comms))
+                    .sendMessage(new org.dflib.jjava.jupyter.messages.Message<>(null, starting.getType(), starting));
+        }""")
+        while (message := self.client.get_iopub_msg(timeout=120))["content"].get("execution_state") != "starting":
+            self.assertNotEqual(message["msg_type"], "error", message["content"])
+        # https://jupyter-client.readthedocs.io/en/stable/messaging.html#message-header
+        self.assertEqual(set(message["header"]), {"msg_id", "session", "username", "date", "msg_type", "version"})
+        self.assertTrue(message["header"]["session"])
+
+
+class OnAHub(KernelCase):
+    """The server is not that of ./course lab, and the kernel has only what `setup --in-place` put into its specification."""
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory())).resolve()
+        cls.desk = folder / "desk"
+        cls.desk.mkdir()
+        with mock.patch.multiple(environment, IN_PLACE=folder / "prefix", IN_PLACE_DESK=folder / "noted", DESK=cls.desk):
+            environment.use_current_python()
+            cls.environment = {name: value for name, value in os.environ.items() if name != "DISTSYS_DESK"} | environment.for_kernels()
+        cls.environment["JPY_SESSION_NAME"] = str(cls.desk / "0-start-here/00-start-here.ipynb")
+        super().setUpClass()
+
+    def test_progress_is_recorded(self) -> None:
+        self.cell('predict("How many?", "two", "one", "two")')
+        self.assertIn("How many?", (self.desk / "progress.json").read_text(encoding="utf-8"))
 
 
 @unittest.skipIf(MISSING, MISSING)

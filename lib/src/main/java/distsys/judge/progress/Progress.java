@@ -25,6 +25,8 @@ public final class Progress {
 
     /** Names the folder in which a learner works; {@code ./course lab} sets it for all kernels. */
     private static final String DESK = "DISTSYS_DESK";
+    /** The same where that is not set, as on Binder: {@code ./course setup --in-place} puts it into the kernel's specification. */
+    private static final String DEFAULT_DESK = "DISTSYS_DEFAULT_DESK";
     /** The same for one JVM that is no notebook, such as a test in an editor: {@code -Ddistsys.desk=FOLDER}. */
     private static final String DESK_PROPERTY = "distsys.desk";
     /** The path of the notebook that a kernel belongs to; Jupyter Server sets it ({@code SessionManager.get_kernel_env}). */
@@ -34,7 +36,8 @@ public final class Progress {
     private static final Pattern NO_PLACE = Pattern.compile("\\b(?:lesson|progress)\\s*\\(");
     private static final int LONGEST = 100;
 
-    private static final Progress HERE = of(System.getProperty(DESK_PROPERTY), System.getenv(DESK), System.getenv(NOTEBOOK), Means.REAL);
+    private static final Progress HERE = of(System.getProperty(DESK_PROPERTY),
+            System.getenv().getOrDefault(DESK, System.getenv(DEFAULT_DESK)), System.getenv(NOTEBOOK), Means.REAL);
 
     /** What a process has: a clock, a place for sentences to the learner, and somebody who does what no cell should wait for. */
     record Means(Clock clock, Consumer<String> told, Executor later) {
