@@ -23,7 +23,7 @@ record Memory(long limit, long used) {
 
     /** As it is now, for a process with these variables. */
     static Memory here(Map<String, String> environment) {
-        // It knows a container's limit (see the Javadoc of OperatingSystemMXBean). Its free memory is of no use: cached files count as used.
+        // It knows a container's limit (see its Javadoc). Its free memory is of no use, because cached files count as used.
         long bytes = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         // A hub's limit in bytes: https://jupyterhub.readthedocs.io/en/stable/reference/spawners.html#memory-limits-guarantees
         String announced = environment.getOrDefault("MEM_LIMIT", "");

@@ -37,8 +37,8 @@ class EtcdAnswerTest {
 
     private static void refuse(ServerSocket server) {
         try (Socket client = server.accept()) {
-            client.getOutputStream().write(String.join("\r\n", "HTTP/1.1 400 Bad Request", "Trailer: Note", "Transfer-Encoding: chunked", "",
-                    "e", "{\"error\":\"no\"}", "0", "Note: x", "", "").getBytes(StandardCharsets.US_ASCII));
+            client.getOutputStream().write(String.join("\r\n", "HTTP/1.1 400 Bad Request", "Trailer: Note", "Transfer-Encoding: chunked",
+                    "", "e", "{\"error\":\"no\"}", "0", "Note: x", "", "").getBytes(StandardCharsets.US_ASCII));
             client.getInputStream().readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

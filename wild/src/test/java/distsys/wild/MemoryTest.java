@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A real system that doesn't fit into memory")
 class MemoryTest {
 
-    private static final String DECLINES = "[^.]+it needs about [\\d,]+ MB of memory, but only [\\d,]+ of the [\\d,]+ MB here are free\\)\\.";
+    private static final String DECLINES =
+            "[^.]+it needs about [\\d,]+ MB of memory, but only [\\d,]+ of the [\\d,]+ MB here are free\\)\\.";
 
     @TempDir Path folder;
 
