@@ -167,6 +167,10 @@ public final class Etcd extends Product {
 
     // ------------------------------------------------------------------ a product
 
+    @Override int megabytes() {
+        return 30 * names().size();
+    }
+
     @Override void prepare(Store store) throws Missing, IOException {
         program = store.onThePath("etcd");
         if (program == null) throw new Missing("there is no etcd on the PATH (Debian: apt install etcd-server)");
