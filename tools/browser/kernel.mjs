@@ -15,6 +15,7 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
   await page.goto(`${site}docs/tab.html`);
   await page.evaluate(async ([address, ...args]) => {
     window.session = new (await import(address)).Session(...args);
+    window.saved = {};
     await window.session.ready;
   }, [`${site}run/session.js`, path, environment]);
   return {
@@ -24,7 +25,8 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
         const all = [], timer = setTimeout(() => window.session.interrupt(), limit);
         await window.session.execute(code, [], (type, content) => {
           if (type === 'stream' && atOnce) window.session.interrupt();
-          else if (type !== 'saved') all.push([type, content]);
+          else if (type === 'saved') window.saved[content.path] = content.content;
+          else all.push([type, content]);
         });
         clearTimeout(timer);
         return all;
@@ -36,6 +38,8 @@ export async function openKernel(browser, path, environment = AS_BUILT) {
       const answers = await Promise.all(names.map((name) => window.session.answer(JSON.stringify({ name, hello: true }))));
       return answers.filter((answer) => !JSON.parse(answer).script);
     }, [...JSON.stringify(outputs).matchAll(/<distsys-live name=\\"(poll-\w+|\S+(?=\\" action=\\"\w))/g)].map((match) => match[1])),
+    /** The bytes that it last handed to the file browser for this path, with commas between them. */
+    saved: (file) => page.evaluate((name) => String(window.saved[name]), file),
     /** The names of the files that it has read from the packs. */
     used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
     /** What is wrong with the methods implemented in JavaScript, of classes that no cell has loaded, too. `planted` adds one. */

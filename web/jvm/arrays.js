@@ -1,6 +1,6 @@
 // Arrays of primitives are typed arrays. Arrays of references are JavaScript arrays with a `$class`.
-import { arrayOf, loaded, named, primitives, resolve, selector } from './classes.js';
-import { OBJECT } from './classfile.js';
+import { arrayOf, isInstance, isSubtype, loaded, named, primitives, resolve, selector } from './classes.js';
+import { OBJECT, dotted } from './classfile.js';
 import { raise } from './errors.js';
 import { compiled, resumable } from './methods.js';
 
@@ -66,6 +66,21 @@ export const signed = bytes => new Int8Array(bytes);
 export const outOfBounds = (array, index) =>
   raise('ArrayIndexOutOfBoundsException', `Index ${index} out of bounds for length ${array.length}`);
 
+/** Copies up to the first element that does not fit. The messages are HotSpot's. */
+function copyChecking(from, start, to, at, length) {
+  const given = from.$class.component, wanted = to.$class.component;
+  for (let i = 0; i < length; i++) {
+    const element = from[start + i];
+    if (element !== null && element.$class !== wanted && !isInstance(element, wanted)) {
+      const [source, target] = [given, wanted].map(type => dotted(type.name));
+      raise('ArrayStoreException', !isSubtype(wanted, given) ? `arraycopy: type mismatch: can not copy ${source}[] into ${target}[]`
+        : `arraycopy: element type mismatch: can not cast one of the elements of ${source}[] `
+          + `to the type of the destination array, ${target}`);
+    }
+    to[at + i] = element;
+  }
+}
+
 /** System.arraycopy */
 export function copy(from, start, to, at, length) {
   if ((start | at | length) < 0 || start + length > from.length || at + length > to.length) {
@@ -73,7 +88,8 @@ export function copy(from, start, to, at, length) {
       `arraycopy: ${length} elements from index ${start} of ${from.length} to index ${at} of ${to.length}`);
   }
   if (Array.isArray(from) && Array.isArray(to)) {
-    if (from === to && start < at) for (let i = length - 1; i >= 0; i--) to[at + i] = from[start + i];
+    if (from.$class !== to.$class && !isSubtype(from.$class, to.$class)) copyChecking(from, start, to, at, length);
+    else if (from === to && start < at) for (let i = length - 1; i >= 0; i--) to[at + i] = from[start + i];
     else for (let i = 0; i < length; i++) to[at + i] = from[start + i];
   } else if (from.$class !== to.$class || !from.$class.component) {
     raise('ArrayStoreException', 'arraycopy: type mismatch');

@@ -6,10 +6,12 @@
 import {
   ABSTRACT, ClassFile, INTERFACE, OBJECT, PRIVATE, PROTECTED, PUBLIC, STATIC, dotted, isPrimitive, nameOf, packageOf,
 } from './classfile.js';
-import { caught, raise } from './errors.js';
+import { valueOf } from './dynamic.js';
+import { REFUSAL, caught, exception, raise } from './errors.js';
 import { compiled, resumable } from './methods.js';
 import { checkImplementations } from './natives/registry.js';
-import { intern, string } from './strings.js';
+import { intern, string, textOf } from './strings.js';
+import { current, enter, exit, holds, tryEnter } from './threads.js';
 
 export const NAMED = 0, LOADED = 1, INITIALIZING = 2, READY = 3, FAILED = 4;
 const PRIMITIVES = { Z: 'boolean', B: 'byte', C: 'char', S: 'short', I: 'int', J: 'long', F: 'float', D: 'double', V: 'void' };
@@ -66,6 +68,10 @@ export class Type {
     /** The descriptor of a primitive type. */
     this.primitive = null;
     this.hidden = false;
+    /** For the class of a lambda, the call site that made it. */
+    this.site = null;
+    /** Once its initializer has failed: what it threw, and the Thread object that ran it. */
+    this.failure = null;
   }
 
   /** The object that holds its static fields. Its prototype holds the methods that are called without dispatch. */
@@ -172,9 +178,42 @@ function staticField(type, property) {
 
 export const zero = descriptor => descriptor === 'J' ? 0n : isPrimitive(descriptor) ? 0 : null;
 
-/** Section 5.5, without its lock: threads take turns, and a static initializer keeps its turn unless it blocks. */
+/** The classes of learners whose initializers are running. The thread that runs one holds the monitor of its Type. */
+const underway = new Set();
+
+/** The class or supertype that another thread is initializing, if the current thread must wait for one. */
+function initializedElsewhere(type) {
+  for (const one of underway) if (type.state !== READY && !holds(one) && isSubtype(type, one)) return one;
+  return null;
+}
+
+/** The statics of a class, once no other thread is initializing it. */
+export function* awaitStatics(type) {
+  for (let busy; (busy = initializedElsewhere(type)); exit(busy)) yield* enter(busy);
+  return type.statics;
+}
+
+/** The same for plain code, which cannot wait: an initializer is plain too, so its thread is buried under this one (see threads.js). */
+export const demandStatics = type => initializedElsewhere(type)
+  ? raise(REFUSAL, 'This way of waiting for a class that another thread is initializing') : type.statics;
+
+/** A refusal stays one, however often a cell is run. Anything else is reported as HotSpot does. */
+function failAgain({ name, failure: { thrown, thread } }) {
+  for (let one = thrown, seen = new Set(); one && !seen.has(one); seen.add(one), one = one.cause) {
+    if (one.$class.name === REFUSAL) throw one;
+  }
+  const error = exception('NoClassDefFoundError', `Could not initialize class ${dotted(name)}`);
+  error.cause = exception('ExceptionInInitializerError', `Exception ${valueOf(thrown)} [in thread "${textOf(thread.name)}"]`);
+  throw error;
+}
+
+/**
+ * Section 5.5. Threads take turns, and an initializer keeps its turn unless it blocks. Only those of learners do, so only their classes
+ * are locked. Their code checks the lock before it uses a class (`staticsFor` in instructions.js).
+ */
 export function initialize(type) {
-  if (type.state === FAILED) raise('NoClassDefFoundError', `Could not initialize class ${dotted(type.name)}`);
+  if (type.state === FAILED) failAgain(type);
+  if (type.loader) demandStatics(type);
   if (load(type).state !== LOADED) return type;
   const initializer = type.methods.get('<clinit>()V'), code = initializer && compiled(initializer);
   for (const field of type.fields) {
@@ -185,19 +224,22 @@ export function initialize(type) {
   type.state = INITIALIZING;
   world.initializing++;
   try {
+    if (type.loader && tryEnter(type)) underway.add(type);
     if (type.parent) initialize(type.parent);
     for (const other of type.flags & INTERFACE ? [] : type.interfaces) initializeIfDefaults(other);
     code?.();
   } catch (problem) {
     type.state = FAILED;
+    type.failure = { thrown: globalThis.$overflow, thread: current.object };  // if there is no room to convert the problem
     for (const holder of [type.statics, Object.getPrototypeOf(type.statics)]) {
       for (const name of Object.getOwnPropertyNames(holder)) if (name !== '$class') delete holder[name];
     }
-    const thrown = caught(problem);
+    const thrown = type.failure.thrown = caught(problem);
     throw isInstance(thrown, named('java/lang/Error')) ? thrown
       : construct('java/lang/ExceptionInInitializerError', '(Ljava/lang/Throwable;)V', thrown);
   } finally {
     world.initializing--;
+    if (underway.delete(type)) exit(type);
   }
   type.state = READY;
   return type;

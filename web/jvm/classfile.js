@@ -8,7 +8,7 @@ export const s2 = (bytes, at) => u2(bytes, at) << 16 >> 16;
 export const s4 = (bytes, at) => u2(bytes, at) << 16 | u2(bytes, at + 2);
 
 export const UTF8 = 1;
-const INT = 3, FLOAT = 4, LONG = 5, DOUBLE = 6, CLASS = 7, STRING = 8, HANDLE = 15, METHOD_TYPE = 16, DYNAMIC = 17;
+const INT = 3, FLOAT = 4, LONG = 5, DOUBLE = 6, CLASS = 7, STRING = 8, HANDLE = 15, METHOD_TYPE = 16, DYNAMIC = 17, CALL_SITE = 18;
 /** The bytes that follow each tag in the constant pool (section 4.4). A text has a length of its own. */
 export const ENTRY_SIZES = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
 /** A long or a double takes two places in the pool (section 4.4.5). */
@@ -111,6 +111,9 @@ export class ClassFile {
     const args = this.table(at + 2, 2, entry => this.constant(this.u2(entry)));
     return { ...this.nameAndType(this.u2(this.offsets[index] + 2)), bootstrap: this.constant(this.u2(at)), args };
   }
+
+  /** All dynamic call sites. */
+  callSites() { return this.offsets.flatMap((at, index) => at && this.bytes[at - 1] === CALL_SITE ? [this.dynamic(index)] : []); }
 
   /** A number, a BigInt, a string, or an object that describes the constant. */
   constant(index) {

@@ -15,10 +15,22 @@ let lambdas = 0;
 const build = (values, source) => new Function(...Object.keys(values), `"use strict";return ${source}`)(...Object.values(values));
 const objectMethod = key => selector(named(OBJECT), key);
 
-function lambda(caller, { name, type, args: [erased, target, instantiated, flags = 0, ...rest] }) {
+/**
+ * The installed kernel compiles cells with -XDforceSerializable. Here that is not needed, and would only slow javac down, because
+ * natives/lambdas.js reads a lambda back without the method that javac would add to its class.
+ */
+export const isSerializable = (caller, { args: [, , , flags] }) => flags & SERIALIZABLE || caller.name.startsWith('REPL/');
+
+function writeReplace() {
+  const any = `L${OBJECT};`, code = new Assembler().self().invoke('static', 'distsys/tab/Jdk', 'serialForm', `(${any})${any}`);
+  return ['writeReplace', `()${any}`, code.finish(any, [any])];
+}
+
+function lambda(caller, site) {
+  const { name, type, args: [erased, target, instantiated, flags = 0, ...rest] } = site, serializable = isSerializable(caller, site);
   const { parameters: captured, result } = signature(type), counted = () => rest.splice(0, rest.shift());
   const markers = flags & MARKERS ? counted().map(marker => marker.className) : [], bridges = flags & BRIDGES ? counted() : [];
-  const interfaces = new Set([nameOf(result), ...markers, ...flags & SERIALIZABLE ? ['java/io/Serializable'] : []]);
+  const interfaces = new Set([nameOf(result), ...markers, ...serializable ? ['java/io/Serializable'] : []]);
   const className = `${caller.name}$$Lambda$${++lambdas}`, fields = captured.map((descriptor, i) => [`arg$${i + 1}`, descriptor]);
   const called = signature(target.type), exact = signature(instantiated.type), owner = named(target.owner, caller).descriptor;
   const wanted = target.kind === STATIC_HANDLE || target.kind === CONSTRUCTOR ? called.parameters : [owner, ...called.parameters];
@@ -35,8 +47,10 @@ function lambda(caller, { name, type, args: [erased, target, instantiated, flags
     code.convert(target.kind === CONSTRUCTOR ? owner : called.result, own.result);
     return [name, descriptor, code.finish(own.result, [owner, ...own.parameters])];
   });
+  if (serializable) methods.push(writeReplace());
   const generated = generateClass(className, caller.loader, OBJECT, [...interfaces], fields, methods), Lambda = allocator(generated);
   generated.host = caller;
+  generated.site = site;
   if (fields.length === 0) {
     const only = new Lambda();
     return () => only;

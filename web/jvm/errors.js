@@ -6,6 +6,9 @@ import { string } from './strings.js';
 /** The methods that have been translated. Number n is the JavaScript function `Jn_…`, which is how stack traces lead back to it. */
 export const translated = [];
 
+/** What a browser cannot do. Its argument is the subject of a sentence. */
+export const REFUSAL = 'distsys/tab/NeedsInstallation';
+
 /** A class without a package is in java.lang. */
 export function exception(name, message = null) {
   return construct(name.includes('/') ? name : `java/lang/${name}`, '(Ljava/lang/String;)V', message === null ? null : string(message));

@@ -1,7 +1,7 @@
 // What each instruction of JVMS chapter 6 becomes, by opcode. Each function gets the translation in progress (translate.js).
 // Names that begin with $ are in support.js. An int, float or double is a number, and a long is a BigInt.
 import { OBJECT_METHODS, typedArray } from './arrays.js';
-import { INITIALIZING, READY, allocator, arrayOf, findField, identifier, instanceTest, selector } from './classes.js';
+import { INITIALIZING, READY, allocator, arrayOf, findField, identifier, instanceTest, selector, world } from './classes.js';
 import { BOXES, FINAL, OBJECT, STATIC, dotted, isWide, nameOf, s2, s4, signature, u2 } from './classfile.js';
 import { callSite } from './dynamic.js';
 import { switchAt } from './flow.js';
@@ -71,6 +71,9 @@ one(196, t => {
 
 const ELEMENT_WORDS = { I: 'int', J: 'long', F: 'float', D: 'double', A: 'object', B: 'byte/boolean', C: 'char', S: 'short' };
 
+/** Only these can store into an array that a learner has made. Elsewhere the check would never fail. */
+const checksStores = t => t.isLearners || t.owner.name.startsWith('java/');
+
 each(46, ELEMENTS, (t, kind) => {
   t.settleOperands();
   const at = t.take(), array = t.pop();
@@ -78,7 +81,7 @@ each(46, ELEMENTS, (t, kind) => {
 });
 each(79, ELEMENTS, (t, kind) => {
   t.settleOperands();
-  const rest = t.takeAll(2), array = t.pop(), helper = kind === 'A' && t.isLearners ? '$storeChecked' : `$store${kind}`;
+  const rest = t.takeAll(2), array = t.pop(), helper = kind === 'A' && checksStores(t) ? '$storeChecked' : `$store${kind}`;
   t.statement(`${t.place()}${helper}(${t.notNull(array, () => `store to ${ELEMENT_WORDS[kind]} array`)},${rest})`);
 });
 one(188, t => {
@@ -202,16 +205,25 @@ function instanceField(t, { owner, name }, reads) {
   return [`${convert ? `${convert}(${source})` : source}.${field.property}`, object];
 }
 
+/** The source of the object that holds a class's static members. A learner's class may be half initialized by a thread that blocks. */
+function staticsFor(t, type) {
+  const statics = t.constant(type.statics);
+  if (!type.loader || type.state === READY) return statics;
+  return `(${t.constant(world)}.initializing===0?${statics}:${t.resumes ? 'yield*$awaitStatics' : '$demandStatics'}(${t.constant(type)}))`;
+}
+
 one(178, t => {
   const { owner, name, type } = t.pool.member(index(t)), holder = t.type(owner), field = holder.state === READY && findField(holder, name);
   // System.out is final, and yet it changes.
   const isConstant = field && field.flags & FINAL && field.owner.state === READY && owner !== 'java/lang/System';
   if (isConstant) literal(t, field.owner.statics[field.property], isWide(type));
-  else t.push(`${t.constant(holder.statics)}.${identifier(name)}`, isWide(type)).what = t.places && `"${dotted(owner)}.${name}"`;
+  else t.push(`${staticsFor(t, holder)}.${identifier(name)}`, isWide(type)).what = t.places && `"${dotted(owner)}.${name}"`;
 });
 one(179, t => {
   const { owner, name } = t.pool.member(index(t));
-  t.statement(`${t.constant(t.type(owner).statics)}.${identifier(name)}=${t.take()}`);
+  const holder = t.type(owner);
+  if (holder.state !== READY) t.settleOperands();
+  t.statement(`${staticsFor(t, holder)}.${identifier(name)}=${t.take()}`);
 });
 one(180, t => {
   const member = t.pool.member(index(t)), [source, { what }] = instanceField(t, member, true);
@@ -243,10 +255,11 @@ function call(t, make) {
 }
 
 /** The function itself if it is there already, which engines can inline; otherwise the property that will hold it. */
-function withoutDispatch(t, owner, key, resumes) {
+function withoutDispatch(t, owner, key, resumes, isStatic = false) {
   const method = owner.state === READY || owner.state === INITIALIZING ? owner.methods.get(key) : null;
   const known = method && (owner.state === READY || !(method.flags & STATIC)) && (resumes ? method.resumable : method.plain);
-  return known ? t.place() + t.constant(known) : `${t.constant(owner.statics)}${t.place()}.${selector(owner, key, resumes)}`;
+  if (known) return t.place() + t.constant(known);
+  return `${isStatic ? staticsFor(t, owner) : t.constant(owner.statics)}${t.place()}.${selector(owner, key, resumes)}`;
 }
 
 const invokeVirtual = t => call(t, (member, key, args, resumes) => {
@@ -265,7 +278,7 @@ one(183, t => call(t, ({ owner, name }, key, args, resumes) => {
   return { text: `${withoutDispatch(t, t.type(owner), key, resumes)}.call(${[receiver, ...args]})`, resumes };
 }));
 one(184, t => call(t, ({ owner }, key, args, resumes) =>
-  ({ text: `${withoutDispatch(t, t.type(owner), key, resumes)}(${args})`, resumes })));
+  ({ text: `${withoutDispatch(t, t.type(owner), key, resumes, true)}(${args})`, resumes })));
 one(186, t => {
   const site = t.pool.dynamic(index(t)), { parameters, result } = signature(site.type);
   t.result(`${t.constant(callSite(t.owner, site))}${t.place()}.target(${t.takeAll(parameters.length)})`, result);
@@ -280,7 +293,7 @@ const TRUSTED = /^(com\/sun\/tools|jdk\/internal|jdk\/jshell)\//;
 
 one(187, t => {
   const type = t.type(t.pool.className(index(t)));
-  t.push(type.state === READY ? `new ${t.constant(allocator(type))}()` : `new ${t.constant(type.statics)}.$new()`);
+  t.push(type.state === READY ? `new ${t.constant(allocator(type))}()` : `new ${staticsFor(t, type)}.$new()`);
 });
 one(192, t => {
   if (TRUSTED.test(t.owner.name)) return;

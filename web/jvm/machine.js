@@ -10,6 +10,7 @@ import { installSupport } from './support.js';
 import { anyReady, attachMain, runReady, whenStopped } from './threads.js';
 import { strings } from './natives/page.js';
 import './natives/jshell.js';
+import './natives/lambdas.js';
 import './natives/lang.js';
 import './natives/numbers.js';
 import './natives/text.js';
@@ -86,6 +87,7 @@ export function startKernel(host, { folder, environment, files = {} }) {
   const running = method => text => {
     kernel(`${method}(${STRING})V`, string(text));
     for (let turn = 0; turn < LAST_TURNS && anyReady(); turn++) reporting(runReady);
+    kernel('saveFiles()V');
   };
   return {
     receive,

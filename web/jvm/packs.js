@@ -91,6 +91,9 @@ export class Packs {
     this.jdk = new Set(this.index.jdk);
   }
 
+  /** See distsys.tab.Page.lacks. */
+  lacks(name) { return this.index.lacking.includes(name); }
+
   isOfJdk(folder) { return this.jdk.has(folder); }
 
   /** The number of the pack for each file directly in the folder. */

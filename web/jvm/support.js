@@ -1,7 +1,7 @@
 // What translated code calls. These are global, because engines treat globals that never change as constants.
 import { checkedLength, newArray, newReferences, outOfBounds } from './arrays.js';
-import { isInstance } from './classes.js';
-import { dotted } from './classfile.js';
+import { awaitStatics, demandStatics, isInstance, named } from './classes.js';
+import { OBJECT, dotted } from './classfile.js';
 import { caught, raise } from './errors.js';
 import { longHelpers } from './longs.js';
 import { withBuffer, withBytes } from './strings.js';
@@ -20,6 +20,7 @@ export function longToFloat(value) {
 }
 
 export function installSupport() {
+  const object = named(OBJECT);
   Object.assign(globalThis, longHelpers(), {
     $imul: Math.imul, $float: Math.fround, $signed: BigInt.asIntN, $unsigned: BigInt.asUintN, $longToFloat: longToFloat,
     $divisor: value => value ? value : raise('ArithmeticException', '/ by zero'),
@@ -30,9 +31,12 @@ export function installSupport() {
     $nonNull: object => object ?? raise('NullPointerException'),
     $length: checkedLength, $references: newReferences, $array: newArray, $outOfBounds: outOfBounds,
     $storeChecked(array, index, value) {
-      const fits = value === null || index >>> 0 >= array.length || isInstance(value, array.$class.component);
-      return fits ? globalThis.$storeA(array, index, value) : raise('ArrayStoreException', dotted(value.$class.name));
+      if (index >>> 0 >= array.length) outOfBounds(array, index);
+      const wanted = array.$class.component;
+      const fits = value === null || wanted === object || value.$class === wanted || isInstance(value, wanted);
+      array[index] = fits ? value : raise('ArrayStoreException', dotted(value.$class.name));
     },
+    $awaitStatics: awaitStatics, $demandStatics: demandStatics,
     $cast: cast, $isInstance: isInstance, $mirror: mirror, $caught: caught, $withBytes: withBytes, $withBuffer: withBuffer,
     $enter: object => tryEnter(object) || runToEnd(enter(object)), $enterResumably: enter, $exit: exit, $turnIsOver: turnIsOver,
     $owned: object => holds(object) ? object : raise('IllegalMonitorStateException', 'current thread is not owner'),

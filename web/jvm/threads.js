@@ -3,9 +3,8 @@
 // A started thread runs as generators, so it can be suspended and resumed. Plain functions (the main thread, and whatever `staysPlain`
 // in methods.js) cannot be suspended. When they block, the other threads run on top of their stack until they can go on. The price: a
 // thread that is buried like this must wait until all above it have left plain code.
-import { call, construct, named, selector, world } from './classes.js';
-import { caught, raise } from './errors.js';
-import { string } from './strings.js';
+import { call, named, selector, world } from './classes.js';
+import { REFUSAL, caught, raise } from './errors.js';
 
 // JVMTI thread states, which Thread.getState decodes (jdk.internal.misc.VM.toThreadState).
 const RUNNABLE = 0x5, TERMINATED = 0x2, WAITING = 0x191, TIMED_WAITING = 0x1A1;
@@ -19,7 +18,7 @@ export let current = null;
 const ready = [], buried = [], timed = new Set();
 /** The monitors that are held, and the threads in Object.wait, by object. */
 const monitors = new Map(), waiting = new WeakMap();
-let loops = 0, nextGlance = 0, glancing = false, onStop = () => {};
+let loops = 0, turnBegan = performance.now(), nextGlance = 0, glancing = false, onStop = () => {};
 
 class Thread {
   steps = null;       // its generator
@@ -28,6 +27,7 @@ class Thread {
   permit = false;
   parked = false;
   deadline = Infinity;
+  worked = 0;         // milliseconds
 
   constructor(object) {
     this.object = object;
@@ -62,13 +62,23 @@ function* block(deadline) {
   status.threadStatus = RUNNABLE;
 }
 
+/** How many milliseconds the current thread has had its turn. Called whenever a turn ends. */
+export function timeWorked() {
+  const now = performance.now();
+  current.worked += now - turnBegan;
+  turnBegan = now;
+  return current.worked;
+}
+
 function resume(thread) {
+  timeWorked();
   buried.push(current);
   current = thread;
   thread.suspended = false;
   try {
     thread.suspended = !thread.steps.next().done;
     if (thread.suspended && !thread.blocked) ready.push(thread);
+    timeWorked();
   } finally {
     current = buried.pop();
   }
@@ -111,9 +121,11 @@ export const turnIsOver = () => ++loops % LOOPS_PER_TURN === 0;
 function idle(since) {
   if (current.deadline === Infinity && performance.now() > since + STUCK && buried.some(thread => !thread.blocked)) {
     wake(current);
-    throw construct('distsys/tab/NeedsInstallation', '(Ljava/lang/String;)V', string('This way of waiting for another thread'));
+    raise(REFUSAL, 'This way of waiting for another thread');
   }
+  timeWorked();
   world.host.pause(Math.min(GLANCE, ...[...timed].map(thread => thread.deadline - performance.now())));
+  turnBegan = performance.now();
 }
 
 /** Runs a blocking operation for plain code. */

@@ -10,7 +10,7 @@ import { implement, nothing } from './registry.js';
 /** The explorer sizes its tables by this. Browsers do not say how much a tab may have; desktop ones allow at least 2 GB. */
 const MEMORY = 2n ** 30n;
 
-let lastHash = 0x2545F491;
+let lastHash = 0x2545F491, lastNanos = 0;
 
 /** Marsaglia's xorshift, cut to the 30 bits that engines store without boxing. */
 function newHash() {
@@ -44,7 +44,8 @@ implement('java/lang/System', {
   arraycopy: copy,
   identityHashCode: object => object === null ? 0 : identityHash(object),
   currentTimeMillis: () => BigInt(Date.now()),
-  nanoTime: () => BigInt(Math.round(performance.now() * 1e6)),
+  // Browsers make their clocks coarse on purpose. Programs that use the time as a stamp expect it to differ from call to call.
+  nanoTime: () => BigInt(lastNanos = Math.max(lastNanos + 1, Math.round(performance.now() * 1e6))),
   setIn0: setStream('in'), setOut0: setStream('out'), setErr0: setStream('err'),
   loadLibrary: nothing,
 });
@@ -69,7 +70,7 @@ implement('java/util/Arrays', {
 
 function copyOf(array, length, type) {
   const result = newReferences(type, length);
-  for (let i = Math.min(length, array.length) - 1; i >= 0; i--) result[i] = array[i];
+  copy(array, 0, result, 0, Math.min(length, array.length));
   return result;
 }
 

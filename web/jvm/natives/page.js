@@ -1,7 +1,8 @@
 // distsys.tab.Page, and what else leads out of the JVM.
 import { arrayWith, signed, unsigned } from '../arrays.js';
-import { world } from '../classes.js';
+import { callStatic, world } from '../classes.js';
 import { string, textOf } from '../strings.js';
+import { timeWorked } from '../threads.js';
 import { implement, nothing } from './registry.js';
 
 export const strings = texts => arrayWith('java/lang/String', [...texts].map(string));
@@ -15,6 +16,8 @@ implement('distsys/tab/Page', {
   list: folder => strings(world.packs.list(textOf(folder)).keys()),
   folders: () => strings(Object.keys(world.packs.index.folders)),
   isOfJdk: folder => +world.packs.isOfJdk(textOf(folder)),
+  lacks: name => +world.packs.lacks(textOf(name)),
+  timeWorked: () => BigInt(Math.round(timeWorked() * 1e6)),
   overview: progress => string(world.host.overview(textOf(progress))),
   random(bytes) { crypto.getRandomValues(bytes); },
   send(type, fields) {
@@ -25,5 +28,8 @@ implement('distsys/tab/Page', {
   saved(path, content) { world.host.send('saved', { path: textOf(path), content: content && unsigned(content).slice() }); },
 });
 
+implement('distsys/tab/files/Drive', {
+  regexOf: glob => callStatic('sun/nio/fs/Globs', 'toUnixRegexPattern(Ljava/lang/String;)Ljava/lang/String;', glob),
+});
 implement('java/io/FileDescriptor', { getHandle: () => -1n, getAppend: () => 0 });
 implement('jdk/internal/misc/Signal', { '<clinit>': nothing });

@@ -3,6 +3,7 @@ package distsys.tab;
 import distsys.tab.files.Drive;
 import java.awt.Font;
 import java.awt.geom.Rectangle2D;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -12,6 +13,7 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.logging.LogRecord;
 import javax.tools.JavaCompiler;
 
 /** What the JDK would ask its operating system or its module system for. */
@@ -126,14 +128,46 @@ final class Jdk {
         throw new NeedsInstallation("Using a method handle");
     }
 
+    /** It can tell only the current thread's time, which is what {@code %%time} asks for. */
+    @Replaces("java/lang/management/ManagementFactory.getThreadMXBean")
+    static Object threads() {
+        return Proxy.newProxyInstance(Loader.INSTANCE, new Class<?>[] {ThreadMXBean.class}, (_, method, _) -> switch (method.getName()) {
+            case "isCurrentThreadCpuTimeSupported", "isThreadCpuTimeEnabled" -> true;
+            case "getCurrentThreadCpuTime", "getCurrentThreadUserTime" -> Page.timeWorked();
+            default -> throw new NeedsInstallation("Monitoring the JVM");
+        });
+    }
+
+    /** The JDK looks for the caller of a logger with a StackWalker. */
+    @Replaces("java/util/logging/LogRecord.inferCaller")
+    static void inferCaller(LogRecord entry) {
+        entry.setSourceClassName(null); // so that the record does not ask again
+        boolean isLogging = false;
+        for (StackTraceElement frame : new Throwable().getStackTrace()) {
+            String name = frame.getClassName();
+            if (isLogging && !name.matches("(java\\.util\\.logging|sun\\.util\\.logging|jdk\\.internal\\.logger)\\..*")) {
+                entry.setSourceClassName(name);
+                entry.setSourceMethodName(frame.getMethodName());
+                return;
+            }
+            isLogging |= name.equals("java.util.logging.Logger");
+        }
+    }
+
     /** There is no memory outside the heap. */
     @Replaces("java/nio/ByteBuffer.allocateDirect")
     static ByteBuffer directBuffer(int capacity) {
         return ByteBuffer.allocate(capacity);
     }
 
-    @Replaces("java/awt/image/BufferedImage.<init>")
-    static void pixels() {
+    /** ZipFile counts its work for monitoring tools. */
+    @Replaces("jdk/internal/perf/Perf.createLong")
+    static ByteBuffer counter() {
+        return ByteBuffer.allocate(Long.BYTES);
+    }
+
+    @Replaces({"java/awt/image/BufferedImage.<init>", "java/awt/GraphicsEnvironment.getLocalGraphicsEnvironment"})
+    static Object pixels() {
         throw new NeedsInstallation("Painting pixels with AWT");
     }
 
@@ -148,6 +182,9 @@ final class Jdk {
     static Rectangle2D noText() {
         return new Rectangle2D.Double();
     }
+
+    /** The body of {@code writeReplace} in a serializable lambda (web/jvm/natives/lambdas.js). */
+    static native Object serialForm(Object lambda);
 
     /** The body of each method of a proxy (web/jvm/natives/reflection.js). */
     static Object invokeHandler(Object proxy, Method method, Object[] arguments) throws Throwable {

@@ -23,6 +23,9 @@ import org.dflib.jjava.kernel.magics.TimeMagic;
 final class Kernel {
 
     private static final List<String> FORMS = List.of("text/plain", "text/html", "text/markdown", "text/latex", "image/svg+xml");
+    /** JJava's other line magics (see its class {@code JJava}), which fetch code from outside the notebook. */
+    private static final List<String> REFUSED_MAGICS = List.of("load", "classpath", "jars", "maven", "mavenRepo", "addMavenDependency",
+            "loadFromPOM");
 
     private static JavaKernel kernel;
     private static ClassFileTransformer instrumenter;
@@ -39,13 +42,15 @@ final class Kernel {
         open.set(null, true);
         instrumenter = transformer("Instrumenter");
         var time = new TimeMagic();
-        kernel = JavaKernel.builder().name("JJava").version("tab").extensionsEnabled(true)
-                .compilerOpts(List.of("-g", "-proc:none")).lineMagic("time", time).cellMagic("time", time).build();
+        var builder = JavaKernel.builder().name("JJava").version("tab").extensionsEnabled(true)
+                .compilerOpts(List.of("-g", "-proc:none")).lineMagic("time", time).cellMagic("time", time);
+        for (String name : REFUSED_MAGICS) builder.lineMagic(name, (_, _) -> { throw new NeedsInstallation("%" + name); });
+        kernel = builder.cellMagic("loadFromPOM", (_, _, _) -> { throw new NeedsInstallation("%%loadFromPOM"); }).build();
         kernel.onStartup();
         Evaluation.await();
     }
 
-    /** Does what the first cell would wait for longest, while the notebook is still loading. It leaves nothing that a cell could see. */
+    /** Does what the first cell would wait for longest, while the notebook is still loading. It uses up the number of a snippet. */
     static void warmUp() {
         kernel.getJShell().eval("if (ms(1).isZero()) throw new Error();");
     }
@@ -62,14 +67,12 @@ final class Kernel {
     }
 
     static void execute(String source) {
-        NeedsInstallation.latest = null;
+        Failures.beginCell();
         try {
             DisplayData result = kernel.evalBuilder(source).resolveMagics().renderResults().eval();
             if (result != null) send("result", result);
         } catch (RuntimeException | Error e) {
-            List<String> lines = NeedsInstallation.latest == null ? Evaluation.format(kernel, e)
-                    : List.of(NeedsInstallation.latest.getMessage());
-            Page.send("error", "text", String.join("\n", lines));
+            Page.send("error", "text", String.join("\n", Failures.explained(Evaluation.format(kernel, e))));
         }
     }
 
@@ -100,6 +103,11 @@ final class Kernel {
     /** A file from the notebook's file browser; null if it is no longer there. */
     static void receive(String path, byte[] content) {
         Drive.INSTANCE.receive(path, content);
+    }
+
+    /** After a cell, and after the last turns of its threads. */
+    static void saveFiles() {
+        Drive.INSTANCE.save();
     }
 
     @Replaces({"org/dflib/jjava/jupyter/kernel/DisplayStream.display",

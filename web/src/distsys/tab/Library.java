@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.dflib.jjava.jupyter.kernel.BaseKernel;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 import org.dflib.jjava.jupyter.kernel.display.RenderContext;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
@@ -59,11 +60,24 @@ final class Library {
         throw (Exception) missing.newInstance("it " + NeedsInstallation.ADVICE);
     }
 
-    /** The same, but without first serializing the sweep's lambdas, which the JVM in the tab cannot do. */
+    /** The same, but without first serializing the sweep's lambdas, which would be of no use. */
     @Replaces("distsys/wild/SparkSweep.parts")
     static List<?> withoutSpark() {
         System.out.println("The seeds run in this tab, because Spark " + NeedsInstallation.ADVICE + ".");
         return null;
+    }
+
+    /** The stack is a tenth of the installed kernel's at best, so correct code can overflow it. The numbers: docs/tab.md. */
+    @Replaces({"distsys/run/world/Blame.overflow", "distsys/kernel/Explain.overflow"})
+    static String overflow(String method) {
+        return method + " recurses without end, or more deeply than a browser tab allows (a few thousand calls; "
+                + "the installed course allows about 50,000)";
+    }
+
+    /** A browser does not say how much of the time was the system's. The times are in nanoseconds. */
+    @Replaces("org/dflib/jjava/kernel/magics/TimeMagic.displayCpuTime")
+    static void cpuTime(BaseKernel kernel, long user, long system, long total) {
+        kernel.display(new DisplayData(String.format("CPU time: %.3f s", total / 1e9)));
     }
 
     /** The fault that this repairs cannot occur: the JVM in the tab does not load a superclass when it defines a class. */

@@ -1,89 +1,22 @@
 package distsys.tab;
 
+import distsys.tab.files.Drive;
 import java.io.File;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.IdentityHashMap;
-import java.util.Map;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
-/** The native methods of {@code java.io}, on top of {@code java.nio.file}. */
+/** The native methods behind {@link File}, on top of {@code java.nio.file}. */
 final class OldFiles {
 
     /** The bits of {@code java.io.FileSystem.getBooleanAttributes}. */
     private static final int EXISTS = 1, REGULAR = 2, DIRECTORY = 4;
 
-    private static final Map<Object, InputStream> READING = new IdentityHashMap<>();
-    private static final Map<Object, OutputStream> WRITING = new IdentityHashMap<>();
-
     private OldFiles() {}
-
-    @Replaces("java/io/FileInputStream.open0")
-    static void openInput(Object stream, String name) throws FileNotFoundException {
-        try {
-            READING.put(stream, Files.newInputStream(Path.of(name)));
-        } catch (IOException e) {
-            throw new FileNotFoundException(name + " (No such file or directory)");
-        }
-    }
-
-    @Replaces("java/io/FileOutputStream.open0")
-    static void openOutput(Object stream, String name, boolean appends) throws FileNotFoundException {
-        try {
-            WRITING.put(stream, Files.newOutputStream(Path.of(name), StandardOpenOption.CREATE,
-                    appends ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING));
-        } catch (IOException e) {
-            throw new FileNotFoundException(name + " (No such file or directory)");
-        }
-    }
-
-    /** Standard input is empty. */
-    private static InputStream input(Object stream) {
-        return READING.getOrDefault(stream, InputStream.nullInputStream());
-    }
-
-    @Replaces("java/io/FileInputStream.read0")
-    static int read(Object stream) throws IOException {
-        return input(stream).read();
-    }
-
-    @Replaces("java/io/FileInputStream.readBytes")
-    static int read(Object stream, byte[] bytes, int from, int length) throws IOException {
-        return input(stream).read(bytes, from, length);
-    }
-
-    @Replaces("java/io/FileInputStream.available0")
-    static int available(Object stream) throws IOException {
-        return input(stream).available();
-    }
-
-    /** Makes the stream read and skip the ordinary way, without asking for lengths and positions. */
-    @Replaces("java/io/FileInputStream.isRegularFile0")
-    static boolean isRegular() {
-        return false;
-    }
-
-    @Replaces("java/io/FileOutputStream.write(IZ)")
-    static void write(Object stream, int value) throws IOException {
-        write(stream, new byte[] {(byte) value}, 0, 1);
-    }
-
-    /** What goes to the standard streams past {@code System.out} is lost, as it is to a notebook in an installation. */
-    @Replaces("java/io/FileOutputStream.writeBytes")
-    static void write(Object stream, byte[] bytes, int from, int length) throws IOException {
-        if (WRITING.containsKey(stream)) WRITING.get(stream).write(bytes, from, length);
-    }
-
-    @Replaces({"java/io/FileInputStream.close", "java/io/FileOutputStream.close"})
-    static void close(Object stream) throws IOException {
-        READING.remove(stream);
-        if (WRITING.containsKey(stream)) WRITING.remove(stream).close();
-    }
 
     @Replaces("java/io/UnixFileSystem.getBooleanAttributes0")
     static int attributes(Object system, File file) {
@@ -96,9 +29,41 @@ final class OldFiles {
         return file.exists();
     }
 
+    /** So granting one succeeds, and withdrawing one fails. */
+    @Replaces("java/io/UnixFileSystem.setPermission0")
+    static boolean permit(Object system, File file, int access, boolean grants) {
+        return grants && file.exists();
+    }
+
+    @Replaces("java/io/UnixFileSystem.setReadOnly0")
+    static boolean protect() {
+        return false;
+    }
+
     @Replaces("java/io/UnixFileSystem.getLength0")
     static long length(Object system, File file) throws IOException {
         return file.isFile() ? Files.size(file.toPath()) : 0;
+    }
+
+    @Replaces("java/io/UnixFileSystem.getLastModifiedTime0")
+    static long modified(Object system, File file) throws IOException {
+        return file.exists() ? Files.getLastModifiedTime(file.toPath()).toMillis() : 0;
+    }
+
+    @Replaces("java/io/UnixFileSystem.setLastModifiedTime0")
+    static boolean touch(Object system, File file, long millis) {
+        return Drive.INSTANCE.touch(file.toPath(), millis);
+    }
+
+    /** In bytes, as on Linux. */
+    @Replaces("java/io/UnixFileSystem.getNameMax0")
+    static long longestName() {
+        return 255;
+    }
+
+    @Replaces("java/io/UnixFileSystem.canonicalize0")
+    static String canonical(Object system, String path) {
+        return Path.of(path).toAbsolutePath().normalize().toString();
     }
 
     @Replaces("java/io/UnixFileSystem.list0")
@@ -109,9 +74,44 @@ final class OldFiles {
         }
     }
 
-    /** Nothing needs closing when a stream is forgotten. */
-    @Replaces("java/io/FileCleanable.register")
-    static void skip() {
-        // see above
+    @Replaces("java/io/UnixFileSystem.createFileExclusively0")
+    static boolean create(Object system, String path) throws IOException {
+        try {
+            Files.createFile(Path.of(path));
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            return false;
+        } catch (NoSuchFileException e) {
+            throw new IOException("No such file or directory");
+        }
+    }
+
+    @Replaces("java/io/UnixFileSystem.createDirectory0")
+    static boolean createFolder(Object system, File folder) {
+        return succeeds(() -> Files.createDirectory(folder.toPath()));
+    }
+
+    @Replaces("java/io/UnixFileSystem.delete0")
+    static boolean delete(Object system, File file) {
+        return succeeds(() -> Files.delete(file.toPath()));
+    }
+
+    @Replaces("java/io/UnixFileSystem.rename0")
+    static boolean rename(Object system, File from, File to) {
+        return succeeds(() -> Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    private interface Operation {
+        void run() throws IOException;
+    }
+
+    /** {@link File} does not say why an operation failed. */
+    private static boolean succeeds(Operation operation) {
+        try {
+            operation.run();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

@@ -17,6 +17,12 @@ public final class Page {
 
     static native boolean isOfJdk(String folder);
 
+    /** Whether an installation has classes in this package that the packs lack; or, for "module name", whether it has that module. */
+    static native boolean lacks(String name);
+
+    /** How long the current thread has had its turn, in nanoseconds. */
+    static native long timeWorked();
+
     /** What {@code ./course progress --json} would print for this content of progress.json. */
     static native String overview(String progress);
 

@@ -22,6 +22,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
@@ -34,7 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The operations behind {@link java.nio.file.Files}. Files have a size, but no times, owners or permissions. */
+/** The operations behind {@link java.nio.file.Files}. Files have a size and one time, but no owners or permissions. */
 final class Provider extends FileSystemProvider {
 
     private final Drive drive;
@@ -48,7 +49,7 @@ final class Provider extends FileSystemProvider {
         return drive.files.containsKey(key(path)) || drive.folders.contains(key(path));
     }
 
-    private byte[] content(Path path) throws IOException {
+    private Content content(Path path) throws IOException {
         checkAccess(path);
         if (drive.folders.contains(key(path))) throw new FileSystemException(path.toString(), null, "Is a directory");
         return drive.files.get(key(path));
@@ -74,10 +75,13 @@ final class Provider extends FileSystemProvider {
         if (writes && (options.contains(StandardOpenOption.CREATE_NEW) || options.contains(StandardOpenOption.CREATE) && !exists(path))) {
             checkFree(path);
             drive.receive(key(path), new byte[0]);
+            content(path).isUnsaved = true;
         }
-        byte[] content = content(path);
-        if (writes && options.contains(StandardOpenOption.TRUNCATE_EXISTING)) content = new byte[0];
-        return new OpenFile(content, written -> { if (writes) drive.put(key(path), written); }).position(appends ? content.length : 0);
+        if (!writes && drive.folders.contains(key(path))) return new OpenFile(null, true, false, false);
+        Content content = content(path);
+        if (writes && options.contains(StandardOpenOption.TRUNCATE_EXISTING)) content.resize(0);
+        if (options.contains(StandardOpenOption.DELETE_ON_CLOSE)) delete(path); // immediately, as the JDK does on Unix
+        return new OpenFile(content, !writes || options.contains(StandardOpenOption.READ), writes, appends);
     }
 
     @Override public FileChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... more) throws IOException {
@@ -101,29 +105,69 @@ final class Provider extends FileSystemProvider {
 
     @Override public void delete(Path path) throws IOException {
         checkAccess(path);
-        if (!entries(path).isEmpty()) throw new DirectoryNotEmptyException(path.toString());
-        if (!drive.folders.remove(key(path))) drive.put(key(path), null);
+        if (drive.files.containsKey(key(path))) drive.remove(key(path));
+        else if (entries(path).isEmpty()) drive.folders.remove(key(path));
+        else throw new DirectoryNotEmptyException(path.toString());
+    }
+
+    /** Makes room for a copy or a move. Nothing is deleted unless that can then succeed. */
+    private void clear(Path from, Path to, CopyOption... options) throws IOException {
+        checkAccess(from);
+        List<CopyOption> given = List.of(options);
+        // An atomic move is rename(2), which replaces a file only with a file, and a folder only with a folder.
+        boolean replaces = given.contains(StandardCopyOption.ATOMIC_MOVE)
+                ? drive.folders.contains(key(from)) == drive.folders.contains(key(to))
+                : given.contains(StandardCopyOption.REPLACE_EXISTING);
+        // The page must never hear that a file is gone when it is only being replaced.
+        if (replaces && drive.files.containsKey(key(from)) && drive.files.containsKey(key(to))) return;
+        if (replaces && exists(to)) delete(to);
+        checkFree(to);
     }
 
     @Override public void copy(Path from, Path to, CopyOption... options) throws IOException {
-        byte[] content = content(from);
-        boolean replaces = Stream.of(options)
-                .anyMatch(Set.of(StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE)::contains);
-        if (!replaces || !drive.files.containsKey(key(to))) checkFree(to);
-        drive.put(key(to), content);
+        if (exists(from) && isSameFile(from, to)) return;
+        clear(from, to, options);
+        if (drive.folders.contains(key(from))) drive.folders.add(key(to));
+        else drive.put(key(to), new Content(content(from).copy()));
     }
 
     @Override public void move(Path from, Path to, CopyOption... options) throws IOException {
-        if (isSameFile(from, to)) return;
-        copy(from, to, options);
-        delete(from);
+        if (exists(from) && isSameFile(from, to)) return;
+        if (DrivePath.parse(key(to)).startsWith(key(from)) && exists(from)) {
+            throw new FileSystemException(from.toString(), to.toString(), "Invalid argument");
+        }
+        clear(from, to, options);
+        if (drive.files.containsKey(key(from))) {
+            drive.put(key(to), content(from));
+            drive.remove(key(from));
+            return;
+        }
+        drive.folders.add(key(to));
+        for (Path entry : entries(from)) move(entry, to.resolve(entry.getFileName()));
+        drive.folders.remove(key(from));
     }
 
     @Override public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options) throws IOException {
         checkAccess(path);
         if (type != BasicFileAttributes.class) throw new UnsupportedOperationException(type.getName());
-        byte[] content = drive.files.get(key(path));
-        return type.cast(new Attributes(content != null, content == null, content == null ? 0 : content.length));
+        Content content = drive.files.get(key(path));
+        return type.cast(content == null ? new Attributes(false, true, 0, FileTime.fromMillis(0))
+                : new Attributes(true, false, content.size(), FileTime.fromMillis(content.modified)));
+    }
+
+    @Override public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
+        return type != BasicFileAttributeView.class ? null : type.cast(new BasicFileAttributeView() {
+            @Override public String name() { return "basic"; }
+
+            @Override public BasicFileAttributes readAttributes() throws IOException {
+                return Provider.this.readAttributes(path, BasicFileAttributes.class);
+            }
+
+            @Override public void setTimes(FileTime modified, FileTime accessed, FileTime created) throws IOException {
+                checkAccess(path);
+                if (modified != null) drive.touch(path, modified.toMillis());
+            }
+        });
     }
 
     @Override public String getScheme() { return "file"; }
@@ -132,7 +176,6 @@ final class Provider extends FileSystemProvider {
     @Override public Path getPath(URI uri) { return drive.getPath(uri.getPath()); }
     @Override public boolean isSameFile(Path one, Path other) { return key(one).equals(key(other)); }
     @Override public boolean isHidden(Path path) { return String.valueOf(path.getFileName()).startsWith("."); }
-    @Override public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) { return null; }
     @Override public FileStore getFileStore(Path path) { throw unknown(); }
     @Override public Map<String, Object> readAttributes(Path path, String names, LinkOption... options) { throw unknown(); }
     @Override public void setAttribute(Path path, String name, Object value, LinkOption... options) { throw unknown(); }
@@ -141,9 +184,9 @@ final class Provider extends FileSystemProvider {
         return new NeedsInstallation("Using file attributes");
     }
 
-    private record Attributes(boolean isRegularFile, boolean isDirectory, long size) implements BasicFileAttributes {
+    private record Attributes(boolean isRegularFile, boolean isDirectory, long size, FileTime lastModifiedTime)
+            implements BasicFileAttributes {
 
-        @Override public FileTime lastModifiedTime() { return FileTime.fromMillis(0); }
         @Override public FileTime lastAccessTime() { return lastModifiedTime(); }
         @Override public FileTime creationTime() { return lastModifiedTime(); }
         @Override public boolean isSymbolicLink() { return false; }

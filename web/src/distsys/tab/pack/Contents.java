@@ -8,6 +8,7 @@ import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.constant.ModuleDesc;
 import java.lang.constant.PackageDesc;
 import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -31,7 +32,7 @@ public final class Contents {
 
     private static final List<String> MODULES = List.of("java.base", "java.compiler", "java.logging", "java.prefs", "java.desktop",
             "java.datatransfer", "java.sql", "java.xml", "java.management", "jdk.compiler", "jdk.internal.opt", "jdk.jshell",
-            "jdk.unsupported", "java.instrument");
+            "jdk.unsupported", "java.instrument", "jdk.localedata");
     /** Packed whole, since cells may name their classes or they load them by name. Of the rest, only what these refer to is packed. */
     private static final Pattern WHOLE = Pattern.compile("(distsys|META-INF/(services|sources|docs)|java/(?!awt/|beans/)"
             + "|javax/(crypto|tools)|java/awt/geom|jdk/(internal|jshell)|com/sun/(tools/javac|source|crypto)"
@@ -46,7 +47,7 @@ public final class Contents {
 
     private final Map<String, byte[]> available = new HashMap<>();
     private final SortedMap<String, byte[]> files = new TreeMap<>();
-    private final SortedSet<String> jdkFolders = new TreeSet<>(), exported = new TreeSet<>();
+    private final SortedSet<String> jdkFolders = new TreeSet<>(), exported = new TreeSet<>(), lacking = new TreeSet<>();
 
     /** @param classPath jars and folders; of two files with the same name the first counts, but lists of services are joined */
     public Contents(List<Path> classPath) throws IOException {
@@ -61,10 +62,12 @@ public final class Contents {
             }
         }
         Path home = Path.of(System.getProperty("java.home"));
-        for (String file : List.of("lib/tzdb.dat", "conf/security/java.security")) {
+        for (String file : List.of("lib/tzdb.dat", "conf/security/java.security", "conf/logging.properties")) {
             files.put("jdk-home/" + file, Files.readAllBytes(home.resolve(file)));
         }
         select();
+        available.keySet().forEach(this::leaveOut);
+        ModuleFinder.ofSystem().findAll().forEach(module -> leaveOut(module.descriptor()));
         jdkFolders.retainAll(new TreeSet<>(files.keySet().stream().map(Contents::folderOf).toList()));
         exported.retainAll(jdkFolders);
         files.put("module-info.class", ClassFile.of().buildModule(ModuleAttribute.of(ModuleDesc.of("java.base"),
@@ -79,8 +82,24 @@ public final class Contents {
         return jdkFolders;
     }
 
+    /** The packages of which classes are left out, and "module name" for each module that a cell cannot import. */
+    public SortedSet<String> lacking() {
+        return lacking;
+    }
+
     public static String folderOf(String name) {
         return name.substring(0, Math.max(0, name.lastIndexOf('/')));
+    }
+
+    private void leaveOut(String file) {
+        if (file.endsWith(".class") && !file.endsWith("-info.class")) lacking.add(folderOf(file).replace('/', '.'));
+    }
+
+    /** To javac, all that is packed is in java.base. */
+    private void leaveOut(ModuleDescriptor module) {
+        if (!module.name().equals("java.base")) lacking.add("module " + module.name());
+        if (MODULES.contains(module.name())) return;
+        module.exports().stream().filter(export -> !export.isQualified()).forEach(export -> lacking.add(export.source()));
     }
 
     private void readModule(String name) throws IOException {
@@ -90,8 +109,8 @@ public final class Contents {
         module.packages().forEach(folder -> jdkFolders.add(folder.replace('.', '/')));
         module.exports().stream().filter(export -> !export.isQualified())
                 .forEach(export -> exported.add(export.source().replace('.', '/')));
-        // Only java.base has providers that work in a tab; its file system for the runtime image is not one of them.
-        if (!name.equals("java.base")) return;
+        // Only these have providers that work in a tab; the file system for the runtime image is not one of them.
+        if (!name.equals("java.base") && !name.equals("jdk.localedata")) return;
         module.provides().stream().filter(provides -> !provides.service().endsWith("FileSystemProvider")).forEach(provides ->
                 add(SERVICES + provides.service(), String.join("\n", provides.providers()).getBytes(StandardCharsets.UTF_8)));
     }
@@ -100,7 +119,8 @@ public final class Contents {
         try (Stream<Path> all = Files.walk(root)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 String name = root.relativize(file).toString();
-                if (!NEVER.matcher(name).matches()) add(name, Files.readAllBytes(file));
+                if (NEVER.matcher(name).matches()) leaveOut(name);
+                else add(name, Files.readAllBytes(file));
             }
         }
     }

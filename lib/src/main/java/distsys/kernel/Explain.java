@@ -108,13 +108,17 @@ final class Explain {
                 || type.endsWith(".UndefinedMagicException")) return said;
         String first = where.isEmpty() ? "a method" : where.getFirst().strip().replaceFirst("^in ", "").replaceFirst(", line.*", "");
         return switch (type) {
-            case "java.lang.StackOverflowError" -> "StackOverflowError: " + (first.startsWith("line") ? "a method" : first)
-                    + " calls itself without an end?";
+            case "java.lang.StackOverflowError" -> "StackOverflowError: " + overflow(first.startsWith("line") ? "a method" : first);
             case "java.lang.AssertionError" -> said.isEmpty() ? asserted(where) : "AssertionError: " + said;
             case "java.lang.OutOfMemoryError" -> "OutOfMemoryError: the memory is full; does something grow without bound?";
             case "java.lang.ClassCastException" -> "ClassCastException: " + said + stale(said);
             default -> simpleName(type) + (said.isEmpty() ? "" : ": " + said);
         };
+    }
+
+    /** A browser tab, whose stack is much smaller, replaces this. */
+    private static String overflow(String method) {
+        return method + " calls itself without an end?";
     }
 
     /** An assertion without words: what it says in Java is what does not hold. */

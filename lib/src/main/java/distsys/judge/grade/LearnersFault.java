@@ -78,7 +78,7 @@ public final class LearnersFault extends Error implements Spoken {
             case Steps.SleepRefused e -> new LearnersFault(Reason.ENDLESS, call + " sleeps (" + e.getMessage()
                     + "). No verdict waits in real time: leave it out; what a node does later is a timer.", null);
             case Steps.ThreadRefused e -> startsThread(call, " (" + e.getMessage() + ")");
-            case StackOverflowError _ -> new LearnersFault(Reason.ENDLESS, call + " calls itself without end.", null);
+            case StackOverflowError _ -> new LearnersFault(Reason.ENDLESS, Blame.overflow(call) + ".", null);
             case OutOfMemoryError _ -> new LearnersFault(Reason.ENDLESS, call + " asked for more memory than there is: does something grow without bound?", null);
             case UnsupportedOperationException e when said(e).startsWith("not written yet") || said(e).isEmpty() && isOfCell(e) ->
                     new LearnersFault(Reason.NOT_WRITTEN, call + " is not written yet.", null);

@@ -43,6 +43,11 @@ public final class Blame {
         return id + ", " + inHandler(type, msg, thrown);
     }
 
+    /** Why the stack overflowed in {@code method}. A browser tab, whose stack is much smaller, replaces this. */
+    public static String overflow(String method) {
+        return method + " calls itself without end";
+    }
+
     /** Says of what {@link #inHandler} said which node it was, and when. */
     public static String at(NodeId id, long now, String what) {
         return id + " at " + Times.text(now) + (what.startsWith("in ") ? ", " : ": ") + what;
@@ -53,7 +58,7 @@ public final class Blame {
         String where = type == Script.class ? "its script" : msg == null ? "start()" : "receive(" + text(msg) + ")";   // whoever wrote a script wrote no handler
         return "in " + where + ": " + switch (thrown) {
             case Steps.StepsExhausted e -> "the handler " + e.excess() + "; a loop in it does not end";
-            case StackOverflowError e -> "a method calls itself without end";
+            case StackOverflowError e -> overflow("a method");
             case OutOfMemoryError e -> "the handler asked for more memory than there is";
             case ClassCastException e when msg != null && isForeign(msg, e) -> "a " + type.getSimpleName()
                     + " does not understand " + Canon.name(msg.getClass()) + "; add it to the messages of that node, or send it to another";

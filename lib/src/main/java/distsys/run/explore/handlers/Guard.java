@@ -1,6 +1,7 @@
 package distsys.run.explore.handlers;
 
 import distsys.model.Steps;
+import distsys.run.world.Blame;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +36,7 @@ public final class Guard {
         String name = t.getClass().getSimpleName(), message = t.getMessage();
         return switch (t) {
             case Steps.StepsExhausted e -> "it " + e.excess() + "; a loop in it does not end";
-            case StackOverflowError e -> "a method calls itself without end";
+            case StackOverflowError e -> Blame.overflow("a method");
             case OutOfMemoryError e -> "it asked for more memory than there is";
             case IllegalStateException e when message != null -> message;
             case IllegalArgumentException e when message != null -> message;
