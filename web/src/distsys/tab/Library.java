@@ -67,7 +67,7 @@ final class Library {
         return null;
     }
 
-    /** The stack is a tenth of the installed kernel's at best, so correct code can overflow it. The numbers: docs/tab.md. */
+    /** The stack is a fraction of the installed kernel's, so correct code can overflow it. The numbers: docs/tab.md. */
     @Replaces({"distsys/run/world/Blame.overflow", "distsys/kernel/Explain.overflow"})
     static String overflow(String method) {
         return method + " recurses without end, or more deeply than a browser tab allows (a few thousand calls; "
