@@ -36,6 +36,16 @@ public final class Checked implements Shown {
         return judgement.verdict() == Verdict.PASS;
     }
 
+    /**
+     * This result, if it {@linkplain #passes passes}. A history has no seed; {@link Sweep#orThrow(java.util.function.Consumer)} adds it.
+     *
+     * @throws Run.NodeFailure with the smallest part of the history that shows what is wrong, or with why the verdict is unknown
+     */
+    public Checked orThrow() {
+        if (!passes()) throw new Run.NodeFailure(text(), null);
+        return this;
+    }
+
     private static Timeline picture(String model, Ruling ruling) {
         boolean timed = true;
         for (Operation o : ruling.part()) timed &= o.calledAt() != Operation.NO_TIME;

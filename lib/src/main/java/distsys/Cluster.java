@@ -22,6 +22,7 @@ import distsys.run.live.LiveRun;
 import distsys.run.live.Processes;
 import distsys.run.sim.Shrinker;
 import distsys.run.sim.Simulation;
+import distsys.run.world.Inspector;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.io.Serializable;
@@ -327,6 +328,17 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
+     * The trace keeps the first {@code events} events, {@value Settings#KEEP} if not set. That costs memory, and changes neither
+     * the run nor its digest.
+     *
+     * @throws IllegalArgumentException if it is less than 1
+     */
+    public Cluster<N> keeping(int events) {
+        if (events < 1) throw new IllegalArgumentException("a trace keeps at least 1 event, not " + events);
+        return set(settings.withKeep(events, settings.states()));
+    }
+
+    /**
      * What the nodes' fields were on the way is not kept: each event costs less then, in a run of nodes that hold thousands of things many
      * times less. How they are in the end can be seen all the same.
      */
@@ -471,6 +483,7 @@ public final class Cluster<N extends Node<?>> {
     private Run<N> simulate(Settings s, Settings told) {
         var simulation = new Simulation<N>(s, ids(), factories, wanted);
         Outcome<N> outcome = scripted ? onVirtualThread(simulation::run) : simulation.run();
+        Inspector.meet(outcome.nodes());
         Settings whole = told.withFaults(simulation.faults());
         return Run.of(outcome, whole, new Again());
     }

@@ -18,6 +18,7 @@ import distsys.run.explore.Scope;
 import distsys.run.explore.State;
 import distsys.run.explore.StateSpace;
 import distsys.run.explore.Valence;
+import distsys.see.Listing;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.trace.Canon;
@@ -352,23 +353,66 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     /** What became of a claim. */
     public Finding finding(String claim) {
-        orThrow();
+        requireNoError();
         for (Finding f : explored().findings()) if (f.claim().equals(claim)) return f;
         throw new IllegalArgumentException("nothing was claimed as \"" + claim + "\"; there is " + program.claims().stream().map(Claim::name).toList());
     }
 
-    /** Whether a handler or a property did what no program may. */
+    /**
+     * The same as {@link #hasError}.
+     *
+     * @deprecated unlike {@link Run#failed}, it is false when a claim is violated: use {@link #hasViolation} or {@link #hasError}, and in a
+     *     test {@link #orThrow}
+     */
+    @Deprecated
     public boolean failed() {
+        return hasError();
+    }
+
+    /** Whether a handler or a claim's condition threw an exception or broke a rule, which ends the exploration: see {@link #failure}. */
+    public boolean hasError() {
         return explored().failure() != null;
     }
 
-    /** What a handler or a property did, in one sentence; empty if nothing. */
-    public String failure() {
-        return failed() ? explored().failure().sentence() : "";
+    /**
+     * Whether some claim was found to fail. One that is not known, because not every state was explored, does not count.
+     *
+     * @throws IllegalStateException if it {@linkplain #hasError has an error}
+     */
+    public boolean hasViolation() {
+        requireNoError();
+        return first(Finding.Verdict.FAILS) != null;
     }
 
-    private void orThrow() {
-        if (failed()) throw new IllegalStateException(failure());
+    private Finding first(Finding.Verdict verdict) {
+        return explored().findings().stream().filter(f -> f.verdict() == verdict).findFirst().orElse(null);
+    }
+
+    /**
+     * This exploration, if it has no error and every claim holds.
+     *
+     * @throws Run.NodeFailure if it has an error or a claim fails, with the shortest run that shows it; or if a claim is not known
+     */
+    public Exploration<N> orThrow() {
+        Explored.Failure error = explored().failure();
+        if (error != null) throw new Run.NodeFailure(error.sentence() + shortest(error.trace()), error.cause());
+        Finding fails = first(Finding.Verdict.FAILS), open = first(Finding.Verdict.OPEN);
+        if (fails != null) throw new Run.NodeFailure(line(fails) + shortest(fails.trace()), null);
+        if (open == null) return this;
+        throw new Run.NodeFailure(line(open) + " Explore further, or accept a partial search by asking hasViolation() instead.", null);
+    }
+
+    private static String shortest(Trace run) {
+        return run == null ? "" : "\nThe shortest run: " + Listing.of(run).text().stripTrailing();
+    }
+
+    /** The {@linkplain #hasError error}, in one sentence; empty if there is none, even if a claim is violated. */
+    public String failure() {
+        return hasError() ? explored().failure().sentence() : "";
+    }
+
+    private void requireNoError() {
+        if (hasError()) throw new IllegalStateException(failure());
     }
 
     /** The shortest run that shows what became of a claim: a counterexample, or for {@code sometimes} an example. */
@@ -457,7 +501,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     /** The states and the steps between them. */
     public StateSpace<N> space() {
-        orThrow();
+        requireNoError();
         return explored().space();
     }
 
@@ -469,7 +513,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
         Claim<N> meant = program.claims().stream().filter(c -> c.name().equals(claim) && c.kind() == Claim.Kind.ALWAYS).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("nothing was claimed with always(\"" + claim + "\", …)"));
         Exploration<N> all = set(program.withClaims(List.of()));
-        if (!all.failed() && all.explored().space().leavesOut()) all = all.noOps();
+        if (!all.hasError() && all.explored().space().leavesOut()) all = all.noOps();
         if (!all.isExhaustive()) throw new IllegalStateException("whether something can still be avoided is known only if every state is: " + all.explored().stopped());
         NoReturn found = all.space().noReturn(meant);
         if (found == null) throw new IllegalStateException("“" + claim + "” holds in every state: there is nothing to avoid");
@@ -515,7 +559,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
     }
 
     private String summary() {
-        if (failed()) return failure();
+        if (hasError()) return failure();
         var broken = new ArrayList<String>();
         for (Finding f : explored().findings()) {
             if (f.verdict() == Finding.Verdict.FAILS) {
@@ -562,21 +606,21 @@ public final class Exploration<N extends Node<?>> implements Shown {
     @Override public String text() {
         Explored<N> e = explored();
         var out = new StringBuilder();
-        if (failed()) out.append(failure()).append('\n');
+        if (hasError()) out.append(failure()).append('\n');
         out.append(e.coverage().word()).append(e.stopped().isEmpty() ? "" : " (" + e.stopped() + ")")
                 .append(": " + Plural.of(e.states(), "state") + ", " + Plural.of(e.generated(), "step") + ", depth " + e.depth()
                 + symmetric() + ". ")
                 .append(Plural.of(program.ids().size(), "node")).append("; ").append(e.scope()).append('.');
         for (Finding f : e.findings()) {
             out.append('\n').append(line(f));
-            if (f.kind() == Claim.Kind.SOMETIMES && f.trace() == null && !failed()) out.append(unmet());
+            if (f.kind() == Claim.Kind.SOMETIMES && f.trace() == null && !hasError()) out.append(unmet());
         }
         return out.toString();
     }
 
     /** What one state stands for. */
     private String symmetric() {
-        if (program.symmetric() == null || failed()) return "";
+        if (program.symmetric() == null || hasError()) return "";
         return String.format(Locale.ROOT, ", each up to the names of %s (with them %,d states)", explored().space().interchangeable(), explored().space().named());
     }
 

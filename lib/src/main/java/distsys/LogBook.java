@@ -18,19 +18,21 @@ public final class LogBook implements Shown {
 
     private final List<Line> lines;
     private final String order;
+    private final Trace trace;
 
-    private LogBook(List<Line> lines, String order) {
+    private LogBook(Trace trace, List<Line> lines, String order) {
+        this.trace = trace;
         this.lines = List.copyOf(lines);
         this.order = order;
     }
 
     static LogBook of(Trace trace) {
         var lines = new ArrayList<Line>();
-        for (Event e : trace.ofKind(Kind.LOG)) {
+        for (Event e : trace.keptOfKind(Kind.LOG)) {
             LogLine l = LogLine.of(e);
             lines.add(new Line(e.time(), l.clock().toNanos(), e.node().name(), l.text()));
         }
-        return new LogBook(lines, "true time");
+        return new LogBook(trace, lines, "true time");
     }
 
     /** As the clocks of the nodes say: what you get when you merge the logs of several machines. */
@@ -43,18 +45,25 @@ public final class LogBook implements Shown {
         return sorted(Comparator.comparingLong(Line::time), "true time");
     }
 
-    /** The lines in this order. */
+    /**
+     * The lines in this order.
+     *
+     * @throws IllegalArgumentException if not all events of the run were {@linkplain Cluster#keeping kept}
+     */
     public List<Line> lines() {
+        trace.requireAll("all lines of the log");
         return lines;
     }
 
     private LogBook sorted(Comparator<Line> by, String order) {
-        return new LogBook(lines.stream().sorted(by).toList(), order);
+        return new LogBook(trace, lines.stream().sorted(by).toList(), order);
     }
 
     @Override public String text() {
         int name = lines.stream().mapToInt(l -> l.node().length()).max().orElse(0);
-        var out = new StringBuilder("sorted by ").append(order).append('\n');
+        var out = new StringBuilder("sorted by ").append(order);
+        if (trace.isCutOff()) out.append("; partial: events after ").append(Times.text(trace.end())).append(" were not kept");
+        out.append('\n');
         for (Line l : lines) {
             long shown = order.equals("true time") ? l.time() : l.clock();
             out.append(String.format(java.util.Locale.ROOT, "%10s  %-" + (name + 1) + "s %s%n", Times.text(shown), l.node() + ":", l.text()));

@@ -107,7 +107,7 @@ public final class Raised<N extends Node<?>> implements Shown {
         Exploration<N> now = base.scope(scope.withStates(left));
         left -= now.states();
         List<String> broken = broken(now);
-        if (now.failed() && !now.explored().failure().byProgram()) {
+        if (now.hasError() && !now.explored().failure().byProgram()) {
             end = "It ended with " + faults + ": " + now.failure() + ".";
             lines.put(faults, "no answer" + counts(now));
         } else if (!broken.isEmpty()) {
@@ -130,7 +130,7 @@ public final class Raised<N extends Node<?>> implements Shown {
     }
 
     private static List<String> broken(Exploration<?> now) {
-        if (now.failed()) return List.of(now.failure());
+        if (now.hasError()) return List.of(now.failure());
         var broken = new ArrayList<String>();
         for (Finding f : now.explored().findings()) {
             if (f.verdict() == Finding.Verdict.FAILS && f.kind() != Claim.Kind.SOMETIMES) {

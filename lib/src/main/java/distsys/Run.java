@@ -73,7 +73,7 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.trace();
     }
 
-    /** The events kept, in order. */
+    /** The events kept, in order: of a long run only the first, see {@link Cluster#keeping}. */
     public List<Event> events() {
         return outcome.trace().events();
     }
@@ -244,8 +244,13 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.lost();
     }
 
-    /** How many messages of one type were sent. */
+    /**
+     * How many messages of one type were sent. It costs a look at each event.
+     *
+     * @throws IllegalArgumentException if not all events were {@linkplain Cluster#keeping kept}
+     */
     public long sent(String type) {
+        trace().requireAll("how many " + type + " messages were sent");
         return events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals(type)).count();
     }
 
@@ -267,8 +272,13 @@ public final class Run<N extends Node<?>> implements Shown {
         return s;
     }
 
-    /** What the nodes' processors and disks were busy with, in the order in which it was asked for; as much as there are events kept. */
+    /**
+     * What the nodes' processors and disks were busy with, in the order in which it was asked for.
+     *
+     * @throws IllegalArgumentException if there was more work than the run {@linkplain Cluster#keeping keeps} events
+     */
     public List<Use> uses() {
+        if (outcome.uses().size() >= settings.keep()) trace().requireAll("all the work");
         return outcome.uses();
     }
 
@@ -278,8 +288,8 @@ public final class Run<N extends Node<?>> implements Shown {
      * @throws IllegalArgumentException if no node asked anything of its machine
      */
     public Busy busy() {
-        boolean all = uses().size() < settings.keep();
-        return Busy.of(trace(), uses(), all ? outcome.end() : uses().getLast().asked());
+        List<Use> kept = outcome.uses();
+        return Busy.of(trace(), kept, kept.size() < settings.keep() ? outcome.end() : kept.getLast().asked());
     }
 
     /**
@@ -288,8 +298,7 @@ public final class Run<N extends Node<?>> implements Shown {
      * @throws IllegalArgumentException if none of a type arrived
      */
     public Chart throughput(String... types) {
-        boolean all = events().size() < settings.keep();
-        return Throughput.of(trace(), all ? outcome.end() : events().getLast().time(), types);
+        return Throughput.of(trace(), trace().isCutOff() ? trace().end() : outcome.end(), types);
     }
 
     /**
@@ -311,7 +320,7 @@ public final class Run<N extends Node<?>> implements Shown {
     public SpaceTime spaceTime() {
         SpaceTime picture = SpaceTime.of(trace());
         if (!failed()) return picture;
-        List<Event> fails = trace().ofKind(Kind.FAIL);
+        List<Event> fails = trace().keptOfKind(Kind.FAIL);
         return (fails.isEmpty() ? picture : picture.near(fails.getLast().seq())).title(outcome.failure().sentence());
     }
 
@@ -349,11 +358,12 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** Why a field was what it was when the run ended: {@code run.why("B", "clock")}. */
     public SpaceTime why(String node, String field) {
-        return why(node, field, events().isEmpty() ? 0 : events().getLast().seq());
+        return why(node, field, Math.max(0, trace().total() - 1));
     }
 
     /** Why a field was what it was at a time of the run. */
     public SpaceTime why(String node, String field, Duration at) {
+        if (at.toNanos() >= trace().end()) trace().requireAll("the later values of " + field);
         long last = 0;
         for (Event e : events()) if (e.time() <= at.toNanos()) last = e.seq();
         return why(node, field, last);
@@ -362,7 +372,7 @@ public final class Run<N extends Node<?>> implements Shown {
     /**
      * Why a field was what it was just after event {@code seq}: the line of causes behind it, in a sentence and in the picture.
      *
-     * @throws IllegalArgumentException if there is no such node or field, naming those there are
+     * @throws IllegalArgumentException if there is no such node or field, naming those there are, or if that event was not kept
      */
     public SpaceTime why(String node, String field, long seq) {
         return spaceTime().why(Why.of(trace(), id(node), field, seq));
@@ -407,7 +417,7 @@ public final class Run<N extends Node<?>> implements Shown {
         return failed() && outcome.failure().cause() instanceof Supervision.Violated;
     }
 
-    /** A handler failed in a run whose result was needed. */
+    /** A handler failed, or a claim did not hold, where a result was needed. */
     public static final class NodeFailure extends RuntimeException {
         NodeFailure(String sentence, Throwable cause) {
             super(sentence, cause);
@@ -421,6 +431,7 @@ public final class Run<N extends Node<?>> implements Shown {
             case BUDGET -> String.format(Locale.ROOT, " It ended because its budget of %,d events was used up: more with .events(n).", settings.events());
             case FAILURE -> "";
         };
+        if (trace().isCutOff()) ending += String.format(Locale.ROOT, " Its trace keeps only the first %,d events.", events().size());
         return (failed() ? failure() + "\n" : "") + String.format(Locale.ROOT, "seed %d: %d nodes, %,d events in %s; %,d messages sent, %,d delivered, %,d lost. Digest %s.%s",
                 seed(), nodes().size(), trace().total(), Times.text(outcome.end()), sent(), delivered(), lost(), digest(), ending);
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -125,6 +126,34 @@ public final class Sweep<N extends Node<?>> {
         List<Long> sizes = map((Elsewhere.Sent<Run<N>, Long>) run -> holds.test(run) ? run.trace().total() : Long.MAX_VALUE);
         int at = sizes.indexOf(java.util.Collections.min(sizes));
         return sizes.get(at) == Long.MAX_VALUE ? null : cluster.seed(first + at).run();
+    }
+
+    /**
+     * This sweep, if no run {@linkplain Run#failed fails}.
+     *
+     * @throws Run.NodeFailure naming the first seed that does
+     */
+    public Sweep<N> orThrow() {
+        map((Elsewhere.Sent<Run<N>, Long>) run -> run.orThrow().seed());
+        return this;
+    }
+
+    /**
+     * The same, but a run also fails if {@code test} throws for it: {@code orThrow(run -> check(run.history(), model).orThrow())}.
+     *
+     * @throws Run.NodeFailure naming the first seed that fails
+     */
+    public Sweep<N> orThrow(Consumer<Run<N>> test) {
+        map((Elsewhere.Sent<Run<N>, Long>) run -> {
+            run.orThrow();
+            try {
+                test.accept(run);
+            } catch (RuntimeException | AssertionError e) {
+                throw new Run.NodeFailure("seed " + run.seed() + ": " + Objects.requireNonNullElse(e.getMessage(), e), e);
+            }
+            return run.seed();
+        });
+        return this;
     }
 
     /** {@code f} of every run, by seed. */

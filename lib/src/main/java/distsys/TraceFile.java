@@ -36,7 +36,8 @@ final class TraceFile {
             case "log", "shiviz" -> TraceShiViz.write(trace);
             default -> trace.toText();
         };
-        String said = String.format(Locale.ROOT, "%s: %,d events, %,d KB", name, trace.events().size(), kilobytes(name, text));
+        String of = trace.isCutOff() ? String.format(Locale.ROOT, " of %,d", trace.total()) : "";
+        String said = String.format(Locale.ROOT, "%s: %,d%s events, %,d KB", name, trace.events().size(), of, kilobytes(name, text));
         return () -> said;
     }
 

@@ -56,15 +56,9 @@ final class Calls {
         } else if (owner.equals("java/lang/Runtime") && (name.equals("exit") || name.equals("halt"))) {
             builder.swap().pop().invokestatic(WATCH, "exit", STATUS);
         } else {
-            String shown = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
-            if (owner.startsWith("java/")) {
-                if (isClock(owner, name, type)) look(builder, "clock", shown, name, place);
-                else if (isRandom(owner, name, type)) look(builder, "random", shown, name, place);
-                else if (isThread(owner, name)) look(builder, "thread", shown, name, place);
-                else if (name.equals("sleep") && (owner.equals("java/lang/Thread") || owner.equals("java/util/concurrent/TimeUnit"))) look(builder, "sleep", shown, name, place);
-                else if (name.equals("identityHashCode")) look(builder, "identity", shown, name, place);
-            }
-            order(builder, call, owner, name, type, place);
+            String kind = kind(owner, name, type);
+            if (kind != null) builder.loadConstant(what(owner, name)).loadConstant(place).invokestatic(WATCH, kind, LOOK);
+            order(builder, call, place);
             if (isEffect(call, owner, name, type)) builder.invokestatic(STEPS, "effect", NOTHING);
             builder.with(call);
         }
@@ -79,9 +73,20 @@ final class Calls {
         };
     }
 
-    private static void look(CodeBuilder builder, String kind, String owner, String name, String place) {
-        String what = name.equals("<init>") ? "new " + owner + "()" : owner + "." + name;
-        builder.loadConstant(what).loadConstant(place).invokestatic(WATCH, kind, LOOK);
+    /** The method of {@link Watch} that notes this call; null if the call does the same in every run. */
+    static String kind(String owner, String name, String type) {
+        if (!owner.startsWith("java/")) return null;
+        if (isClock(owner, name, type)) return "clock";
+        if (isRandom(owner, name, type)) return "random";
+        if (isThread(owner, name)) return "thread";
+        if (name.equals("sleep") && (owner.equals("java/lang/Thread") || owner.equals("java/util/concurrent/TimeUnit"))) return "sleep";
+        return name.equals("identityHashCode") ? "identity" : null;
+    }
+
+    /** A call as a note names it: {@code System.nanoTime}, {@code new Random()}. */
+    static String what(String owner, String name) {
+        String shown = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
+        return name.equals("<init>") ? "new " + shown + "()" : shown + "." + name;
     }
 
     private static boolean isClock(String owner, String name, String type) {
@@ -116,25 +121,25 @@ final class Calls {
         };
     }
 
-    /** Looks at a collection that is walked through, be it the receiver or the only argument. */
-    private static void order(CodeBuilder builder, InvokeInstruction call, String owner, String name, String type, String place) {
+    /** Looks at a collection that is walked through. */
+    private static void order(CodeBuilder builder, InvokeInstruction call, String place) {
+        int depth = walked(call);
+        if (depth < 0) return;
+        if (depth == 0) builder.dup(); else builder.dup2().pop();
+        builder.loadConstant(place).invokestatic(WATCH, "order", LOOK_AT);
+    }
+
+    /** Where on the stack the collection is that this call walks through: 0 on top, 1 below an argument; -1 if it walks through none. */
+    static int walked(InvokeInstruction call) {
+        String owner = call.owner().asInternalName(), name = call.name().stringValue(), type = call.type().stringValue();
         boolean isStatic = call.opcode() == Opcode.INVOKESTATIC;
         String parameters = type.substring(0, type.indexOf(')') + 1);
         if (!isStatic && WALKS.contains(name) && owner.startsWith("java/") && !owner.startsWith("java/util/stream/")
                 && !ORDERED.contains(owner.substring(owner.lastIndexOf('/') + 1))) {
-            if (parameters.equals("()")) {
-                builder.dup();
-            } else if (parameters.startsWith("(Ljava/util/function/") || parameters.equals("([Ljava/lang/Object;)")) {
-                builder.dup2().pop(); // receiver and argument; the receiver is wanted
-            } else {
-                return;
-            }
-        } else if (copies(owner, name, parameters) || shows(owner, name, parameters)) {
-            builder.dup();
-        } else {
-            return;
+            if (parameters.equals("()")) return 0;
+            return parameters.startsWith("(Ljava/util/function/") || parameters.equals("([Ljava/lang/Object;)") ? 1 : -1;
         }
-        builder.loadConstant(place).invokestatic(WATCH, "order", LOOK_AT);
+        return copies(owner, name, parameters) || shows(owner, name, parameters) ? 0 : -1;
     }
 
     /** Puts the elements of a collection in a row: their order becomes visible. */

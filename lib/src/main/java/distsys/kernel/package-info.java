@@ -10,6 +10,7 @@
  *   <li>{@link distsys.kernel.Instrumenter} rewrites the classes that cells define: each method entry and each jump
  *       backwards counts a {@linkplain distsys.model.Steps step}, and {@link distsys.kernel.Calls} puts a look in front of
  *       each call that would make two runs differ; {@link distsys.kernel.Watch} turns it into a note.
+ *       {@link distsys.kernel.Inspection} finds the same calls in nodes that no cell defines, by reading their class files.
  *   <li>{@link distsys.kernel.KernelHooks} opens a few doors in the kernel's class that its extension API lacks;
  *       {@link distsys.kernel.Evaluation} stands behind them, {@link distsys.kernel.Explain} words the errors, and
  *       {@link distsys.kernel.CappedOutput} keeps a flood of output from drowning the page.

@@ -28,7 +28,7 @@ public record MessageName(String type, int from, int to, int nth) {
     public static Map<Long, MessageName> allOf(Trace trace) {
         var names = new LinkedHashMap<Long, MessageName>();
         var counter = new Counter();
-        for (Event e : trace.ofKind(Kind.SEND)) names.put(e.seq(), counter.count(e.type(), e.from().index(), e.to().index()));
+        for (Event e : trace.keptOfKind(Kind.SEND)) names.put(e.seq(), counter.count(e.type(), e.from().index(), e.to().index()));
         return names;
     }
 

@@ -94,7 +94,7 @@ public final class Beliefs extends Copyable<Beliefs> implements Shown {
 
     /** What was run; without it the trace's settings. */
     public Beliefs subtitle(String whatWasRun) {
-        return with(b -> b.subtitle = whatWasRun);
+        return with(b -> b.subtitle = picture.withPartial(whatWasRun));
     }
 
     /** Shows what was believed after this event; without it what is in the end. */

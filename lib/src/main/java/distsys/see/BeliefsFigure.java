@@ -38,7 +38,7 @@ final class BeliefsFigure {
         left = MARGIN + names(members) + 12;
         long late = of.to() - (of.to() - of.from()) * 3 / 100;
         right = of.steps().stream().anyMatch(s -> s.event().time() >= late) ? RIGHT - TAIL : RIGHT;
-        top = start + (of.trace().ofKind(Kind.CUT).isEmpty() ? 8 : 24);
+        top = start + (of.trace().keptOfKind(Kind.CUT).isEmpty() ? 8 : 24);
         bottom = top + n * (high + GAP);
     }
 

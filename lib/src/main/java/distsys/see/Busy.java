@@ -25,6 +25,7 @@ public final class Busy implements Shown {
     private static final int MOST = 80;
     private static final Set<Kind> FAULTS = Set.of(Kind.CRASH, Kind.RESTART, Kind.FAULT, Kind.CALM);
 
+    private final Trace trace;
     /** The events of the run that stop or slow down work, and those that end this. */
     private final List<Event> faults;
     private final List<Use> uses;
@@ -35,8 +36,9 @@ public final class Busy implements Shown {
     private final List<Load> all, loads;
     private final boolean isUniform;
 
-    private Busy(List<Event> faults, List<Use> uses, Map<String, String> names, String title, String subtitle, long from, long to) {
-        this.faults = faults;
+    private Busy(Trace trace, List<Use> uses, Map<String, String> names, String title, String subtitle, long from, long to) {
+        this.trace = trace;
+        faults = trace.events().stream().filter(e -> FAULTS.contains(e.kind())).toList();
         this.names = names;
         this.uses = uses;
         this.title = title;
@@ -60,18 +62,17 @@ public final class Busy implements Shown {
             throw new IllegalArgumentException("there is no work to show: a node asks its machine for some with after(Work.compute(ms(5)), "
                     + "message), and only simulated runs keep it");
         }
-        List<Event> faults = trace.events().stream().filter(e -> FAULTS.contains(e.kind())).toList();
-        return new Busy(faults, List.copyOf(uses), Map.of(), null, Words.plan(trace), 0, Math.max(1, end));
+        return new Busy(trace, List.copyOf(uses), Map.of(), null, Words.plan(trace), 0, Math.max(1, end));
     }
 
     /** The finding: what the reader should see. */
     public Busy title(String finding) {
-        return new Busy(faults, uses, names, finding, subtitle, from, to);
+        return new Busy(trace, uses, names, finding, subtitle, from, to);
     }
 
     /** What was run; without it the run's settings. */
     public Busy subtitle(String whatWasRun) {
-        return new Busy(faults, uses, names, title, whatWasRun, from, to);
+        return new Busy(trace, uses, names, title, whatWasRun, from, to);
     }
 
     /**
@@ -85,7 +86,7 @@ public final class Busy implements Shown {
         if (!known.contains(kind)) throw new IllegalArgumentException("no work ends with " + kind + "; the kinds are " + known);
         var all = new HashMap<>(names);
         all.put(kind, words);
-        return new Busy(faults, uses, all, title, subtitle, from, to);
+        return new Busy(trace, uses, all, title, subtitle, from, to);
     }
 
     /** Only what happened between two instants of the run. */
@@ -94,7 +95,7 @@ public final class Busy implements Shown {
             throw new IllegalArgumentException("between " + Times.text(first) + " and " + Times.text(last)
                     + " nothing can happen: the first must be less");
         }
-        return new Busy(faults, uses, names, title, subtitle, first.toNanos(), last.toNanos());
+        return new Busy(trace, uses, names, title, subtitle, first.toNanos(), last.toNanos());
     }
 
     /** Of very many parts those that were busiest. */
@@ -161,7 +162,7 @@ public final class Busy implements Shown {
     String subtitle() {
         String some = loads.size() == all.size() ? "" : "shown: the " + loads.size() + " busiest of " + all.size()
                 + " processors and disks";
-        return subtitle + (subtitle.isEmpty() || some.isEmpty() ? "" : " · ") + some;
+        return Words.both(Words.both(subtitle, some), to < trace.end() ? "" : Words.partial(trace));
     }
 
     static String percent(Load load) {

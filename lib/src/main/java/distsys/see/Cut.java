@@ -18,13 +18,13 @@ record Cut(Event cut, Event heal, List<Integer> side) {
 
     static List<Cut> of(Trace trace) {
         var cuts = new ArrayList<Cut>();
-        for (Event e : trace.ofKind(Kind.CUT)) cuts.add(new Cut(e, heal(trace, e), sides(trace, e.payload())));
+        for (Event e : trace.keptOfKind(Kind.CUT)) cuts.add(new Cut(e, heal(trace, e), sides(trace, e.payload())));
         return cuts;
     }
 
     /** The first heal after the cut that names the same sides, or names none and so heals everything. */
     private static Event heal(Trace trace, Event cut) {
-        for (Event e : trace.ofKind(Kind.HEAL)) {
+        for (Event e : trace.keptOfKind(Kind.HEAL)) {
             if (e.seq() > cut.seq() && (e.payload().isBlank() || e.payload().equals(cut.payload()))) return e;
         }
         return null;

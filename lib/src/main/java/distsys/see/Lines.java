@@ -34,7 +34,7 @@ final class Lines {
 
     static Lines of(Trace trace) {
         var best = new Lines(takingPart(trace));
-        if (best.shown.size() > MOST_LINES || trace.ofKind(Kind.CUT).size() > MOST_PARTITIONS) return best;
+        if (best.shown.size() > MOST_LINES || trace.keptOfKind(Kind.CUT).size() > MOST_PARTITIONS) return best;
         List<Cut> cuts = Cut.of(trace);
         for (Cut cut : cuts) {
             Lines sorted = best.bySide(cut);

@@ -19,7 +19,7 @@ public final class Listing implements Shown {
 
     /** All events of a run. */
     public static Listing of(Trace trace) {
-        return new Listing(trace, trace.events(), Words.counts(trace));
+        return new Listing(trace, trace.events(), Words.both(Words.counts(trace), Words.partial(trace)));
     }
 
     /** A message as pictures and lists write it: {@code Hello(clock=3)} is {@code Hello(3)}. */

@@ -105,7 +105,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
 
     /** What was run; without it the trace's settings. */
     public RunStory subtitle(String whatWasRun) {
-        return with(s -> s.subtitle = whatWasRun);
+        return with(s -> s.subtitle = picture.withPartial(whatWasRun));
     }
 
     /**
@@ -233,7 +233,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
      */
     public RunStory relabel(String label) {
         if (notes.isEmpty()) {
-            List<Event> fails = trace.ofKind(Kind.FAIL);
+            List<Event> fails = trace.keptOfKind(Kind.FAIL);
             if (fails.isEmpty()) throw new IllegalStateException("nothing is marked in this story; use mark(…) or violation(…)");
             return noted(new SpaceTime.Note(fails.getLast().seq(), label, true));
         }
@@ -272,10 +272,11 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
     private Set<String> types(Set<String> before, String... types) {
         var all = new LinkedHashSet<>(before);
         var known = new TreeSet<String>();
-        for (Event e : trace.ofKind(Kind.SEND)) known.add(e.type());
+        for (Event e : trace.keptOfKind(Kind.SEND)) known.add(e.type());
         for (String type : types) {
             if (!known.contains(type)) {
-                throw new IllegalArgumentException("no message \"" + type + "\" was sent; there is " + String.join(", ", known));
+                throw new IllegalArgumentException("no message \"" + type + "\" was sent" + Words.asFarAsKept(trace) + "; there is "
+                        + String.join(", ", known));
             }
             all.add(type);
         }

@@ -21,7 +21,8 @@ public final class SideBySide implements Shown {
         this.b = b;
         this.nameA = nameA;
         this.nameB = nameB;
-        parting = Divergence.of(a, b);
+        Divergence found = Divergence.of(a.asFarAsKept(), b.asFarAsKept());
+        parting = found == null || isCutOffAt(found.place()) ? null : found;
     }
 
     /** Compares them; the names say which is which. */
@@ -29,13 +30,23 @@ public final class SideBySide implements Shown {
         return new SideBySide(a, nameA, b, nameB);
     }
 
+    /** Whether a trace ends at this place although its run does not. */
+    private boolean isCutOffAt(int place) {
+        return a.isCutOff() && place == a.events().size() || b.isCutOff() && place == b.events().size();
+    }
+
     /** What differs first, in a sentence or two. */
     String finding() {
-        if (parting == null) return "The two runs are the same, event by event.";
+        if (parting == null) {
+            int common = Math.min(a.events().size(), b.events().size());
+            return !isCutOffAt(common) ? "The two runs are the same, event by event."
+                    : "The runs are the same for " + Plural.of(common, "event") + ". Later events were not kept, and may differ.";
+        }
         String same = parting.place() == 0 ? "The runs differ from the start: " : "The runs are the same for "
                 + Plural.of(parting.place(), "event") + ". Then ";
         String differ = same + "in " + nameA + " " + happens(a, parting.a()) + "; in " + nameB + " " + happens(b, parting.b());
         if (!parting.timeOnly()) return differ + ".";
+        if (isCutOffAt(parting.deeds())) return differ + ", so only the time differs. What happens is the same as far as it was kept.";
         boolean ever = parting.deeds() < Math.max(a.events().size(), b.events().size());
         return differ + ", so only the time differs. What happens is the same "
                 + (ever ? "for " + Plural.of(parting.deeds(), "event") + "; then in " + nameA + " " + happens(a, at(a, parting.deeds()))

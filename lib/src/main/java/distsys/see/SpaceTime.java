@@ -41,11 +41,14 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     private boolean simple, timed;
     private Window drawn;
     private Diagram diagram;
+    /** What the run's trace lacks. What the author leaves out later is no part of this. */
+    private final String partial;
 
     private SpaceTime(Trace trace) {
         this.trace = trace;
         title = Words.counts(trace);
-        subtitle = Words.settings(trace);
+        partial = Words.partial(trace);
+        subtitle = withPartial(Words.settings(trace));
         window = Window.of(trace, 0, Long.MAX_VALUE);
     }
 
@@ -68,7 +71,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     /** What was run; without it the trace's settings. */
     public SpaceTime subtitle(String whatWasRun) {
-        return with(s -> s.subtitle = whatWasRun);
+        return with(s -> s.subtitle = withPartial(whatWasRun));
     }
 
     /** For a reader's first diagram: it can be stepped through, and has no filters, no zoom and no shades for causality. */
@@ -115,7 +118,8 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     private long first(Predicate<Event> which, String label) {
         return trace.events().stream().filter(which).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no event of this run passes the test for “" + label + "”")).seq();
+                .orElseThrow(() -> new IllegalArgumentException("no event of this run passes the test for “" + label + "”"
+                        + Words.asFarAsKept(trace))).seq();
     }
 
     /**
@@ -312,6 +316,11 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         return note.isEmpty() ? subtitle : subtitle.isEmpty() ? note : subtitle + " · " + note;
     }
 
+    /** A subtitle, and after it that the trace is cut off, if it is: its author may not know. */
+    String withPartial(String whatWasRun) {
+        return Words.both(whatWasRun, partial);
+    }
+
     /** The subtitle without the note on which part is shown. */
     String whatWasRun() {
         return subtitle;
@@ -366,7 +375,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     /** True if a node failed as it started, before any message was sent. There is then nothing to draw, and a notebook shows a sentence. */
     public boolean isBlank() {
-        return trace.end() == 0 && trace.ofKind(Kind.SEND).isEmpty() && !trace.ofKind(Kind.FAIL).isEmpty();
+        return trace.end() == 0 && trace.keptOfKind(Kind.SEND).isEmpty() && !trace.keptOfKind(Kind.FAIL).isEmpty();
     }
 
     /** The alternative text: the finding, what is drawn, what is pointed at. */
@@ -377,7 +386,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         out.append(title.equals(Words.counts(trace)) ? "" : Words.counts(trace) + ". ");
         for (Note n : notes) out.append(n.violation() ? "Violation at #" : "Marked at #").append(n.seq()).append(", ").append(n.label())
                 .append(": ").append(Words.deed(trace.event(n.seq()))).append(". ");
-        for (Event e : trace.ofKind(Kind.FAIL)) out.append(Words.deed(e)).append(". ");
+        for (Event e : trace.keptOfKind(Kind.FAIL)) out.append(Words.deed(e)).append(". ");
         if (!cut.isEmpty()) {
             out.append("A cut runs through ").append(cut.stream().map(seq -> "#" + seq).collect(joining(", "))).append(". ");
         }

@@ -38,7 +38,7 @@ record Standing(NodeId member, List<Held> held, List<Down> downs) {
     private static List<Held> held(Trace trace, Opinions opinions, NodeId member) {
         var now = new TreeMap<NodeId, Status>();
         var all = new ArrayList<Held>();
-        var crashes = new ArrayList<>(trace.ofKind(Kind.CRASH));
+        var crashes = new ArrayList<>(trace.keptOfKind(Kind.CRASH));
         for (Change c : opinions.changes) {
             if (!c.about().equals(member) || c.isOwn()) continue;
             while (!crashes.isEmpty() && crashes.getFirst().seq() < c.event().seq()) forget(crashes.removeFirst(), now, all);

@@ -24,7 +24,7 @@ public final class Throughput {
      */
     public static Chart of(Trace trace, long end, String... types) {
         List<Event> arrivals = trace.events().stream().filter(e -> e.kind() == Kind.DELIVER && e.time() < end).toList();
-        if (arrivals.isEmpty()) throw new IllegalArgumentException("no message arrived in this run");
+        if (arrivals.isEmpty()) throw new IllegalArgumentException("no message arrived in this run" + Words.asFarAsKept(trace));
         long piece = piece(end);
         int pieces = (int) Math.max(1, end / piece);                        // what is left over at the end is no whole piece, and not drawn
         var edges = new double[pieces + 1];
@@ -38,7 +38,9 @@ public final class Throughput {
                 all++;
                 if (e.time() / piece < pieces) counts[(int) (e.time() / piece)]++;
             }
-            if (all == 0) throw new IllegalArgumentException("no " + type + " arrived; there is " + kinds(arrivals));
+            if (all == 0) {
+                throw new IllegalArgumentException("no " + type + " arrived" + Words.asFarAsKept(trace) + "; there is " + kinds(arrivals));
+            }
             int most = 0;
             for (int i = 0; i < pieces; i++) {
                 counts[i] *= 1e9 / piece;

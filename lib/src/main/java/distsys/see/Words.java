@@ -136,7 +136,8 @@ final class Words {
 
     /** {@code 3 nodes, 41 messages, 2 lost}. */
     static String counts(Trace trace) {
-        int messages = trace.ofKind(Kind.SEND).size(), lost = trace.ofKind(Kind.DROP).size(), crashes = trace.ofKind(Kind.CRASH).size();
+        int messages = trace.keptOfKind(Kind.SEND).size(), lost = trace.keptOfKind(Kind.DROP).size();
+        int crashes = trace.keptOfKind(Kind.CRASH).size();
         var parts = new ArrayList<String>();
         parts.add(Plural.of(Lines.of(trace).shown().size(), "node"));
         parts.add(Plural.of(messages, "message"));
@@ -158,9 +159,25 @@ final class Words {
     static String settings(Trace trace) {
         var parts = new StringJoiner(" · ");
         if (!plan(trace).isEmpty()) parts.add(plan(trace));
-        if (!trace.events().isEmpty()) parts.add(Plural.of(trace.total(), "event") + " in "
+        if (trace.isCutOff()) parts.add(Plural.of(trace.total(), "event"));             // how long they took is not known
+        else if (!trace.events().isEmpty()) parts.add(Plural.of(trace.total(), "event") + " in "
                 + (trace.isExplored() ? Plural.of(trace.end() / Trace.STEP, "step") : Times.text(trace.end())));
         return parts.toString();
+    }
+
+    /** {@code partial: events after 2 s were not kept}; empty unless the trace is cut off. */
+    static String partial(Trace trace) {
+        return trace.isCutOff() ? "partial: events after " + trace.moment(trace.end()) + " were not kept" : "";
+    }
+
+    /** For a refusal that says that something did not happen: in a trace that is cut off, it may have happened later. */
+    static String asFarAsKept(Trace trace) {
+        return trace.isCutOff() ? " up to " + trace.moment(trace.end()) + ", where the trace is cut off" : "";
+    }
+
+    /** Two parts of a subtitle, either of which may be empty. */
+    static String both(String first, String second) {
+        return first + (first.isEmpty() || second.isEmpty() ? "" : " · ") + second;
     }
 
     /** {@code 24–66 ms}: the unit once, if both have the same. */

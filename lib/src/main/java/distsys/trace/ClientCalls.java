@@ -87,6 +87,7 @@ public final class ClientCalls {
      * @throws IllegalArgumentException if the trace holds none: no client, or not all events
      */
     public static History of(Trace trace, Set<String> refusals) {
+        trace.requireAll("the whole history");
         if (!trace.isWhole()) throw new IllegalArgumentException("the trace keeps " + trace.events().size() + " of " + trace.total()
                 + " events, so calls may be missing from its history; run again with the whole trace");
         var calls = new ClientCalls(refusals);

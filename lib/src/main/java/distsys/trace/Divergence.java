@@ -1,6 +1,7 @@
 package distsys.trace;
 
 import distsys.model.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -12,13 +13,18 @@ import java.util.Objects;
  * @param a      the first event of the one run that is different; null if that run has ended
  * @param b      the same of the other
  * @param timeOnly whether this difference is one of time only: the same thing happens, earlier or later
- * @param deeds  how many events, from the start, are the same but for their times
+ * @param deeds  how many events, from the start, are the same but for their times, as far as both were kept
  */
 public record Divergence(int place, Event a, Event b, boolean timeOnly, int deeds) {
 
-    /** Where {@code a} and {@code b} part; null if they are the same from beginning to end. */
+    /**
+     * Where {@code a} and {@code b} part; null if they are the same from beginning to end.
+     *
+     * @throws IllegalArgumentException if one is cut off before they part
+     */
     public static Divergence of(Trace a, Trace b) {
         int times = first(a, b, true);
+        for (Trace t : List.of(a, b)) if (times < 0 || times == t.events().size()) t.requireAll("where the runs differ");
         if (times < 0) return null;
         int deeds = first(a, b, false);
         Event left = at(a, times), right = at(b, times);

@@ -27,10 +27,15 @@ public final class Orders {
 
     private Orders() {}
 
-    /** The number of orders; null if there are too many steps to count them. */
+    /**
+     * The number of orders; null if there are too many steps to count them.
+     *
+     * @throws IllegalArgumentException if the trace is cut off before that is known
+     */
     public static BigInteger of(Trace trace) {
         var orders = new Orders();
         if (!orders.read(trace)) return null;
+        trace.requireAll("all orders");
         return orders.from(0);
     }
 

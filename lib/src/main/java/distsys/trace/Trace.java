@@ -10,6 +10,8 @@ import java.util.TreeMap;
 /**
  * A run as data: how it was set up, who took part, what happened, and how each node's fields changed.
  *
+ * <p>The trace of a long run {@linkplain #isCutOff is cut off}. A question whose answer depends on the missing events is refused.
+ *
  * @param settings  what makes the run again, in words: seed, latency, faults, … Order is kept.
  * @param nodes     the nodes, by index
  * @param events    what happened, by {@link Event#seq()}
@@ -35,6 +37,8 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     public static final String EXPLORED = "explored";
     /** See {@link #EXPLORED}. */
     public static final long STEP = 1_000_000;
+    /** The setting that {@link #asFarAsKept} adds. */
+    private static final String READ = "read";
 
     public Trace {
         settings = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(settings));
@@ -95,6 +99,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     /** Where in {@link #events} the event with this number stands. */
     public int position(long seq) {
         int at = find(seq);
+        if (seq > last() && seq < total && last() + 1 == events.size()) requireAll("event " + seq);      // not if a picture left it out
         if (at < 0) throw new IllegalArgumentException("the trace has no event " + seq);
         return at;
     }
@@ -115,8 +120,13 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         return -1;
     }
 
-    /** The fields of {@code node} just after event {@code seq}: name → text. Empty before the node has run. */
+    /**
+     * The fields of {@code node} just after event {@code seq}: name → text. Empty before the node has run.
+     *
+     * @throws IllegalArgumentException if the trace is cut off before that event
+     */
     public Map<String, String> state(NodeId node, long seq) {
+        if (seq > last()) requireAll("the later state of " + node);
         var latest = new LinkedHashMap<String, Map<String, String>>();
         for (Event e : events) {
             if (e.seq() > seq) break;
@@ -137,21 +147,36 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         return shows;
     }
 
-    /** The events of one kind. */
+    /**
+     * All events of one kind that the run had. It costs a look at each event.
+     *
+     * @throws IllegalArgumentException if the trace is cut off
+     */
     public List<Event> ofKind(Kind kind) {
+        requireAll("all " + kind + " events");
+        return keptOfKind(kind);
+    }
+
+    /** The events of one kind among those that were kept. It costs a look at each event. */
+    public List<Event> keptOfKind(Kind kind) {
         var found = new ArrayList<Event>();
         for (Event e : events) if (e.kind() == kind) found.add(e);
         return found;
     }
 
-    /** The last event by this time, in nanoseconds; the first one, if all are later. It costs a look at each event. */
+    /**
+     * The last event by this time, in nanoseconds; the first one, if all are later. It costs a look at each event.
+     *
+     * @throws IllegalArgumentException if the trace is cut off by then
+     */
     public Event lastBy(long time) {
+        if (time >= end()) requireAll("what had happened by " + moment(time));
         Event last = events.getFirst();
         for (Event e : events) if (e.time() <= time) last = e;
         return last;
     }
 
-    /** When the last event happened, in nanoseconds; 0 for an empty trace. */
+    /** When the last event that was kept happened, in nanoseconds; 0 for an empty trace. */
     public long end() {
         return events.isEmpty() ? 0 : events.getLast().time();
     }
@@ -159,5 +184,38 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     /** True if the recorder kept every event. */
     public boolean isWhole() {
         return total == events.size();
+    }
+
+    /** True if the run went on after the last event that was kept. */
+    public boolean isCutOff() {
+        return last() + 1 < total;
+    }
+
+    /** The number of the last event that was kept; -1 if there is none. */
+    private long last() {
+        return events.isEmpty() ? -1 : events.getLast().seq();
+    }
+
+    /**
+     * Call this before counting or searching {@link #events} for an answer about the whole run.
+     *
+     * @param wanted completes the words "it cannot show …"
+     * @throws IllegalArgumentException if the trace is cut off, unless it came from {@link #asFarAsKept}
+     */
+    public void requireAll(String wanted) {
+        if (!isCutOff() || settings.containsKey(READ)) return;
+        throw new IllegalArgumentException("the trace keeps only " + Plural.number(events.size()) + " of " + Plural.of(total, "event")
+                + ", so it cannot show " + wanted + "; end the run earlier, or keep them all with cluster(…).keeping(" + total + ")");
+    }
+
+    /**
+     * The same trace for a caller that is content with the part that was kept: it answers as if the run had ended there, and its settings
+     * say so. It still gives no history and cannot be replayed. A trace that is not cut off is returned as it is.
+     */
+    public Trace asFarAsKept() {
+        if (!isCutOff()) return this;
+        var marked = new LinkedHashMap<>(settings);
+        marked.put(READ, "as far as it was kept");
+        return new Trace(marked, nodes, events, changes, clocks, digest, total);
     }
 }

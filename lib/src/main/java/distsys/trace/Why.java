@@ -25,9 +25,10 @@ public record Why(NodeId node, String field, String value, String previous, List
     /**
      * Why {@code field} of {@code node} is what it is just after event {@code seq}.
      *
-     * @throws IllegalArgumentException if the node never has such a field
+     * @throws IllegalArgumentException if the node never has such a field, or if the trace is cut off before that event
      */
     public static Why of(Trace trace, NodeId node, String field, long seq) {
+        if (trace.events().isEmpty() || seq > trace.events().getLast().seq()) trace.requireAll("the later values of " + field);
         Event writer = null;
         String value = null, previous = null;
         boolean known = false;

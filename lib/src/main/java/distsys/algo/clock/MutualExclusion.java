@@ -33,10 +33,11 @@ public final class MutualExclusion {
     /** The event by which a second process came in while one was inside, or null. */
     public static Event violation(Trace trace) {
         var inside = new TreeSet<NodeId>();
-        for (Event e : trace.ofKind(Kind.LOG)) {
+        for (Event e : trace.keptOfKind(Kind.LOG)) {
             step(inside, e);
             if (inside.size() > 1) return e;
         }
+        trace.requireAll("whether two processes were ever inside");
         return null;
     }
 

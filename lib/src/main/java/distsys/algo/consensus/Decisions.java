@@ -23,10 +23,11 @@ public final class Decisions {
 
     /** How many messages had arrived, anywhere, when the first process decided; empty if none did. */
     public static OptionalInt deliveries(Trace trace) {
-        List<Event> decisions = of(trace);
+        List<Event> decisions = of(trace.asFarAsKept());
+        if (decisions.isEmpty()) trace.requireAll("whether a process decided");
         if (decisions.isEmpty()) return OptionalInt.empty();
         long first = decisions.getFirst().seq();
-        return OptionalInt.of((int) trace.ofKind(Kind.DELIVER).stream().filter(e -> e.seq() < first).count());
+        return OptionalInt.of((int) trace.keptOfKind(Kind.DELIVER).stream().filter(e -> e.seq() < first).count());
     }
 
     /** When the last of {@code processes} decided, in nanoseconds; empty if not all did. */

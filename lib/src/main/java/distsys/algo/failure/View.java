@@ -14,6 +14,7 @@ public final class View {
 
     /** One line for each thing seen, in the order in which it was seen. */
     public static List<String> of(Trace trace, NodeId who) {
+        trace.requireAll("all that " + who + " saw");
         return trace.events().stream().filter(e -> who.equals(e.node()) && isSeen(e)).map(View::line).toList();
     }
 

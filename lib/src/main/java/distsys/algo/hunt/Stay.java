@@ -19,6 +19,7 @@ public record Stay(String client, int token, double from, double to) {
 
     /** All stays of a run, in the order in which they began. */
     public static List<Stay> in(Trace trace) {
+        trace.requireAll("all stays");
         var begun = new TreeMap<String, Integer>();
         var stays = new ArrayList<Stay>();
         for (Event e : trace.events()) {
@@ -37,6 +38,7 @@ public record Stay(String client, int token, double from, double to) {
 
     /** Who wanted the lock at the end of a run, and had not got it. */
     public static List<String> waiting(Trace trace) {
+        trace.requireAll("who was waiting at the end");
         Map<String, Boolean> wants = new TreeMap<>();
         for (Event e : trace.events()) {
             if (e.kind() == Kind.CRASH) wants.remove(e.node().name());

@@ -20,6 +20,7 @@ public record Asked(NodeId client, boolean read, Duration at, Duration took) {
 
     /** All questions of a run, in the order in which they were asked; costs a look at each event. */
     public static List<Asked> of(Trace trace) {
+        trace.requireAll("all requests");
         var all = new ArrayList<Asked>();
         var open = new HashMap<NodeId, Integer>();                          // looked up, never iterated
         for (Event e : trace.events()) {

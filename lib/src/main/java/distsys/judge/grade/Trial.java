@@ -145,7 +145,9 @@ public final class Trial<T> {
 
     /** What came of a run that somebody else made, of {@link #nodes}: as {@link #run(Settings, List)} would give it. */
     public <N extends Node<?>> Outcome<N> judged(Outcome<N> raw) {
-        var outcome = new Outcome<N>(subject.readable(raw.trace()), raw.nodes(), raw.ending(), raw.failure(), raw.handled(), raw.sent(),
+        // A chatty answer can overflow the trace. It is judged by the part that was kept: a refusal would look like a fault of ours.
+        Trace kept = subject.readable(raw.trace()).asFarAsKept();
+        var outcome = new Outcome<N>(kept, raw.nodes(), raw.ending(), raw.failure(), raw.handled(), raw.sent(),
                 raw.delivered(), raw.lost(), raw.series(), raw.end());
         digest = Keyed.mix(digest + outcome.trace().digest());
         events += outcome.trace().total();

@@ -148,7 +148,7 @@ public final class Guide extends Detour implements Choices {
     private long original() {
         if (current != null) return steps.containsKey(current) ? steps.get(current).seq() : Event.NONE;
         // Nodes start in order, so the one that is starting is the last one that is up.
-        return example.ofKind(Kind.START).reversed().stream().filter(e -> simulation.node(e.node().index()).up).mapToLong(Event::seq)
+        return example.keptOfKind(Kind.START).reversed().stream().filter(e -> simulation.node(e.node().index()).up).mapToLong(Event::seq)
                 .findFirst().orElse(Event.NONE);
     }
 

@@ -47,6 +47,7 @@ final class Schedule implements EventQueue, Choices {
     private final Map<Long, Integer> place = new HashMap<>();
 
     Schedule(Trace trace) {
+        trace.requireAll("the whole run to be replayed");
         if (!trace.isWhole()) throw new IllegalArgumentException("a trace that keeps only " + trace.events().size() + " of " + trace.total()
                 + " events cannot be replayed: record it whole");
         this.trace = trace;

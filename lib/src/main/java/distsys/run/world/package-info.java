@@ -7,6 +7,6 @@
  * double messages; an {@link distsys.run.world.Injector} turns a plan of {@link distsys.run.Fault}s into actions on the engine, its
  * {@link distsys.run.world.World}; {@link distsys.run.world.Purpose} keys every draw; {@link distsys.run.world.Recorder} writes the
  * trace and {@link distsys.run.world.Blame} the sentence when a handler fails; {@link distsys.run.world.Outside} finds what nodes share
- * behind the engine's back.
+ * behind the engine's back, and {@link distsys.run.world.Inspector} what makes their runs differ between JVMs.
  */
 package distsys.run.world;

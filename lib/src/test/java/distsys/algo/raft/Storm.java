@@ -16,6 +16,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.trace.Kind;
+import distsys.trace.LogLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,11 +133,12 @@ public final class Storm {
         met.put("servers " + servers, 1);
         var leaders = new TreeSet<String>();
         String twice = "";
-        for (var line : run.logBook().lines()) {
-            if (line.text().startsWith("leader of term") && !leaders.add(line.text())) twice = "two servers were " + line.text();
+        for (var event : run.trace().keptOfKind(Kind.LOG)) {
+            String line = LogLine.of(event).text();
+            if (line.startsWith("leader of term") && !leaders.add(line)) twice = "two servers were " + line;
         }
         met.put("elections", leaders.size());
-        met.put("restarts", run.trace().ofKind(Kind.RESTART).size());
+        met.put("restarts", run.trace().keptOfKind(Kind.RESTART).size());
         return new Result(seed, twice.isEmpty() ? violation(run, safety) : twice, run.trace().total(), met);
     }
 

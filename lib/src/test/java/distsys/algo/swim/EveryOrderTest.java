@@ -123,10 +123,10 @@ class EveryOrderTest {
     @DisplayName("never forget an objection, nor take anybody back in the life that has ended; with a crash, too, while eight timers fire")
     void memory() {
         var healthy = witnessed(Witness::new);
-        assertTrue(healthy.isExhaustive() && !healthy.failed(), healthy.text());
+        assertTrue(healthy.isExhaustive() && !healthy.hasError(), healthy.text());
         assertEquals(10_876, healthy.states());
         var crashed = witnessed(Witness::new).crashes(1).timersInOrder().timeouts(8);
-        assertTrue(crashed.isExhaustive() && !crashed.failed(), crashed.text());
+        assertTrue(crashed.isExhaustive() && !crashed.hasError(), crashed.text());
         assertEquals(154_067, crashed.states());
     }
 

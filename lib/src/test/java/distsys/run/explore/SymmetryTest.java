@@ -280,9 +280,9 @@ class SymmetryTest {
                 var all = explore(3, Candidate::new).losses(1);
                 for (var e : List.of(all.always("x", s -> !odd(s, it, sorted, 29)), all.sometimes("x", s -> odd(s, it, sorted, 997)), all.alwaysPossibly("x", s -> odd(s, it, sorted, 5)))) {
                     var some = e.symmetric();
-                    if (some.failed()) refused++; else alike++;
+                    if (some.hasError()) refused++; else alike++;
                     if (sorted) assertEquals("", some.failure());
-                    if (!some.failed()) assertEquals(e.finding("x").verdict(), some.finding("x").verdict(), () -> "seed " + it + ": " + some.text());
+                    if (!some.hasError()) assertEquals(e.finding("x").verdict(), some.finding("x").verdict(), () -> "seed " + it + ": " + some.text());
                 }
             }
             assertTrue(refused > 20 && alike > 60, refused + " refused, " + alike + " alike");

@@ -79,7 +79,7 @@ class ReplayTest {
         Settings settings = settings(seed, Swarm.plan(seed, 4, Duration.ofMillis(500))).withKeep(20_000, false).withUntil(Duration.ofMillis(600));
         Simulation<ReplicatedLog> base = simulation(settings, new CalendarQueue(), Set.of());
         Trace whole = base.run().trace();
-        List<Event> delivered = whole.ofKind(Kind.DELIVER);
+        List<Event> delivered = whole.keptOfKind(Kind.DELIVER);
         if (delivered.isEmpty()) return;
         int which = (int) (seed % delivered.size());
         Trace without = run(settings, new CalendarQueue(), Set.of(base.deliveredKeys().get(which))).trace();
