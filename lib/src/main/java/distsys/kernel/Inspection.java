@@ -55,7 +55,7 @@ final class Inspection {
     private static final Map<String, Object> SALTED = Map.of("java/util/Set", Set.of(1, 2), "java/util/Map", Map.of(1, 1, 2, 2));
     private static final Set<String> VIEWS = Set.of("keySet", "values", "entrySet");
 
-    /** @param key as {@link #key} gives it */
+    /** A method to be read, and its name in {@link #samples}. */
     private record Reached(Class<?> type, MethodModel method, String key) {}
 
     private final Class<?> start;
@@ -109,9 +109,9 @@ final class Inspection {
     /** Null if it is not the user's. */
     private Class<?> own(ClassDesc owner) {
         try {
-            String descriptor = owner.descriptorString();
-            if (owner.isArray() || descriptor.startsWith("Ljava/")) return null;
-            Class<?> type = Class.forName(descriptor.substring(1, descriptor.length() - 1).replace('/', '.'), false, start.getClassLoader());
+            String text = owner.descriptorString();
+            if (owner.isArray() || text.startsWith("Ljava/")) return null;
+            Class<?> type = Class.forName(text.substring(1, text.length() - 1).replace('/', '.'), false, start.getClassLoader());
             return isOwn(type) ? type : null;
         } catch (ClassNotFoundException | LinkageError absent) {
             return null;
