@@ -65,8 +65,9 @@ class EveryFaultTest {
     }
 
     private static final Duration NOW = Duration.ZERO, SOON = ms(300), LATER = ms(600), LONG = Duration.ofHours(1);
-    private static final Predicate<Trace> DROPS = t -> !t.ofKind(Kind.DROP).isEmpty(), CRASHES = t -> !t.ofKind(Kind.CRASH).isEmpty();
-    private static final Predicate<Trace> NO_PINGS = t -> t.ofKind(Kind.DELIVER).isEmpty() && !t.ofKind(Kind.SEND).isEmpty();
+    private static final Predicate<Trace> DROPS = t -> !t.keptOfKind(Kind.DROP).isEmpty();
+    private static final Predicate<Trace> CRASHES = t -> !t.keptOfKind(Kind.CRASH).isEmpty();
+    private static final Predicate<Trace> NO_PINGS = t -> t.keptOfKind(Kind.DELIVER).isEmpty() && !t.keptOfKind(Kind.SEND).isEmpty();
     /** By the clock of node 0 it is later than the run takes: 10 s and more. */
     private static final Predicate<Trace> WRONG_CLOCK = t -> logs(t)
             .anyMatch(e -> e.payload().matches("LogLine\\(clock=\\d{2,}(\\.\\d+)? s.*"));
@@ -84,7 +85,7 @@ class EveryFaultTest {
                 new Case(NO_PINGS, new Fault.Clog(NOW, LONG, List.of(0), List.of(1))),
                 new Case(DROPS, new Fault.Weather(NOW, null, 1, 0, ms(0))),
                 new Case(CRASHES, new Fault.Crash(SOON, LATER, 0)),
-                new Case(t -> t.ofKind(Kind.CRASH).getFirst().payload().startsWith("before sending Ping"),
+                new Case(t -> t.keptOfKind(Kind.CRASH).getFirst().payload().startsWith("before sending Ping"),
                         new Fault.CrashInside(SOON, null, 0, 2)),
                 new Case(t -> t.events().stream().filter(e -> e.kind() == Kind.START).anyMatch(e -> e.time() >= SOON.toNanos()),
                         new Fault.Join(SOON, 1)),
@@ -97,8 +98,8 @@ class EveryFaultTest {
                         new Fault.TornWrites(NOW, null, 0), new Fault.Crash(SOON, LATER, 0)),
                 new Case(DROPS, new Fault.LostMessage(NOW, sent())),
                 new Case(DROPS, new Fault.LoseOne(FIRST_PING)),
-                new Case(t -> t.ofKind(Kind.DELIVER).getFirst().payload().equals("Ping(n=1)"), new Fault.DelayOne(FIRST_PING, LONG)),
-                new Case(t -> t.ofKind(Kind.DELIVER).get(1).payload().equals("Ping(n=0)"), new Fault.DuplicateOne(FIRST_PING, ms(1))),
+                new Case(t -> t.keptOfKind(Kind.DELIVER).getFirst().payload().equals("Ping(n=1)"), new Fault.DelayOne(FIRST_PING, LONG)),
+                new Case(t -> t.keptOfKind(Kind.DELIVER).get(1).payload().equals("Ping(n=0)"), new Fault.DuplicateOne(FIRST_PING, ms(1))),
                 new Case(CRASHES, new Fault.CrashAtSend(FIRST_PING, true, null)),
                 new Case(t -> wrongWord(t), new Fault.BitRot(SOON, 0)),
                 new Case(t -> wrongWord(t), new Fault.MisdirectedWrites(SOON, null, 0)),
@@ -107,7 +108,7 @@ class EveryFaultTest {
                 new Case(WRONG_CLOCK, new Fault.ClockJump(SOON, 0, LONG)),
                 new Case(WRONG_CLOCK, new Fault.ClockDrift(SOON, 0, 1e4)),
                 new Case(WRONG_CLOCK, new Fault.ClockStrobe(SOON, LONG, 0, LONG, LONG)),
-                new Case(t -> t.ofKind(Kind.SEND).isEmpty(), new Fault.Byzantine(NOW, null, 0, Fault.Lie.SILENT)))) {
+                new Case(t -> t.keptOfKind(Kind.SEND).isEmpty(), new Fault.Byzantine(NOW, null, 0, Fault.Lie.SILENT)))) {
             cases.put(each.plan[0].getClass(), each);
         }
         return cases;
@@ -118,15 +119,15 @@ class EveryFaultTest {
     }
 
     private static long sent() {
-        return witnesses().run(LATER).trace().ofKind(Kind.SEND).getFirst().seq();
+        return witnesses().run(LATER).trace().keptOfKind(Kind.SEND).getFirst().seq();
     }
 
     private static Stream<Event> logs(Trace t) {
-        return t.ofKind(Kind.LOG).stream().filter(e -> e.node().index() == 0);
+        return t.keptOfKind(Kind.LOG).stream().filter(e -> e.node().index() == 0);
     }
 
     private static Stream<Event> fires(Trace t, int node) {
-        return t.ofKind(Kind.FIRE).stream().filter(e -> e.node().index() == node);
+        return t.keptOfKind(Kind.FIRE).stream().filter(e -> e.node().index() == node);
     }
 
     private static boolean wrongWord(Trace t) {
