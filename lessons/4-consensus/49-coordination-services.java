@@ -190,9 +190,7 @@ reveal(question, "9 at most")
 class Herd extends InLine {
     @Override protected String watched(List<String> before) { return before.getFirst(); }       // the entry of the lock's owner
 }
-long woken(int clients, Supplier<Locker> locker) {
-    return cluster(clients, locker).with(1, Registry::new).withoutFields().keeping(500_000).run(seconds(60)).sent("Gone");
-}
+long woken(int clients, Supplier<Locker> locker) { return cluster(clients, locker).with(1, Registry::new).withoutFields().run(seconds(60)).sent("Gone"); }
 
 double[] clients = {2, 5, 10, 20, 40};
 double[] herd = Arrays.stream(clients).map(n -> woken((int) n, Herd::new)).toArray(), line = Arrays.stream(clients).map(n -> woken((int) n, InLine::new)).toArray();

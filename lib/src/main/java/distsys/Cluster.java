@@ -485,7 +485,7 @@ public final class Cluster<N extends Node<?>> {
         Outcome<N> outcome = scripted ? onVirtualThread(simulation::run) : simulation.run();
         Inspector.meet(outcome.nodes());
         Settings whole = told.withFaults(simulation.faults());
-        return Run.of(outcome, whole, new Again());
+        return Run.of(outcome, whole, new Again(), simulation.laterSends());
     }
 
     /** Repeats a run of this cluster. Faults that were drawn or chosen in that run are in its settings by now. */

@@ -52,20 +52,27 @@ public final class Run<N extends Node<?>> implements Shown {
     private final Settings settings;
     /** Null if the run cannot be repeated with other faults. */
     private final Source<N> source;
+    /** By type, the messages that were sent after the last event that was kept; null if they were not counted. */
+    private final Map<String, Long> laterSends;
     private Causality causality;
 
-    private Run(Outcome<N> outcome, Settings settings, Source<N> source) {
+    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
         this.outcome = outcome;
         this.settings = settings;
         this.source = source;
+        this.laterSends = laterSends;
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings) {
-        return new Run<>(outcome, settings, null);
+        return of(outcome, settings, null);
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source) {
-        return new Run<>(outcome, settings, source);
+        return of(outcome, settings, source, null);
+    }
+
+    static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
+        return new Run<>(outcome, settings, source, laterSends);
     }
 
     /** What happened. */
@@ -85,7 +92,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
     Run<N> first(int n, Source<N> repeating) {
-        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating);
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends);
     }
 
     /** The node with this index. */
@@ -247,11 +254,13 @@ public final class Run<N extends Node<?>> implements Shown {
     /**
      * How many messages of one type were sent. It costs a look at each event.
      *
-     * @throws IllegalArgumentException if not all events were {@linkplain Cluster#keeping kept}
+     * @throws IllegalArgumentException if not all events were {@linkplain Cluster#keeping kept}, unless the run was simulated from a seed
+     *     and its later messages were records or enum constants
      */
     public long sent(String type) {
-        trace().requireAll("how many " + type + " messages were sent");
-        return events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals(type)).count();
+        if (laterSends == null) trace().requireAll("how many " + type + " messages were sent");
+        long later = laterSends == null ? 0 : laterSends.getOrDefault(type, 0L);
+        return later + events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals(type)).count();
     }
 
     /** Happened-before over this run. */

@@ -62,9 +62,27 @@ class PartialTraceTest {
     private static final NodeId FIRST = NodeId.of(0);
     private static final long LATE = ms(100).toNanos();
 
+    /** Sends each of these 50 times. */
+    private static Run<Node<Object>> sending(Object... messages) {
+        return Lab.<Node<Object>>cluster(2, () -> new Node<Object>() {
+            @Override protected void start() {
+                for (int i = 0; i < 25; i++) for (Object message : messages) broadcast(message);
+            }
+
+            @Override protected void receive(NodeId from, Object msg) {}
+        }).keeping(10).run();
+    }
+
+    @Test @DisplayName("still counts all records and enum constants that were sent, and refuses to count other messages")
+    void counts() {
+        var run = sending(new Broadcast(1), new Broadcast(2), Status.ALIVE, Status.SUSPECT);
+        assertEquals(List.of(100L, 50L, 0L), List.of(run.sent("Broadcast"), run.sent("ALIVE"), run.sent("Other")));
+        assertThrows(IllegalArgumentException.class, () -> sending(1, 2).sent("1"));
+    }
+
     @Test @DisplayName("refuses what depends on the rest, and following its advice helps")
     void refuses() {
-        List<Function<Run<Talker>, Object>> questions = List.of(r -> r.sent("Broadcast"), r -> r.logBook().lines(), Run::uses,
+        List<Function<Run<Talker>, Object>> questions = List.of(r -> r.logBook().lines(), Run::uses,
                 r -> r.logBook().sortedByClock().lines(), r -> r.why("n0", "heard"), r -> r.why("n0", "heard", ms(100)),
                 r -> r.why("n0", "heard", 100), r -> r.trace().event(100), r -> r.trace().ofKind(Kind.SEND), r -> r.trace().lastBy(LATE),
                 r -> r.trace().state(FIRST, 100), r -> Orders.of(r.trace()), r -> Divergence.of(r.trace(), WHOLE.trace()),

@@ -95,6 +95,7 @@ public final class Simulation<N extends Node<?>> {
     private final Links links;
     private final World<SimNode> stage = new Stage();
     private final Recorder recorder;
+    private final SendCounts laterSends = new SendCounts();
     private final Said.Classes classes = new Said.Classes();
     /** Static fields that the nodes' code names: nobody may change them. */
     private final Outside outside = new Outside();
@@ -352,6 +353,7 @@ public final class Simulation<N extends Node<?>> {
         Said said = classes.of(msg);
         boolean open = !said.isFixed() && !settings.changing() && !Immutable.is(msg);
         if (recorder.needsText() || open) said = said.written(msg, settings.strict());
+        if (!recorder.keeps()) laterSends.add(msg);
         long seq = record(Kind.SEND, from.index, sender, receiver, Event.NONE, said, msg);
         sent++;
         boolean mayFail = !links.isCalm() && !links.near(from.index, receiver);
@@ -600,6 +602,11 @@ public final class Simulation<N extends Node<?>> {
         if (fault instanceof Fault.SlowsWork some) slowing.add(some);
         links.delay(fault);
         injector.plan(fault);
+    }
+
+    /** How many messages of each type were sent after the last event that was kept; null unless all were records or enum constants. */
+    public Map<String, Long> laterSends() {
+        return laterSends.byType();
     }
 
     /** All faults of this run, the chosen ones in the order in which they struck. */

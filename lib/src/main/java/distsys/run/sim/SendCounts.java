@@ -1,0 +1,45 @@
+package distsys.run.sim;
+
+import distsys.model.NodeId;
+import distsys.trace.Canon;
+import distsys.trace.Event;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/** Counts messages by their {@linkplain Event#type type} without writing their text, which would slow a long run down several times. */
+final class SendCounts {
+
+    private static final class Count {
+        /** Null if each message of its class may have another, as strings and numbers do. */
+        final String type;
+        long times;
+
+        Count(Object message) {
+            boolean isNamed = message instanceof Record && !(message instanceof NodeId);
+            type = message instanceof Enum<?> constant ? constant.name() : isNamed ? Canon.name(message.getClass()) : null;
+        }
+    }
+
+    /** By a message's class, or by the message itself if it is an enum constant. */
+    private final Map<Object, Count> counts = new IdentityHashMap<>();
+    private Object lastKey;
+    private Count last;
+
+    void add(Object message) {
+        Object key = message instanceof Enum ? message : message.getClass();
+        if (key != lastKey) {
+            lastKey = key;
+            last = counts.get(key);
+            if (last == null) counts.put(key, last = new Count(message));
+        }
+        last.times++;
+    }
+
+    /** Null if the type of some message is not known. */
+    Map<String, Long> byType() {
+        var all = new HashMap<String, Long>();
+        for (Count count : counts.values()) all.merge(count.type, count.times, Long::sum);
+        return all.containsKey(null) ? null : all;
+    }
+}
