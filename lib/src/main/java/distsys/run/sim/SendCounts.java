@@ -30,8 +30,7 @@ final class SendCounts {
         Object key = message instanceof Enum ? message : message.getClass();
         if (key != lastKey) {
             lastKey = key;
-            last = counts.get(key);
-            if (last == null) counts.put(key, last = new Count(message));
+            last = counts.computeIfAbsent(key, _ -> new Count(message));
         }
         last.times++;
     }
