@@ -10,7 +10,10 @@ const copies = new WeakMap(), ids = new WeakMap();
 const lessons = new Map();
 
 /** Promises that the notebook of this document context is loaded and up to date. */
-export const opened = async context => (await copies.get(context)).ready;
+export async function opened(context) {
+  await context.ready;  // the tracker announces a notebook before its extensions are made
+  await (await copies.get(context)).ready;
+}
 
 /** Cut, undo and paste leave two cells with one id. The newer gets another, here and in what is saved. */
 function idsOf(shared) {
