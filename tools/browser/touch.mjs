@@ -134,8 +134,10 @@ if (places.includes('lab')) {
     const saved = page.waitForResponse((response) => response.request().method() === 'PUT' && response.url().includes('touch.ipynb'));
     await page.keyboard.press('Control+s');
     await saved;
-    const api = (path, method) => fetch(`http://127.0.0.1:${server.port}/api/${path}?token=${server.token}`, { method });
-    await api(`kernels/${(await (await api('kernels')).json())[0].id}/restart`, 'POST');
+    // From the toolbar, because only then does JupyterLab reconnect and wait until it hears the new kernel. After a restart through the
+    // REST API, the first answer may be published before anybody has subscribed: https://zguide.zeromq.org/docs/chapter1/, "slow joiner".
+    await page.locator('[data-command="kernelmenu:restart"]').first().click();
+    await Promise.all([page.waitForEvent('websocket'), page.locator('.jp-Dialog .jp-mod-accept').click()]);
     await press(live('hostile'), 'Lose it');
     await live('hostile').getByText('Run the cell again').waitFor();
     await openNotebook(page, server, `${DESK}/touch.ipynb`, 'next-day');
