@@ -467,7 +467,7 @@ class Shown(KernelCase):
             }
             var big = cluster(2, Talker::new).events(100_000).run();""")
         for call in ("big.listing()", "big.events()", "big.trace()", "big.asCell()", 'show(big.listing())', '"é\\t".repeat(200_000)',
-                     'big.why("n0", "heard")'):
+                     'big.why("n0", "heard", 99_999)'):
             shown = self.cell(call).shown[0]
             self.assertLessEqual(len(json.dumps(shown, ensure_ascii=False).encode()), 200_000, call)
             self.assertTrue("text/html" in shown if "why" in call else "too large for a notebook" in shown["text/plain"], call)
