@@ -134,9 +134,10 @@ if (places.includes('lab')) {
     const saved = page.waitForResponse((response) => response.request().method() === 'PUT' && response.url().includes('touch.ipynb'));
     await page.keyboard.press('Control+s');
     await saved;
-    // From the toolbar, because only then does JupyterLab reconnect and wait until it hears the new kernel. After a restart through the
+    // From the menu, because only then does JupyterLab reconnect and wait until it hears the new kernel. After a restart through the
     // REST API, the first answer may be published before anybody has subscribed: https://zguide.zeromq.org/docs/chapter1/, "slow joiner".
-    await page.locator('[data-command="kernelmenu:restart"]').first().click();
+    await page.click('.lm-MenuBar-itemLabel:text-is("Kernel")');
+    await page.click('.lm-Menu-itemLabel:text-is("Restart Kernel…")');
     await Promise.all([page.waitForEvent('websocket'), page.locator('.jp-Dialog .jp-mod-accept').click()]);
     await press(live('hostile'), 'Lose it');
     await live('hostile').getByText('Run the cell again').waitFor();
