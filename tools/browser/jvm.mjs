@@ -90,10 +90,13 @@ await check('a file that is still open reaches the file browser when the cell en
   demand(saved === '7,8', `it holds ${saved}`);
 });
 
-await check('every method that is implemented in JavaScript exists, and one that does not is reported', async () => {
-  const found = await kernel.misfits({ 'java/util/concurrent/Exchanger': 'renamed' });  // a class that no cell above has loaded
-  demand(found.length === 1 && found[0].includes('Exchanger.renamed'), found.join('; ') || 'nothing is reported');
-});
+// Puppeteer cannot reach into the worker in Firefox, and this compares only our tables with the JDK's classes.
+if (!process.env.COURSE_FIREFOX) {
+  await check('every method that is implemented in JavaScript exists, and one that does not is reported', async () => {
+    const found = await kernel.misfits({ 'java/util/concurrent/Exchanger': 'renamed' });  // a class that no cell above has loaded
+    demand(found.length === 1 && found[0].includes('Exchanger.renamed'), found.join('; ') || 'nothing is reported');
+  });
+}
 
 await check('a loop that never looks at the stop button ends the worker, and the next cell runs', async () => {
   await saysWhenStopped('LongStream.range(0, Long.MAX_VALUE).sum();', /did not stop, so the kernel was restarted/);
