@@ -5,7 +5,7 @@ import { combine } from './combine.js';
 import { saveAll } from './copy.js';
 import { joined } from './merge.js';
 import { counted, notice, offerDownload } from './notice.js';
-import { answer, bytesOf, notebookIn, put, saves, stored, transaction } from './storage.js';
+import { PROGRESS, answer, bytesOf, jsonIn, notebookIn, put, saves, stored, transaction } from './storage.js';
 import { update } from './update.js';
 
 const { JSZip } = globalThis;
@@ -16,7 +16,6 @@ const OUTSIDE = /^\/|^[A-Za-z]:|\\|(^|\/)\.\.(\/|$)/, HIDDEN = /(^|\/)(\.(?!give
 const WRAPPER = /^(?!\d-|\.given\/)[^/]+\/(?=\d-[^/]*\/|progress\.json$)/;
 /** Where a desk keeps the bases of its copies. */
 const GIVEN = '.given/';
-const PROGRESS = 'progress.json';
 
 /** Its message continues a sentence that begins with the file's name. */
 class Refusal extends Error {}
@@ -77,7 +76,7 @@ async function unpacked(file) {
 
 function progressIn(record) {
   try {
-    const progress = JSON.parse(new TextDecoder().decode(bytesOf(record)));
+    const progress = jsonIn(record);
     return progress.version === 1 ? progress : null;
   } catch {
     return null;

@@ -27,7 +27,6 @@ export class Copy {
   changes = 0;
   saved = 0;
   timer = null;
-  queue = Promise.resolve();
 
   /**
    * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `show(cells)`; and `onSaved()`.
@@ -69,7 +68,7 @@ export class Copy {
     this.timer ??= setTimeout(() => this.save(), SAVE_DELAY);
   }
 
-  /** Saves this tab's changes and shows those of others. Promises whether that worked. */
+  /** Saves this tab's changes and shows those of others. */
   save() {
     clearTimeout(this.timer);
     this.timer = null;
@@ -84,17 +83,15 @@ export class Copy {
       if (wrote) this.isKept ??= keep(FOR_DOWNLOADS);
       if (!this.isUnsaved) this.editor.onSaved();
       withdraw('saving');
-      return true;
     } catch (problem) {
       this.alarm(problem);
       if (this.isUnsaved) this.timer ??= setTimeout(() => this.save(), RETRY_DELAY);
-      return false;
     }
   }
 
   /** Nothing waits between reading the editor and showing the result, so no keystroke can fall in between. */
   async merge(store, lesson) {
-    const { editor } = this, own = await answer(store.get(editor.path)), record = own ?? (lesson ? await predecessor(store, lesson) : own);
+    const { editor } = this, own = await answer(store.get(editor.path)), record = !own && lesson ? await predecessor(store, lesson) : own;
     const { changes } = this, mine = editor.read(), saved = notebookIn(record);
     if (!saved && !this.isUnsaved) return { changes, seen: mine };
     const was = saved ? baseOf(saved) ?? this.likelyBase : this.base, base = was && (lesson?.cells ?? was);
@@ -108,9 +105,10 @@ export class Copy {
     if (wrote) put(store, editor.path, 'json', withBase({ ...mine, cells }, base, editor.path));
     if (record !== own) store.delete(record.path);
     // Ids are positions in a lesson, so an editor that holds another version cannot show these cells. Its changes are still saved.
-    if (same(this.base, base)) this.show(cells);
+    const isCurrent = same(this.base, base);
+    if (isCurrent) this.show(cells);
     else if (base) notice('update', 'This lesson has been updated. Your work is still being saved; reload to see the new version.');
-    if (isUpdated && same(this.base, base)) this.tellUpdate(updated.both);
+    if (isUpdated && isCurrent) this.tellUpdate(updated.both);
     if (both) notice('both', `You changed ${counted(both, 'cell')} here and in another tab. The notebook has both versions.`);
     return { changes, seen: editor.read(), wrote };
   }

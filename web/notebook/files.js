@@ -1,9 +1,8 @@
 // Keeps a kernel's files and the notebook's file browser in step.
 import { merge } from './merge.js';
 import { DESK } from './session.js';
-import { bytesOf, stored } from './storage.js';
+import { PROGRESS, bytesOf, stored } from './storage.js';
 
-const PROGRESS = 'progress.json';
 const folderOf = path => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const encoded = text => new TextEncoder().encode(text), decoded = bytes => new TextDecoder().decode(bytes);
 

@@ -17,9 +17,11 @@ const cells = lesson.then(notebook => notebook.cells
   .map(({ id, source, metadata }) => (
     { id, source, original: source, mayFail: metadata.tags?.includes('raises-exception'), ran: null, life: null, editor: null })));
 const drafts = Promise.all([lesson, cells]).then(([notebook, all]) => new Drafts(PATH, notebook, (id, source) => {
-  const cell = all.find(one => one.id === id), link = document.querySelector(`.run-cell[href$="&run=${CSS.escape(id)}"]`);
-  if (cell && link && source !== cell.source) new Editor(link.closest('.cell'), cell);
-  if (cell?.editor && source !== cell.source) cell.editor.restore(source);
+  const cell = all.find(one => one.id === id);
+  if (!cell || source === cell.source) return;
+  const link = document.querySelector(`.run-cell[href$="&run=${CSS.escape(id)}"]`);
+  if (link) new Editor(link.closest('.cell'), cell);
+  cell.editor?.restore(source);
 }));
 /** The editor whose cell is running, or the output that is being woken. */
 let running = null;

@@ -4,6 +4,7 @@ import { says } from './combine.js';
 import { bringUpToDate, Copy } from './copy.js';
 import { notice } from './notice.js';
 import { answer, notebookIn, transaction } from './storage.js';
+import { text } from './update.js';
 
 const copies = new WeakMap(), ids = new WeakMap();
 /** By path, as they were when their notebooks were loaded. */
@@ -40,7 +41,7 @@ function show(shared, cells) {
     const own = shared.getCell(index);
     ids.set(own, cell.id);  // a move makes a new object
     if (says(own) === says(cell)) continue;
-    own.setSource([cell.source].flat().join(''));
+    own.setSource(text(cell));
     own.setOutputs?.(cell.outputs);
   }
 }
@@ -62,9 +63,9 @@ function copyOf(context) {
 /** Takes over saving, because Jupyter's own compares times, and then asks a question that the next keystroke answers. */
 function keepNotebook(context) {
   let copy = null;
-  const start = loaded => copies.set(context, loaded.then(() => copy = copyOf(context))).get(context);
+  const start = () => copies.set(context, context.ready.then(() => copy = copyOf(context))).get(context);
   const revert = context.revert.bind(context);
-  start(context.ready);
+  start();
   context.model.contentChanged.connect(() => copy?.changed());
   context.disposed.connect(() => copy?.close());
   context.save = async () => {
@@ -75,7 +76,7 @@ function keepNotebook(context) {
   context.revert = async () => {
     await revert();
     copy.close();
-    await start(Promise.resolve());
+    await start();
   };
 }
 

@@ -4,6 +4,7 @@
 const DATABASE = `JupyterLite Storage - ${new URL('./', import.meta.url).pathname}`, STORE = 'files';
 /** Carries the path of each notebook that is saved, to the site's other tabs. */
 export const saves = new BroadcastChannel(DATABASE);
+export const PROGRESS = 'progress.json';
 let persistence = null;
 
 export const answer = request => new Promise((resolve, reject) => {
@@ -66,12 +67,13 @@ export function bytesOf({ content, format }) {
   return new TextEncoder().encode(format === 'json' ? JSON.stringify(content, null, 2) : content);
 }
 
+export const jsonIn = record => record.format === 'json' ? record.content : JSON.parse(new TextDecoder().decode(bytesOf(record)));
 const isCell = cell => ['code', 'markdown', 'raw'].includes(cell?.cell_type);
 
 /** The notebook in a record, however it was uploaded; null if it holds none. */
 export function notebookIn(record) {
   try {
-    const notebook = record.format === 'json' ? record.content : JSON.parse(new TextDecoder().decode(bytesOf(record)));
+    const notebook = jsonIn(record);
     return notebook.cells.every(isCell) ? notebook : null;
   } catch {
     return null;

@@ -24,8 +24,10 @@ public final class Decisions {
     /** How many messages had arrived, anywhere, when the first process decided; empty if none did. */
     public static OptionalInt deliveries(Trace trace) {
         List<Event> decisions = of(trace.asFarAsKept());
-        if (decisions.isEmpty()) trace.requireAll("whether a process decided");
-        if (decisions.isEmpty()) return OptionalInt.empty();
+        if (decisions.isEmpty()) {
+            trace.requireAll("whether a process decided");
+            return OptionalInt.empty();
+        }
         long first = decisions.getFirst().seq();
         return OptionalInt.of((int) trace.keptOfKind(Kind.DELIVER).stream().filter(e -> e.seq() < first).count());
     }
