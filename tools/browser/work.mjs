@@ -314,12 +314,21 @@ await check('after an update of the site, what worked offline still does', async
 });
 network.isDown = false;
 
+const refuseStorage = () => { IDBFactory.prototype.open = () => { throw new DOMException('', 'SecurityError'); }; };
+
 await check('if the browser refuses storage, the notebook opens and says so at once', async () => {
   await newProfile();
-  page = await openNotebook(LESSON, () => {
-    IDBFactory.prototype.open = () => { throw new DOMException('', 'SecurityError'); };
-  });
+  page = await openNotebook(LESSON, refuseStorage);
   await tells(page, 'not being saved, because the browser is blocking');
+});
+
+await check('but a page says so only when the reader writes something', async () => {
+  page = await newPage(`notebooks/${LESSON.replace('.ipynb', '.html')}`, refuseStorage);
+  await page.evaluate((id) => document.querySelector(`.run-cell[href$="run=${id}"]`).click(), stub.id);
+  await until(page, 'the editor is there', () => Boolean(document.querySelector('.cell textarea')));
+  demand(!await page.$('.distsys-notice'), 'there is a notice already');
+  await page.$eval('.cell textarea', (area) => Object.assign(area, { value: '1' }).dispatchEvent(new Event('input')));
+  await tells(page, 'not being saved');
 });
 
 await browser.close();

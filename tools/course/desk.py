@@ -67,7 +67,7 @@ def is_cell(cell: object) -> bool:
         return False
     source = cell.get("source", "")
     is_text = isinstance(source, str) or isinstance(source, list) and all(isinstance(line, str) for line in source)
-    return is_text and isinstance(cell.get("metadata", {}), dict)
+    return is_text and isinstance(cell.get("metadata", {}), dict) and not isinstance(cell.get("id"), list | dict)
 
 
 def write(file: Path, notebook: Notebook) -> None:

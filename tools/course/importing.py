@@ -18,6 +18,8 @@ from .paths import DESK, shown
 from .say import counted, result
 
 MOST_BYTES, MOST_FILES = 200_000_000, 5_000
+# In bytes. File systems allow 255 for a name and, on macOS, 1,024 for a path; “(imported)” and the desk's own path need room too.
+LONGEST_NAME, LONGEST_PATH = 230, 700
 OUTSIDE = re.compile(r"^/|^[A-Za-z]:|\\|(^|/)\.\.(/|$)")
 HIDDEN = re.compile(r"(^|/)(\.(?!given/)|__MACOSX/)")
 WRAPPER = re.compile(r"(?!\d-|\.given/)[^/]+/(?=\d-[^/]*/|progress\.json$)")
@@ -46,9 +48,10 @@ def unpacked(file: Path) -> dict[str, bytes]:
             entries = [entry for entry in archive.infolist() if not entry.is_dir()]
             if len(entries) > MOST_FILES or sum(entry.file_size for entry in entries) > MOST_BYTES:
                 raise refusal(file, f"holds more than {MOST_BYTES // 1_000_000} MB or {MOST_FILES:,} files")
-            if any(OUTSIDE.search(entry.filename) for entry in entries):
+            if any(OUTSIDE.search(entry.filename.removeprefix("./")) for entry in entries):
                 raise refusal(file, "holds a path that leads outside its folder")
-            return {entry.filename: archive.read(entry) for entry in entries if not HIDDEN.search(entry.filename)}
+            named = {entry.filename.removeprefix("./"): entry for entry in entries}
+            return {path: archive.read(entry) for path, entry in named.items() if not HIDDEN.search(path)}
     except (zipfile.BadZipFile, zlib.error, EOFError, OSError, ValueError, RuntimeError):
         raise refusal(file, "is damaged, encrypted or not a zip file") from None
 
@@ -122,9 +125,12 @@ def progress_in(files: dict[str, bytes], file: Path) -> progress.Part:
 
 def check_places(files: dict[str, bytes], file: Path) -> None:
     for path in files:
+        if len(path.encode()) > LONGEST_PATH or any(len(name.encode()) > LONGEST_NAME for name in path.split("/")):
+            raise refusal(file, "holds a name that is too long for a file")
         if not (DESK / path).resolve().is_relative_to(DESK.resolve()):  # through a link on the desk
             raise refusal(file, "holds a path that leads outside its folder")
-        if taken := next((folder for folder in Path(path).parents if str(folder) in files or (DESK / folder).is_file()), None):
+        folders = map(str, Path(path).parents)
+        if taken := next((folder for folder in folders if folder in files or folder == PROGRESS or (DESK / folder).is_file()), None):
             raise refusal(file, f"needs a folder {taken}, which is the name of a file")
 
 

@@ -68,6 +68,16 @@ class ImportTest(unittest.TestCase):
         self.assertEqual(json.loads((self.desk / LESSON).read_text(encoding="utf-8"))["cells"],
                          [*lesson["cells"][:-1], lesson["cells"][-1] | {"source": "my answer"}])
 
+    def test_a_malformed_lesson_is_kept_as_a_file_and_a_leading_dot_slash_hides_nothing(self):
+        malformed = {"cells": [{"cell_type": "code", "id": [1]}], "metadata": {"distsys": {"base": [{"cell_type": "code", "id": "a"}]}}}
+        self.pack({f"./{LESSON}": json.dumps(malformed)})
+        self.assertIn("15-time-and-clocks (imported).ipynb", self.run_import().stdout)
+
+    def test_no_folder_takes_the_place_of_progress_that_is_yet_to_come(self):
+        (self.desk / "progress.json").unlink()
+        self.pack({"progress.json/a": "", "new.txt": ""})
+        self.assert_refused("needs a folder")
+
     def assert_refused(self, why):
         before = self.state()
         self.assertRegex(self.run_import().stderr, rf"\Aimport: .*my work.zip {why}.*, so nothing was imported\.\n\Z")
@@ -79,6 +89,7 @@ class ImportTest(unittest.TestCase):
             self.assert_refused("holds a path that leads outside")
         for files, why in (({"new.txt": "", "big": bytes(200_000_001)}, "holds more than 200 MB"), ({}, "is empty"),
                            ({"new.txt": "", "progress.json": '{"version": 2}'}, "holds a progress.json"),
+                           ({"new.txt": "", "a" * 300: ""}, "holds a name that is too long"),
                            ({"new.txt": "", "notes.txt/a": ""}, "needs a folder")):
             self.pack(files)
             self.assert_refused(why)

@@ -107,7 +107,7 @@ async function addFile(store, record) {
 }
 
 async function checkFolders(store, records) {
-  const paths = new Set(records.map(record => record.path));
+  const paths = new Set([PROGRESS, ...records.map(record => record.path)]);
   for (const folder of new Set([...paths].flatMap(path => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))))) {
     const isFile = paths.has(folder) || ((await answer(store.get(folder)))?.type ?? 'directory') !== 'directory';
     if (isFile) throw new Refusal(`needs a folder ${folder}, which is the name of a file`);

@@ -30,6 +30,7 @@ export class Copy {
 
   /**
    * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `show(cells)`; and `onSaved()`.
+   * If it `warnsEarly`, the learner hears that saving fails even before they have changed anything.
    * `lesson` is the site's version, if there is one.
    */
   constructor(editor, lesson) {
@@ -84,7 +85,7 @@ export class Copy {
       if (!this.isUnsaved) this.editor.onSaved();
       withdraw('saving');
     } catch (problem) {
-      this.alarm(problem);
+      if (this.isUnsaved || this.editor.warnsEarly) this.alarm(problem);
       if (this.isUnsaved) this.timer ??= setTimeout(() => this.save(), RETRY_DELAY);
     }
   }

@@ -57,6 +57,7 @@ function copyOf(context) {
     },
     show: cells => show(model.sharedModel, cells),
     onSaved() { model.dirty = false; },
+    warnsEarly: true,
   }, lessons.get(context.path));
 }
 
