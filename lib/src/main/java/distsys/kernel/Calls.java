@@ -30,6 +30,7 @@ final class Calls {
     private static final MethodTypeDesc LOOK = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String, ConstantDescs.CD_String);
     private static final MethodTypeDesc LOOK_AT =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_String);
+    private static final MethodTypeDesc REPLACE = MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object);
     private static final MethodTypeDesc STATUS = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
 
     private static final Set<String> INEXACT = Set.of("sin", "cos", "tan", "asin", "acos", "atan", "atan2", "exp", "log",
@@ -40,6 +41,8 @@ final class Calls {
     private static final Set<String> ORDERED = Set.of("List", "ArrayList", "LinkedList", "Vector", "Stack", "Deque", "ArrayDeque",
             "Queue", "PriorityQueue", "SortedSet", "NavigableSet", "TreeSet", "SortedMap", "NavigableMap", "TreeMap",
             "LinkedHashSet", "LinkedHashMap", "EnumMap", "SequencedCollection", "SequencedSet", "SequencedMap");
+    /** The static types that a {@code Set.of} or a {@code Map.of} can have, and a copy of it too. */
+    private static final Set<String> REPLACEABLE = Set.of("Iterable", "Collection", "Set", "Map");
     private static final Set<String> WALKS = Set.of("iterator", "spliterator", "stream", "parallelStream", "toArray", "forEach");
 
     private Calls() {}
@@ -121,12 +124,18 @@ final class Calls {
         };
     }
 
-    /** Looks at a collection that is walked through. */
+    /** Looks at a collection that is walked through, and lets a check choose its order. */
     private static void order(CodeBuilder builder, InvokeInstruction call, String place) {
         int depth = walked(call);
         if (depth < 0) return;
         if (depth == 0) builder.dup(); else builder.dup2().pop();
         builder.loadConstant(place).invokestatic(WATCH, "order", LOOK_AT);
+        boolean isArgument = depth == 0 && call.typeSymbol().parameterCount() > 0;
+        ClassDesc type = isArgument ? call.typeSymbol().parameterList().getLast() : call.owner().asSymbol();
+        if (!REPLACEABLE.contains(type.displayName()) || !isArgument && call.opcode() == Opcode.INVOKESPECIAL) return;
+        if (depth == 1) builder.swap();
+        builder.invokestatic(WATCH, "reordered", REPLACE).checkcast(type);
+        if (depth == 1) builder.swap();
     }
 
     /** Where on the stack the collection is that this call walks through: 0 on top, 1 below an argument; -1 if it walks through none. */

@@ -54,6 +54,11 @@ final class Order {
         };
     }
 
+    /** Whether it is a {@code Set.of} or a {@code Map.of} with more than one element, or a view of one. */
+    static boolean isSalted(Object collection) {
+        return unstable(collection) instanceof String what && what.endsWith(".of");
+    }
+
     private static Kind kind(String type) {
         return switch (type) {
             case "java.util.ImmutableCollections$Set12", "java.util.ImmutableCollections$SetN" -> Kind.SALTED_SET;

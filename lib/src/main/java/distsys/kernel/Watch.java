@@ -1,6 +1,7 @@
 package distsys.kernel;
 
 import distsys.model.Steps;
+import distsys.run.world.IterationOrder;
 
 /**
  * Watches determinism: instrumented cells call these methods before what would make one run differ from the next.
@@ -50,6 +51,11 @@ public final class Watch {
         if (unstable == null) return;
         note("order " + unstable, place, place + " iterates " + unstable + ", whose order differs from one JVM to the next",
                 unstable.contains("Map") ? "use a TreeMap or a LinkedHashMap" : "use a List, a TreeSet or a LinkedHashSet");
+    }
+
+    /** What is walked through in place of this collection: itself, unless a check chooses the order of a {@code Set.of}. */
+    public static Object reordered(Object collection) {
+        return Order.isSalted(collection) ? IterationOrder.of(collection) : collection;
     }
 
     /** {@code System.exit}, which would end the kernel and everything computed so far. */

@@ -79,6 +79,12 @@ public final class Answers {
                 .map(c -> wrong(c, c.getAnnotation(Mutant.class))).toList();
     }
 
+    /** The {@link Right} answers besides the reference answer. */
+    static List<Class<?>> alternatives(Exercise exercise) {
+        return Stream.of(holder(exercise).getDeclaredClasses()).filter(c -> c.isAnnotationPresent(Right.class))
+                .sorted(Comparator.comparing(Class::getSimpleName)).toList();
+    }
+
     private static Wrong wrong(Class<?> code, Mutant mutant) {
         return new Wrong(code, mutant.value(), mutant.fails(), List.of(mutant.hints()));
     }

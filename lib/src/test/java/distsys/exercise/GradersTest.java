@@ -148,6 +148,16 @@ public abstract class GradersTest {
         });
     }
 
+    @TestFactory @DisplayName("other right answers pass the visible check; at full depth, the check that counts")
+    Stream<DynamicTest> alternatives() {
+        return rewrite ? Stream.of() : each(exercise -> {
+            for (Class<?> answer : Answers.alternatives(exercise)) {
+                Report report = Grader.grade(exercise, answer, Depth.isFull() ? exercise.submission() : exercise.visible());
+                assertEquals(Verdict.PASS, report.verdict(), () -> answer.getSimpleName() + " is right, and is refused\n" + report.text());
+            }
+        }).filter(test -> !Answers.alternatives(Exercises.named(test.getDisplayName())).isEmpty());
+    }
+
     private void pinned(Exercise exercise) {
         Report few = passes(exercise, Math.max(seeds(exercise) / SHARE, Math.min(seeds(exercise), exercise.submission().sizes().size())));
         PinnedDigest.check(exercise, List.of(visible(exercise), few), rewrite);

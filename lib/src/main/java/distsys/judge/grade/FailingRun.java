@@ -74,7 +74,7 @@ final class FailingRun implements Experiment {
         Method property = Grader.methods(exercise).stream().filter(m -> m.getName().equals(failure.key())).findFirst().orElseThrow();
         var tap = new Tap(place, changes);
         try (Prints prints = Prints.leftOut()) {
-            var trials = new Trials<>(LocalSubject.of(exercise, answer), exercise.visible(),
+            var trials = new Trials<>(property.getAnnotation(Property.class), LocalSubject.of(exercise, answer), exercise.visible(),
                     exercise.steps(exercise.visible()), new HashMap<>(), prints, failure.told());
             ReflectionSupport.invokeMethod(property, ReflectionSupport.newInstance(property.getDeclaringClass()), trials.through(tap));
         }

@@ -3,6 +3,7 @@ package distsys.judge.grade;
 import distsys.model.Node;
 import distsys.model.Steps;
 import distsys.run.Thrown;
+import distsys.run.world.IterationOrder;
 import distsys.run.world.Outside;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -33,6 +34,8 @@ public final class LocalSubject<T> implements Subject<T> {
     private final Class<T> type;
     private final Constructor<?> constructor;
     private final Outside outside = new Outside();
+    /** In this run. Each stands for another JVM: see {@link IterationOrder}. */
+    private int objects;
 
     private LocalSubject(Class<T> type, Constructor<?> constructor) {
         this.type = type;
@@ -88,21 +91,30 @@ public final class LocalSubject<T> implements Subject<T> {
         var meter = Steps.meter();
         meter.begin(steps);
         meter.stayAwake(true);
+        IterationOrder.use(0);
+    }
+
+    @Override public void begin() {
+        objects = 0;
     }
 
     @Override public void close() {
         var meter = Steps.meter();
         meter.stayAwake(false);
         meter.end();
+        IterationOrder.use(IterationOrder.OWN);
     }
 
     /** A new object; an interface's comes guarded. */
     @Override public T make(Object... arguments) {
-        Object made = guarded(() -> "new " + constructor.getDeclaringClass().getSimpleName() + "(" + listed(arguments) + ")", () -> constructor.newInstance(arguments));
+        int jvm = objects++;
+        Object made = guarded(jvm, () -> "new " + constructor.getDeclaringClass().getSimpleName() + "(" + listed(arguments) + ")",
+                () -> constructor.newInstance(arguments));
         outside.meet(constructor.getDeclaringClass());
         if (!type.isInterface()) return type.cast(made);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, method, args) -> guarded(() -> call(method, args), () -> read(() -> call(method, args), called(method, made).invoke(made, args)))));
+                (_, method, args) -> guarded(jvm, () -> call(method, args),
+                        () -> read(() -> call(method, args), called(method, made).invoke(made, args)))));
     }
 
     /** The learner's method, whether or not the class says {@code implements}. */
@@ -142,7 +154,8 @@ public final class LocalSubject<T> implements Subject<T> {
     }
 
     /** @param call in words, which are found only when they are needed: an argument may be large */
-    private static <R> R guarded(Supplier<String> call, Call<R> code) {
+    private static <R> R guarded(int jvm, Supplier<String> call, Call<R> code) {
+        int before = IterationOrder.use(jvm);
         var meter = Steps.meter();
         meter.begin(Steps.HANDLER_BUDGET);
         try {
@@ -157,6 +170,7 @@ public final class LocalSubject<T> implements Subject<T> {
         } catch (Error e) {                                                    // a static initialiser, not the constructor
             throw LearnersFault.of(call.get(), e);
         } finally {
+            IterationOrder.use(before);
             meter.end();
         }
     }

@@ -35,6 +35,12 @@ public @interface Property {
     /** What it is worth. */
     int points();
 
+    /**
+     * Faults that the grader adds to the runs that this property simulates. After a seed has passed, it is tried up to twice more, each
+     * time with one more of them. A run lasts as much longer as they do, so the property must not assume when it ends.
+     */
+    Hardship[] despite() default {};
+
     /** The rules of the exercise's text that this property checks. */
     Rule[] rules() default {};
 

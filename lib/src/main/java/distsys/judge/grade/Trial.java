@@ -1,5 +1,7 @@
 package distsys.judge.grade;
 
+import distsys.judge.grade.Adversary.Plan;
+import distsys.judge.grade.Adversary.Simulated;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -11,11 +13,13 @@ import distsys.trace.Kind;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * One run of a property: a seed, a size, a length, and the learner's class.
@@ -24,7 +28,7 @@ import java.util.function.Supplier;
  */
 public final class Trial<T> {
 
-    private static final long CHECK = 0xC4EC;
+    private static final long CHECK = 0xC4EC, HARDSHIPS = 0x4A2D;
     /** Far more than a right answer needs; a node that never stops sending reaches it soon. */
     private static final long EVENTS = 20_000;
     /** Of a message so many characters are told. */
@@ -41,6 +45,13 @@ public final class Trial<T> {
     private long digest, events;
     /** Null unless a learner is touching this run. */
     private FailingRun.Tap tap;
+    /** In order, including those that another property has made for it. */
+    private final List<Simulated> simulations = new ArrayList<>();
+    /** The faults to add to each simulation, in the same order. */
+    private List<Plan> plans = List.of();
+
+    /** What {@link #once} has made, or the error that it threw, and what was simulated for it. */
+    private record Made(Object value, List<Simulated> simulations) {}
 
     Trial(Subject<T> subject, Map<Object, Object> shared, Map<String, Integer> coverage, long seed, int size, int length, boolean shown) {
         this.subject = subject;
@@ -56,6 +67,25 @@ public final class Trial<T> {
     Trial<T> through(FailingRun.Tap changing) {
         tap = changing;
         return this;
+    }
+
+    /** The same trial again, with one more hardship in each simulation; null if there is nothing to aim one at. */
+    Trial<T> harder(Set<Hardship> allowed, int round) {
+        Keyed draws = Keyed.stream(seed, HARDSHIPS, round);
+        List<Plan> harder = simulations.stream().map(run -> Adversary.against(run, allowed, draws)).toList();
+        if (harder.equals(simulations.stream().map(Simulated::plan).toList())) return null;
+        var again = new Trial<>(subject, new HashMap<>(), new HashMap<>(), seed, size, length, shown).through(tap);
+        again.plans = harder;
+        return again;
+    }
+
+    /** The violation, with a sentence about the hardships in its run, if that had any. */
+    Violation explained(Violation broken) {
+        for (Simulated run : simulations) {
+            if (broken.trace() == null || broken.trace().digest() != run.trace().digest() || run.plan().clauses().isEmpty()) continue;
+            return broken.adding("In this run, " + String.join(", and ", run.plan().clauses()) + ".");
+        }
+        return broken;
     }
 
     /** Of every draw in this run. */
@@ -92,13 +122,17 @@ public final class Trial<T> {
     public <R> R once(Object key, Supplier<R> make) {
         if (shown) return make.get();
         Object place = List.of(seed, size, length, key);
-        Object known = shared.get(place);
+        var known = (Made) shared.get(place);
+        int before = simulations.size();
         if (known == null) {                                        // not computeIfAbsent: what is made may ask for something else
-            known = made(make);
+            Object value = made(make);
+            known = new Made(value, List.copyOf(simulations.subList(before, simulations.size())));
             shared.put(place, known);
+        } else {
+            simulations.addAll(known.simulations());
         }
-        if (known instanceof Error fails) throw fails;
-        return (R) known;
+        if (known.value() instanceof Error fails) throw fails;
+        return (R) known.value();
     }
 
     private static Object made(Supplier<?> make) {
@@ -112,6 +146,11 @@ public final class Trial<T> {
     /** Draws for the check itself; {@code purpose} tells its streams apart. */
     public Keyed draws(long purpose) {
         return Keyed.stream(seed, CHECK, purpose);
+    }
+
+    /** Draws parameters whose extremes must be tried. */
+    public Ranges ranges() {
+        return new Ranges(seed);
     }
 
     /** A calm network under this run's seed. */
@@ -137,10 +176,15 @@ public final class Trial<T> {
         for (int i = 0; i < factories.size(); i++) {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
-        Settings changed = tap == null ? settings : tap.before(settings);
+        Plan plan = simulations.size() < plans.size() ? plans.get(simulations.size()) : Plan.NONE;
+        Settings planned = plan.applyTo(settings), changed = tap == null ? planned : tap.before(planned);
         Outcome<N> outcome = Simulation.<N>among(members, ids.size(), changed, ids, factories, () -> false).run();
         if (tap != null) tap.after(subject.readable(outcome.trace()));
-        return judged(outcome);
+        Outcome<N> judged = judged(outcome);
+        List<Integer> answers = IntStream.range(0, ids.size()).filter(i -> subject.isNode() && outcome.nodes().get(i) != null
+                ? subject.isLearners(outcome.nodes().get(i)) : i < members).boxed().toList();
+        simulations.add(new Simulated(planned, judged.trace(), members, answers, plan));
+        return judged;
     }
 
     /** What came of a run that somebody else made, of {@link #nodes}: as {@link #run(Settings, List)} would give it. */

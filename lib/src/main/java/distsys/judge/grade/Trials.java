@@ -1,9 +1,13 @@
 package distsys.judge.grade;
 
+import distsys.model.Keyed;
 import distsys.model.Steps;
 import distsys.run.Prints;
 import distsys.trace.Plural;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -21,6 +25,8 @@ public final class Trials<T> {
     private static final int SMALL_LENGTH = 6;
     /** When a run has failed, no more are made after this many events: wrong answers often talk without end. */
     private static final long ENOUGH = 60_000;
+    /** A seed is tried again with hardships up to this many times; on average, half as many. */
+    private static final int ROUNDS = 2;
 
     private final Subject<T> subject;
     private final Scope scope;
@@ -28,6 +34,7 @@ public final class Trials<T> {
     private final Map<Object, Object> shared;
     private final Prints prints;
     private final Told only;
+    private final Set<Hardship> despite = EnumSet.noneOf(Hardship.class);
     private String printed = "";
     private final Map<String, Integer> coverage = new TreeMap<>();
     private final StringBuilder outcomes = new StringBuilder();
@@ -47,10 +54,11 @@ public final class Trials<T> {
      * @param prints where the learner's code prints
      * @param only   the run to make, and no other; null for all of the scope
      */
-    Trials(Subject<T> subject, Scope scope, long steps, Map<Object, Object> shared, Prints prints, Told only) {
+    Trials(Property property, Subject<T> subject, Scope scope, long steps, Map<Object, Object> shared, Prints prints, Told only) {
+        Collections.addAll(despite, property.despite());
         this.only = only;
         this.prints = prints;
-        this.steps = steps;
+        this.steps = despite.isEmpty() ? steps : steps * (1 + ROUNDS);
         this.subject = subject;
         this.shared = shared;
         this.scope = scope;
@@ -163,18 +171,29 @@ public final class Trials<T> {
     }
 
     private Error attempt(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, boolean shown) {
-        Steps.poll();
         var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap);
+        Error error = attempt(property, trial);
+        int rounds = despite.isEmpty() || property == once ? 0 : Math.floorMod(Keyed.mix(run.seed()), ROUNDS + 1);
+        for (int round = 0; round < rounds && error == null; round++) {
+            trial = trial.harder(despite, round);
+            if (trial == null) break;
+            error = attempt(property, trial);
+        }
+        return error;
+    }
+
+    private Error attempt(Consumer<Trial<T>> property, Trial<T> trial) {
+        Steps.poll();
         try {
             property.accept(trial);
             return subject.isNode() ? shared(null) : null;
         } catch (Violation broken) {
-            return shared(broken);
+            return shared(trial.explained(broken));
         } catch (LearnersFault fault) {
             return isHopeless(fault) ? fault : shared(fault);
         } finally {
             acted |= trial.hasActed();
-            digest = distsys.model.Keyed.mix(digest + trial.digest());
+            digest = Keyed.mix(digest + trial.digest());
             events += trial.events();
         }
     }

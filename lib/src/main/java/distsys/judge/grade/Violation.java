@@ -36,6 +36,11 @@ public final class Violation extends Error {
         return new Violation(headline, detail, String.valueOf(expected), String.valueOf(got), trace, marked);
     }
 
+    /** The same, with one more sentence. */
+    Violation adding(String sentence) {
+        return new Violation(headline, detail + " " + sentence, expected, got, trace, marked);
+    }
+
     /** The run, and the events the sentence speaks of. */
     public Violation in(Trace trace, Event... marked) {
         return new Violation(headline, detail, expected, got, trace, Stream.of(marked).map(Event::seq).toList());

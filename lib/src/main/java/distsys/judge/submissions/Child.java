@@ -14,6 +14,7 @@ import distsys.model.Signed;
 import distsys.model.Steps;
 import distsys.run.CellSources;
 import distsys.run.world.Blame;
+import distsys.run.world.IterationOrder;
 import distsys.trace.Canon;
 import distsys.trace.Immutable;
 import java.io.BufferedInputStream;
@@ -118,9 +119,11 @@ public final class Child {
                 case PROPERTY -> {
                     if (begun) meter.end();
                     meter.begin(wire.in().readLong());
+                    IterationOrder.use(0);
                     begun = true;
                 }
                 case RESET -> {
+                    subject.begin();
                     made.clear();
                     given.clear();
                     open.clear();
