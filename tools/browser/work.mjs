@@ -304,15 +304,20 @@ await check('after an update of the site, what worked offline still does', async
   await isCached('distsys');
   await page.close();
   published.set('service-worker.js', original('service-worker.js').toString().replace(/VERSION = "\w+"/, 'VERSION = "next"'));
-  page = await newPage('docs/tab.html');
+  // A request that reaches the old worker while it stops starts it again. With a debugger attached to the worker, as here, Chromium then
+  // puts off the takeover, and a page that loads meanwhile may hang. So the update happens on a page that makes no requests.
+  published.set('quiet.html', '<link rel="icon" href="data:,">');
+  page = await newPage('quiet.html');
   await page.evaluate(async () => void await (await navigator.serviceWorker.ready).update());
-  // The browser decides when the new worker takes over, which may be minutes later. Its cache is complete before that.
+  await until(page, 'the new worker has taken over', async () => (await caches.keys()).every((name) => name.includes('next'))
+    && (await navigator.serviceWorker.ready).active.state === 'activated');
   await isCached('next');
   network.isDown = true;
   page = await openNotebook(OTHER);
   await shows(page, 'My own note.');
 });
 network.isDown = false;
+published.delete(`run/files/${LESSON}`);  // the lesson's page has the old ids
 
 const refuseStorage = () => { IDBFactory.prototype.open = () => { throw new DOMException('', 'SecurityError'); }; };
 
