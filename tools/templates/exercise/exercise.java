@@ -1,5 +1,9 @@
 package distsys.exercise.@TOPIC@;
 
+import static distsys.judge.grade.Hardship.CRASH_IN_HANDLER;
+import static distsys.judge.grade.Hardship.LATE_MESSAGE;
+import static distsys.judge.grade.Hardship.LONG_OUTAGE;
+import static distsys.judge.grade.Hardship.QUICK_RESTART;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.judge.grade.Asks;
@@ -15,13 +19,15 @@ import org.junit.jupiter.api.Order;
 /**
  * Write a node that greets every other one: this example works, and each line of it is to be replaced. If the answer is a plain class
  * instead of a node, {@code type} is its interface, {@code trial.make()} creates one, and {@code trial.draws(1)} supplies random inputs.
+ * Draw sizes and times from {@code trial.ranges()}, which tries their extremes. In {@code despite}, keep the faults that your text allows.
  */
 @Asks(id = "@ID@", title = "@NUMBER@ · @TITLE@", type = Node.class, answer = "@CLASS@",
         explanation = "Why it works, and what to try next.")
 public final class @CLASS@Exercise implements Exercise {
 
     @Order(1)
-    @Property(kind = Kind.LIVENESS, points = 1, rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne"))
+    @Property(kind = Kind.LIVENESS, points = 1, despite = {LATE_MESSAGE, QUICK_RESTART, CRASH_IN_HANDLER, LONG_OUTAGE},
+            rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne"))
     @DisplayName("Every node greets every other node")
     void greets(Trials<Node<?>> trials) {
         trials.each(trial -> {

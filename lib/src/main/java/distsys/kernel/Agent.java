@@ -2,6 +2,8 @@ package distsys.kernel;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The Java agent in the library's jar. The manifest names it as {@code Launcher-Agent-Class}, so the JVM calls it
@@ -34,6 +36,9 @@ public final class Agent {
 
     /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */
     public static void premain(String options, Instrumentation instrumentation) {
+        // For Order. The manifest's Add-Opens counts only if the jar is launched: "Main Attributes" in the JAR File Specification.
+        instrumentation.redefineModule(Map.class.getModule(), Set.of(), Map.of(), Map.of("java.util", Set.of(Agent.class.getModule())),
+                Set.of(), Map.of());
         boolean hasKernel = Agent.class.getClassLoader().getResource(KernelHooks.KERNEL + ".class") != null;
         agentmain(hasKernel ? options : "no-kernel", instrumentation);
     }

@@ -114,7 +114,7 @@ final class Order {
         for (Class<?> type = holder.getClass(); type != null; type = type.getSuperclass()) {
             try {
                 Field field = type.getDeclaredField(name);
-                field.setAccessible(true); // the jar's manifest opens java.util
+                field.setAccessible(true); // the jar's manifest or the agent opens java.util
                 return field.get(holder);
             } catch (NoSuchFieldException e) {
                 // in a superclass, then

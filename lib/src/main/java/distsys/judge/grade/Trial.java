@@ -179,18 +179,22 @@ public final class Trial<T> {
         Plan plan = simulations.size() < plans.size() ? plans.get(simulations.size()) : Plan.NONE;
         Settings planned = plan.applyTo(settings), changed = tap == null ? planned : tap.before(planned);
         Outcome<N> outcome = Simulation.<N>among(members, ids.size(), changed, ids, factories, () -> false).run();
-        if (tap != null) tap.after(subject.readable(outcome.trace()));
-        Outcome<N> judged = judged(outcome);
+        Trace readable = subject.readable(outcome.trace());
+        if (tap != null) tap.after(readable);
         List<Integer> answers = IntStream.range(0, ids.size()).filter(i -> subject.isNode() && outcome.nodes().get(i) != null
                 ? subject.isLearners(outcome.nodes().get(i)) : i < members).boxed().toList();
-        simulations.add(new Simulated(planned, judged.trace(), members, answers, plan));
-        return judged;
+        simulations.add(new Simulated(planned, readable.asFarAsKept(), members, answers, plan));
+        return judged(outcome, readable);
     }
 
     /** What came of a run that somebody else made, of {@link #nodes}: as {@link #run(Settings, List)} would give it. */
     public <N extends Node<?>> Outcome<N> judged(Outcome<N> raw) {
+        return judged(raw, subject.readable(raw.trace()));
+    }
+
+    private <N extends Node<?>> Outcome<N> judged(Outcome<N> raw, Trace readable) {
         // A chatty answer can overflow the trace. It is judged by the part that was kept: a refusal would look like a fault of ours.
-        Trace kept = subject.readable(raw.trace()).asFarAsKept();
+        Trace kept = readable.asFarAsKept();
         var outcome = new Outcome<N>(kept, raw.nodes(), raw.ending(), raw.failure(), raw.handled(), raw.sent(),
                 raw.delivered(), raw.lost(), raw.series(), raw.end());
         digest = Keyed.mix(digest + outcome.trace().digest());
