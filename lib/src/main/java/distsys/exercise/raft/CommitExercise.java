@@ -108,6 +108,8 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "A majority is enough: the slowest server may lack the entry", mutant = "Least"),
             @Rule(value = "The leader stores its own log, too", mutant = "ForgetsItself"),
             @Rule(value = "All entries that a majority has stored are committed, not only the next one", mutant = "OneByOne"),
+            @Rule(value = "That holds however many there are", mutant = "LooksOnlySoFar"),
+            @Rule(value = "A follower, too, commits any number of entries in one step", mutant = "FollowsInSteps"),
             @Rule(value = "An entry of an earlier term is committed with a later one of the leader's term", mutant = "StopsAtOldTerms"),
             @Rule(value = "Terms may be large numbers", mutant = "ComparesBoxes")})
     @DisplayName("What can be committed is committed immediately")

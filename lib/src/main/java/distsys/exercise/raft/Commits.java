@@ -32,6 +32,10 @@ final class Commits {
     private static final List<List<Integer>> LOGS =
             List.of(List.of(), List.of(1), List.of(1, 2), List.of(1, 1, 3), List.of(2, 3, 3), List.of(3, 3, 3));
 
+    private static final int EXTREME_CASES = 300;
+    /** The lengths of logs in those cases. The longest is rare, because a plain answer takes time for each entry. */
+    private static final int USUAL = 300, LONGEST = 5_000, LONGEST_EVERY = 15;
+
     private Commits() {}
 
     /** Runs a cluster with faults; the first answer in which {@code breach} finds something ends the run. */
@@ -95,6 +99,18 @@ final class Commits {
                     see(trial, breach.of(now, rule.follower(now)));
                 }
             }
+        }
+        extremeCases(trial, rule, breach);
+    }
+
+    /** Numbers that are far apart, and large ones that differ by one. */
+    private static void extremeCases(Trial<CommitRule> trial, CommitRule rule, Breach breach) {
+        var extremes = new Extremes(trial.draws(1));
+        for (int i = 1; i <= EXTREME_CASES; i++) {
+            Follower follower = extremes.follower();
+            see(trial, breach.of(follower, rule.follower(follower)));
+            Leader leader = extremes.leader(i % LONGEST_EVERY == 0 ? LONGEST : extremes.number(1, USUAL));
+            see(trial, breach.of(leader, rule.leader(leader)));
         }
     }
 

@@ -10,6 +10,7 @@ import distsys.algo.raft.VoteRule.Last;
 import distsys.algo.raft.VoteRule.Request;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
+import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Swarm;
@@ -74,6 +75,10 @@ final class Elections {
             after(PAUSE, new Messages.Flush());
         }
     }
+
+    private static final int EXTREME_REQUESTS = 1_500;
+    /** Candidates' names may have several digits, and their indexes need not fit a bit set of one word. */
+    private static final List<Integer> CANDIDATES = List.of(1, 2, 10, 11, 33, 65, 200);
 
     private Elections() {}
 
@@ -155,6 +160,20 @@ final class Elections {
                     }
                 }
             }
+        }
+        extremeRequests(trial.draws(1), rule, breach);
+    }
+
+    /** The very first term, terms and logs that are far apart, and large ones that differ by one. */
+    private static void extremeRequests(Draws draws, VoteRule rule, Function<Vote, Violation> breach) {
+        var extremes = new Extremes(draws);
+        for (int i = 0; i < EXTREME_REQUESTS; i++) {
+            int term = extremes.number(0, Integer.MAX_VALUE), askedTerm = extremes.near(term, 1, Integer.MAX_VALUE);
+            var mine = new Ballot(term, term == 0 || draws.chance(0.5) ? null : NodeId.of(draws.pick(CANDIDATES)));
+            Last last = extremes.last(extremes.near(term, 0, term), extremes.number(1, Integer.MAX_VALUE));
+            Last other = extremes.last(extremes.near(last.term(), 0, askedTerm - 1), last.index());
+            var asked = new Request(NodeId.of(draws.pick(CANDIDATES)), askedTerm, other);
+            checked(new Vote(NodeId.of(0), mine, last, asked, rule.vote(mine, last, asked)), breach);
         }
     }
 }

@@ -60,6 +60,7 @@ public final class VoteExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A later term is adopted, even if the candidate does not get the vote", mutant = "StaysBehind"),
+            @Rule(value = "It is adopted however far ahead it is", mutant = "DistrustsJumps"),
             @Rule(value = "A request with an earlier term changes nothing", mutant = "GoesBack")})
     @DisplayName("Afterwards the server is in the later of the two terms")
     void laterTerm(Trials<VoteRule> trials) {
@@ -86,6 +87,7 @@ public final class VoteExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "If both logs end alike, the candidate gets the vote", mutant = "WantsMore"),
+            @Rule(value = "That holds for long logs, too", mutant = "ComparesBoxes"),
             @Rule(value = "A server that has not voted in its current term can still do so", mutant = "WantsLaterTerm"),
             @Rule(value = "If the candidate's last term is later, its log may be shorter", mutant = "WantsBoth")})
     @DisplayName("If no rule forbids it, the candidate gets the vote")

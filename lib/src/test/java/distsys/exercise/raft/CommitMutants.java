@@ -210,4 +210,23 @@ final class CommitMutants {
             return next == now.commitIndex() && now.termAt(next) != now.currentTerm() ? 0 : next;
         }
     }
+
+    @Mutant(value = "a leader looks at no more than 1,024 entries after its commit index", fails = "atOnce", hints = {
+            "Up to which entry does a majority have the log, and how far did your rule go?",
+            "Return the highest index that a majority has reached, however far it is from commitIndex()."})
+    static final class LooksOnlySoFar extends Base {
+        @Override public int leader(Leader now) {
+            int next = Math.min(super.leader(now), now.commitIndex() + 1_024);
+            return isSafe(now, next) ? next : now.commitIndex();
+        }
+    }
+
+    @Mutant(value = "a follower commits at most 1,000 entries per message", fails = "atOnce", hints = {
+            "The follower was far behind. What kept your rule from going further?",
+            "A follower commits up to the smaller of leaderCommit() and lastNewEntry(), however far that is."})
+    static final class FollowsInSteps extends Base {
+        @Override public int follower(Follower now) {
+            return now.commitIndex() + Math.min(super.follower(now) - now.commitIndex(), 1_000);
+        }
+    }
 }

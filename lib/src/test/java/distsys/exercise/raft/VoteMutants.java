@@ -185,4 +185,23 @@ final class VoteMutants {
             return candidate.term() >= voter.term() && candidate.index() >= voter.index();
         }
     }
+
+    @Mutant(value = "ignores a request whose term is far ahead", fails = "laterTerm", hints = {
+            "How far apart are the two terms? A server may have been cut off for a long time.",
+            "If asked.term() is later, by however much, return a ballot with that term."})
+    static final class DistrustsJumps extends Base {
+        @Override public Ballot vote(Ballot mine, Last last, Request asked) {
+            return asked.term() - mine.term() > 1_000 ? mine : super.vote(mine, last, asked);
+        }
+    }
+
+    @Mutant(value = "compares the lengths of logs as objects", fails = "willing", hints = {
+            "Your rule works for short logs, but not for long ones. How does it compare two indexes?",
+            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    static final class ComparesBoxes extends Base {
+        @Override boolean isUpToDate(Last candidate, Last voter) {
+            Integer theirs = candidate.index(), ours = voter.index();
+            return candidate.term() > voter.term() || candidate.term() == voter.term() && (theirs > ours || theirs == ours);
+        }
+    }
 }
