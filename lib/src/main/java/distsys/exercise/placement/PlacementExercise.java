@@ -40,10 +40,11 @@ public final class PlacementExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A majority of all servers must have the write", mutant = "Half"),
             @Rule(value = "The leader is one of the majority, and counts once", mutant = "CountsLeaderTwice"),
-            @Rule(value = "The leader must have heard of it: that takes a round trip", mutant = "OneWay")})
+            @Rule(value = "The leader must have heard of it: that takes a round trip", mutant = "OneWay"),
+            @Rule(value = "Round trips may be long", mutant = "CapsRoundTrips")})
     @DisplayName("A write does not count as committed before the leader knows that a majority has it")
     void majority(Trials<Placement> trials) {
-        trials.each(trial -> commit(trial, true));
+        trials.each(trial -> commits(trial, true));
     }
 
     @Order(2)
@@ -54,7 +55,7 @@ public final class PlacementExercise implements Exercise {
             @Rule(value = "Only the slowest server of the majority counts, not the mean", mutant = "Mean")})
     @DisplayName("A write is committed as soon as the leader knows that a majority has it")
     void atOnce(Trials<Placement> trials) {
-        trials.each(trial -> commit(trial, false));
+        trials.each(trial -> commits(trial, false));
     }
 
     @Order(3)
@@ -64,40 +65,52 @@ public final class PlacementExercise implements Exercise {
     @DisplayName("A plan has as many servers as asked for, each in a different city")
     void whole(Trials<Placement> trials) {
         trials.each(trial -> {
-            Sites sites = sites(trial);
-            Plan plan = trial.make().place(sites, servers(trial));
-            Violation wrong = wrong(sites, servers(trial), plan);
-            if (wrong != null) throw wrong;
+            Placement answer = trial.make();
+            for (Sites sites : maps(trial)) {
+                Violation wrong = wrong(sites, servers(trial), answer.place(sites, servers(trial)));
+                if (wrong != null) throw wrong;
+            }
         });
     }
 
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "The leader need not be in the city that writes most", mutant = "Busiest"),
+            @Rule(value = "It may even be in a city that never writes", mutant = "SkipsQuietCities"),
+            @Rule(value = "Each call is about the map that it is given", mutant = "RemembersFollowers"),
             @Rule(value = "A client waits for the round trip to the leader", mutant = "ForgetsClients"),
             @Rule(value = "A client waits for the commit, too", mutant = "ForgetsServers"),
             @Rule(value = "The average is over all writes, not over all cities", mutant = "EveryCityAlike"),
             @Rule(value = "Less is less, even if it is only a fraction of a millisecond", mutant = "RoundsTheMean"),
+            @Rule(value = "A few writes among millions may decide", mutant = "ComparesFloats"),
             @Rule(value = "There may be millions of writes per second", mutant = "SumsInInt")})
     @DisplayName("No other plan lets clients wait less")
     void best(Trials<Placement> trials) {
         trials.ifNever("was there a plan with the right number of servers").each(trial -> {
-            Sites sites = sites(trial);
-            Plan plan = trial.make().place(sites, servers(trial)), best = Delays.best(sites, servers(trial));
-            if (wrong(sites, servers(trial), plan) != null) return;                 // told by another property
-            trial.acted();
-            double waiting = Delays.waiting(sites, plan), least = Delays.waiting(sites, best);
-            if (best.leader() != busiest(sites)) trial.saw("a best leader that is not where most writes come from");
-            if (waiting <= least + ROUNDING) return;
-            throw broken("Clients could wait less.", "For " + servers(trial) + " servers, your plan has " + words(plan)
-                    + ". A better one has " + words(best) + ". " + words(sites)).expected(ms(least) + " on average", ms(waiting));
+            Placement answer = trial.make();
+            for (Sites sites : maps(trial)) unbeaten(trial, sites, answer.place(sites, servers(trial)));
         });
+    }
+
+    private static void unbeaten(Trial<Placement> trial, Sites sites, Plan plan) {
+        if (wrong(sites, servers(trial), plan) != null) return;                     // told by another property
+        trial.acted();
+        Plan best = Delays.best(sites, servers(trial));
+        double waiting = Delays.waiting(sites, plan), least = Delays.waiting(sites, best);
+        if (best.leader() != busiest(sites)) trial.saw("a best leader that is not where most writes come from");
+        if (waiting <= least + ROUNDING) return;
+        int digits = waiting - least < 0.001 ? 6 : 3;
+        throw broken("Clients could wait less.", "For " + servers(trial) + " servers, your plan has " + words(plan) + ". A better one has "
+                + words(best) + ". " + words(sites)).expected(ms(least, digits) + " on average", ms(waiting, digits));
     }
 
     // ------------------------------------------------------------------ what is asked
 
-    private static Sites sites(Trial<?> trial) {
-        return Delays.map(trial.draws(1), trial.size());
+    /** One object is asked about both maps, so what it remembers of the first must not spoil the second. */
+    private static List<Sites> maps(Trial<?> trial) {
+        Draws draws = trial.draws(3);
+        Sites odd = draws.nextInt(5) == 0 ? Delays.closeRace(draws, trial.size()) : Delays.irregular(draws, trial.size());
+        return List.of(Delays.map(trial.draws(1), trial.size()), odd);
     }
 
     /** Three to five. */
@@ -105,16 +118,21 @@ public final class PlacementExercise implements Exercise {
         return 2 + trial.length();
     }
 
+    private static void commits(Trial<Placement> trial, boolean tooShort) {
+        Placement answer = trial.make();
+        for (Sites sites : maps(trial)) commit(trial, answer, sites, tooShort);
+    }
+
     /** Asks about servers in some of the cities; fails where the answer is too short, or where it is too long. */
-    private static void commit(Trial<Placement> trial, boolean tooShort) {
-        Sites sites = sites(trial);
+    private static void commit(Trial<Placement> trial, Placement answer, Sites sites, boolean tooShort) {
         Draws draws = trial.draws(2);
         var places = new ArrayList<>(IntStream.range(0, sites.count()).boxed().toList());
         int leader = places.remove(draws.nextInt(places.size()));
         while (places.size() > servers(trial) - 1) places.remove(draws.nextInt(places.size()));
-        int right = Delays.commit(sites, leader, places), said = trial.make().commit(sites, leader, List.copyOf(places));
+        List<Integer> followers = List.copyOf(draws.shuffled(places));
+        int right = Delays.commit(sites, leader, followers), said = answer.commit(sites, leader, followers);
         if (tooShort ? said >= right : said <= right) return;
-        String trips = places.stream().map(f -> sites.roundTrip(leader, f) + " ms").collect(Collectors.joining(", "));
+        String trips = followers.stream().map(f -> sites.roundTrip(leader, f) + " ms").collect(Collectors.joining(", "));
         throw broken(tooShort ? "The write is not committed yet." : "The write was committed earlier.", "There are " + servers(trial)
                 + " servers. The round trips from the leader to its followers take " + trips + ".").expected(right + " ms", said + " ms");
     }
@@ -142,7 +160,7 @@ public final class PlacementExercise implements Exercise {
         return "Writes per second, by city: " + sites.writes() + "; round trips in ms: " + sites.roundTrips() + ".";
     }
 
-    private static String ms(double millis) {
-        return String.format(Locale.ROOT, "%.3f ms", millis);
+    private static String ms(double millis, int digits) {
+        return String.format(Locale.ROOT, "%." + digits + "f ms", millis);
     }
 }

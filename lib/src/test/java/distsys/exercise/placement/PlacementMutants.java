@@ -5,10 +5,13 @@ import distsys.algo.placement.Plan;
 import distsys.algo.placement.Sites;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Wrong ideas of how long a write takes, and of where servers should be. */
@@ -250,6 +253,53 @@ final class PlacementMutants {
         @Override public int commit(Sites sites, int leader, List<Integer> followers) {
             List<Integer> trips = trips(sites, leader, followers).stream().distinct().toList();
             return trips.get(Math.min(majority(followers.size() + 1), trips.size()) - 1);
+        }
+    }
+
+    @Mutant(value = "never puts the leader in a city without writes", fails = "best", hints = {
+            "How many writes come from the city of the better plan's leader? Did your program try that city?",
+            "Try every city as the leader. One that never writes may still be close to all that do."})
+    static final class SkipsQuietCities extends Base {
+        @Override long cost(Sites sites, Plan plan) {
+            return sites.writes(plan.leader()) == 0 ? Long.MAX_VALUE : super.cost(sites, plan);
+        }
+    }
+
+    @Mutant(value = "keeps each leader's nearest cities from one map to the next", fails = "best", hints = {
+            "The same object was asked about another map before. What do its fields still contain?",
+            "Work everything out from the sites that you are given, in local variables."})
+    static final class RemembersFollowers extends Base {
+        private final Map<Integer, List<Integer>> nearest = new TreeMap<>();
+
+        @Override List<Integer> followers(Sites sites, int leader, int servers) {
+            return nearest.computeIfAbsent(leader, _ -> super.followers(sites, leader, servers));
+        }
+    }
+
+    @Mutant(value = "compares sums as floats", fails = "best", hints = {
+            "The two plans differ only in the eighth digit or so. How many digits do your numbers keep?",
+            "A float keeps about seven digits. Compare the sums as long values, or the averages as doubles."})
+    static final class ComparesFloats extends Base {
+        @Override long cost(Sites sites, Plan plan) {
+            return (long) (float) super.cost(sites, plan);
+        }
+    }
+
+    @Mutant(value = "takes 1,000 ms for longer than any round trip", fails = "majority", hints = {
+            "Look at the round trips in the report. Does your program assume a limit for them?",
+            "A round trip may be any int. Sort the round trips, or start a search for the least one at Integer.MAX_VALUE."})
+    static final class CapsRoundTrips extends Base {
+        @Override public int commit(Sites sites, int leader, List<Integer> followers) {
+            return Math.min(1_000, super.commit(sites, leader, followers));
+        }
+    }
+
+    @Right("compares averages as doubles, and takes the last of several best plans")
+    static final class Averages extends Base {
+        @Override public Plan place(Sites sites, int servers) {
+            double writes = sites.writes().stream().mapToInt(w -> w).sum();
+            return IntStream.range(0, sites.count()).mapToObj(leader -> new Plan(leader, followers(sites, leader, servers).reversed()))
+                    .reduce((a, b) -> cost(sites, a) / writes < cost(sites, b) / writes - 1e-9 ? a : b).orElseThrow();
         }
     }
 }
