@@ -38,7 +38,38 @@ final class Reads {
      * @param seen    the most that an answer had known before it asked
      * @param version what this answer knew
      */
-    record Read(Guarantee guarantee, Duration asked, Duration answered, Duration oldest, Need need, int wrote, int seen, int version) {}
+    record Read(Guarantee guarantee, Duration asked, Duration answered, Duration oldest, Need need, int wrote, int seen, int version) {
+
+        /** What the guarantee needs. */
+        Need least() {
+            return switch (guarantee) {
+                case STRONG -> new Need(0, asked);
+                case BOUNDED_STALENESS -> new Need(0, asked.minus(oldest)).and(Need.NOTHING);
+                case MONOTONIC_READS -> new Need(seen, Duration.ZERO);
+                case READ_MY_WRITES -> new Need(wrote, Duration.ZERO);
+                case CONSISTENT_PREFIX, EVENTUAL -> Need.NOTHING;
+            };
+        }
+
+        /** What the client knows of was written before now, so if all of that is needed, it costs nothing to ask for its number, too. */
+        Need most() {
+            return least().since().equals(asked) ? new Need(Math.max(seen, wrote), asked) : least();
+        }
+
+        boolean isTooLittle() {
+            return need != null && need.since() != null && !need.and(least()).equals(need.and(Need.NOTHING));
+        }
+
+        boolean isTooMuch() {
+            return !need.and(most()).equals(most());
+        }
+
+        /** A sentence about what the session has been told. */
+        String past() {
+            return "The client had " + (wrote == 0 ? "written nothing" : "written run " + wrote) + ", and its responses had known "
+                    + (seen == 0 ? "no run" : "run " + seen) + ".";
+        }
+    }
 
     private record Next() {}
     private record Write() {}

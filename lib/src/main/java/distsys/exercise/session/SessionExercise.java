@@ -36,6 +36,7 @@ public final class SessionExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With MONOTONIC_READS the server knows all that any earlier response knew", mutant = "LastAnswer"),
+            @Rule(value = "That holds however many responses have come since", mutant = "RecentAnswers"),
             @Rule(value = "A read with a weaker guarantee, or a write, makes the session forget nothing", mutant = "ForgetsReads")})
     @DisplayName("With MONOTONIC_READS no response knows less than an earlier one")
     void monotonic(Trials<Session> trials) {
@@ -45,6 +46,7 @@ public final class SessionExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With READ_MY_WRITES the server knows all that this client has written", mutant = "OnceSeen"),
+            @Rule(value = "That holds however long ago it was written", mutant = "WriteExpires"),
             @Rule(value = "wrote(version) tells the number of the write", mutant = "CountsWrites")})
     @DisplayName("With READ_MY_WRITES a response knows all that this client has written")
     void writes(Trials<Session> trials) {
@@ -54,6 +56,7 @@ public final class SessionExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With BOUNDED_STALENESS a response is at most as old as it may be", mutant = "AgeAsTime"),
+            @Rule(value = "An age of zero allows no staleness", mutant = "ZeroIsAnyAge"),
             @Rule(value = "How old that is may change from read to read", mutant = "FirstAge")})
     @DisplayName("With BOUNDED_STALENESS a response is no older than allowed")
     void fresh(Trials<Session> trials) {
@@ -71,7 +74,7 @@ public final class SessionExercise implements Exercise {
 
     private static void check(Trials<Session> trials, Guarantee guarantee, BiFunction<Reads, Read, Integer> least,
                               Function<Read, String> why) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> LongSession.asksForEnough(trial, guarantee)).each(trial -> {
             var run = Reads.of(trial);
             for (Read read : run.all) {
                 if (read.guarantee() != guarantee) continue;
@@ -90,22 +93,12 @@ public final class SessionExercise implements Exercise {
 
     /** Asking for too little is wrong even if the server happened to know more. */
     private static void enough(Reads run, Read read) {
-        Need need = read.need(), least = least(read);
-        if (need == null || need.since() == null || need.and(least).equals(need)) return;
+        if (!read.isTooLittle()) return;
+        Need need = read.need(), least = read.least();
         throw broken("It asks for too little with " + read.guarantee() + ".", "At " + Times.text(read.asked()) + " the client read with "
                 + read.guarantee() + ". Your session asked for " + words(need) + ", but a server that knows only that may miss a write: "
                 + "it must know " + words(least) + ".").expected(words(least), words(need))
                 .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
-    }
-
-    private static Need least(Read read) {
-        return switch (read.guarantee()) {
-            case STRONG -> new Need(0, read.asked());
-            case BOUNDED_STALENESS -> new Need(0, read.asked().minus(read.oldest())).and(Need.NOTHING);
-            case MONOTONIC_READS -> new Need(read.seen(), Duration.ZERO);
-            case READ_MY_WRITES -> new Need(read.wrote(), Duration.ZERO);
-            case CONSISTENT_PREFIX, EVENTUAL -> Need.NOTHING;
-        };
     }
 
     @Order(5)
@@ -115,12 +108,9 @@ public final class SessionExercise implements Exercise {
             @Rule(value = "With CONSISTENT_PREFIX and EVENTUAL any server will do", mutant = "NeverBack")})
     @DisplayName("The session asks for no more than the guarantee needs")
     void modest(Trials<Session> trials) {
-        trials.each(trial -> {
+        trials.andOnce(LongSession::isModest).each(trial -> {
             var run = Reads.of(trial);
             for (Read read : run.all) {
-                // What the client knows of was written before now, so with STRONG it costs nothing to ask for that, too.
-                Need most = read.guarantee() == Guarantee.STRONG ? new Need(Math.max(read.seen(), read.wrote()), read.asked())
-                        : least(read);
                 Event asked = run.trace.lastBy(read.asked().toNanos());
                 if (read.need() == null) {
                     throw broken("No need.", "Your session returned null for " + read.guarantee()
@@ -130,14 +120,12 @@ public final class SessionExercise implements Exercise {
                     throw broken("No time.", "For " + read.guarantee() + " your session returned a Need whose since is null. "
                             + "A since of ms(0) makes no demand about time.").upTo(run.trace, asked);
                 }
-                boolean later = !hasNoTime(read.need()) && read.need().since().compareTo(most.since()) > 0;
-                if (!later && read.need().version() <= most.version()) continue;
+                if (!read.isTooMuch()) continue;
                 throw broken("It asks for too much with " + read.guarantee() + ".", "At " + Times.text(read.asked())
                         + " the client read with " + read.guarantee()
                         + (read.guarantee() == Guarantee.BOUNDED_STALENESS ? ", which allowed an age of " + Times.text(read.oldest()) : "")
-                        + ". Your session asked for " + words(read.need()) + ". The client had "
-                        + (read.wrote() == 0 ? "written nothing" : "written run " + read.wrote()) + ", and its responses had known "
-                        + (read.seen() == 0 ? "no run" : "run " + read.seen()) + ".").expected(words(most), words(read.need()))
+                        + ". Your session asked for " + words(read.need()) + ". " + read.past())
+                        .expected(words(read.most()), words(read.need()))
                         .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
             }
         });

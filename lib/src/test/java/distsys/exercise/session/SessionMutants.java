@@ -5,6 +5,7 @@ import distsys.algo.session.Need;
 import distsys.algo.session.Session;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.time.Duration;
 
 /** Wrong answers to 51-session. */
@@ -12,6 +13,11 @@ import java.time.Duration;
 final class SessionMutants {
 
     private SessionMutants() {}
+
+    /** Answers that round a time differ in small ways, and all of them get these hints. */
+    private static final String
+            COMPARE = "Compare the time that your session asked for with the time that the guarantee needs. Why do they differ?",
+            EXACT = "toSeconds() and toMillis() round down. Calculate with the durations themselves: now, and now.minus(oldest).";
 
     /** Right, in steps of which each mutant takes one wrongly. */
     abstract static class Base implements Session {
@@ -165,12 +171,104 @@ final class SessionMutants {
         }
     }
 
-    @Mutant(value = "rounds the time down to whole milliseconds", fails = "fresh", hints = {
-            "Compare the time that your session asked for with the time that the guarantee needs. Could a run fall between them?",
-            "toMillis() rounds down. Calculate with the durations themselves: now.minus(oldest)."})
+    @Mutant(value = "rounds the time down to whole milliseconds", fails = "fresh", hints = {COMPARE, EXACT})
     static final class RoundsDown extends Base {
         @Override Need bounded(Duration now, Duration oldest) {
             return new Need(0, Duration.ofMillis(now.toMillis() - oldest.toMillis()));
+        }
+    }
+
+    @Mutant(value = "rounds now minus oldest down to whole seconds", fails = "fresh", hints = {COMPARE, EXACT})
+    static class WholeSeconds extends Base {
+        @Override Need bounded(Duration now, Duration oldest) {
+            return new Need(0, Duration.ofSeconds(now.minus(oldest).toSeconds()));
+        }
+    }
+
+    @Mutant(value = "rounds now and oldest to whole seconds, and then subtracts", fails = "fresh", hints = {COMPARE, EXACT})
+    static class SubtractsSeconds extends Base {
+        @Override Need bounded(Duration now, Duration oldest) {
+            return new Need(0, Duration.ofSeconds(now.toSeconds() - oldest.toSeconds()));
+        }
+    }
+
+    @Mutant(value = "rounds the age down to whole seconds", fails = "modest", hints = {COMPARE, EXACT})
+    static final class AgeInSeconds extends Base {
+        @Override Need bounded(Duration now, Duration oldest) {
+            return new Need(0, now.minusSeconds(oldest.toSeconds()));
+        }
+    }
+
+    @Mutant(value = "rounds the time of a strong read down to whole seconds", fails = "strong", hints = {COMPARE, EXACT})
+    static final class StrongInSeconds extends Base {
+        @Override Need strong(Duration now) {
+            return new Need(0, Duration.ofSeconds(now.toSeconds()));
+        }
+    }
+
+    @Mutant(value = "rounds the time of a strong read down to whole milliseconds", fails = "strong", hints = {COMPARE, EXACT})
+    static final class StrongInMillis extends Base {
+        @Override Need strong(Duration now) {
+            return new Need(0, Duration.ofMillis(now.toMillis()));
+        }
+    }
+
+    @Mutant(value = "rounds every time that it asks for down to whole seconds", fails = "fresh", hints = {COMPARE, EXACT})
+    static final class AllInSeconds extends WholeSeconds {
+        @Override Need strong(Duration now) {
+            return bounded(now, Duration.ZERO);
+        }
+    }
+
+    @Mutant(value = "calculates in whole seconds throughout", fails = "fresh", hints = {COMPARE, EXACT})
+    static final class CountsInSeconds extends SubtractsSeconds {
+        @Override Need strong(Duration now) {
+            return bounded(now, Duration.ZERO);
+        }
+    }
+
+    @Mutant(value = "takes an age of zero for no limit", fails = "fresh", hints = {
+            "How old may a response be if oldest is zero?",
+            "A since of zero sets no requirement, but an oldest of zero is the strictest one. It needs no special case."})
+    static final class ZeroIsAnyAge extends Base {
+        @Override Need bounded(Duration now, Duration oldest) {
+            return oldest.isZero() ? Need.NOTHING : super.bounded(now, oldest);
+        }
+    }
+
+    @Mutant(value = "remembers only the last thousand responses", fails = "monotonic", hints = {
+            "The response that knew the most came long ago. Does your session still remember it?",
+            "You need no list of responses. Keep one number: the largest version that any of them knew."})
+    static final class RecentAnswers extends Base {
+        private int since;
+
+        @Override public void read(int version) {
+            since = version >= read ? 0 : since + 1;
+            read = since > 1_000 ? version : Math.max(read, version);
+        }
+    }
+
+    @Mutant(value = "assumes that every server knows a write after a minute", fails = "writes", hints = {
+            "The client wrote this run long ago. Can your session be sure that every server knows it by now?",
+            "A server may be any amount of time behind. Ask for the last write, however old it is."})
+    static final class WriteExpires extends Base {
+        private Duration last = Duration.ZERO;
+
+        @Override public Need need(Guarantee guarantee, Duration now, Duration oldest) {
+            if (now.minus(last).toMinutes() > 0) wrote = 0;
+            last = now;
+            return super.need(guarantee, now, oldest);
+        }
+    }
+
+    @Right("treats an age of zero as STRONG, asks for what it knows of there too, and never names a time before the start")
+    static final class Careful extends Base {
+        @Override Need strong(Duration now) {
+            return new Need(Math.max(read, wrote), now);
+        }
+
+        @Override Need bounded(Duration now, Duration oldest) {
+            return oldest.isZero() ? strong(now) : super.bounded(now, oldest).and(Need.NOTHING);
         }
     }
 }
