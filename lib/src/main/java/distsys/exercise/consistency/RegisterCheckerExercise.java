@@ -13,7 +13,10 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.model.Draws;
 import distsys.trace.History;
 import distsys.trace.Operation;
 import distsys.trace.type.Register;
@@ -38,10 +41,16 @@ public final class RegisterCheckerExercise implements Exercise {
     /** Histories of up to so many calls are asked about twice: longer ones would take time, and show no more. */
     private static final int FEW = 7;
 
+    /** Enough for a checker that goes through all subsets of the calls, on the histories that have twenty. */
+    @Override public long steps(Scope scope) {
+        return 50_000_000L + 350_000L * scope.runs();
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A call takes effect at one moment between its call and its return: concurrent calls may do so in either order",
                     mutant = "ByCall"),
+            @Rule(value = "Any number of calls may be concurrent", mutant = "FirstEight"),
             @Rule(value = "A read returns what the register holds at that moment", mutant = "ByIdentity")})
     @DisplayName("It says yes where an order explains every read")
     void right(Trials<RegisterChecker> trials) {
@@ -51,6 +60,8 @@ public final class RegisterCheckerExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A call that had returned takes effect before every call that was made later", mutant = "NoClock"),
+            @Rule(value = "A history may have twenty calls", mutant = "EighteenCalls"),
+            @Rule(value = "Any long can be a value", mutant = "SmallestIsNothing"),
             @Rule(value = "The register is empty at first", mutant = "ZeroIsNothing")})
     @DisplayName("It respects real time: a call that had returned comes before every call that was made later")
     void realTime(Trials<RegisterChecker> trials) {
@@ -69,6 +80,7 @@ public final class RegisterCheckerExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A write that was never answered may take effect", mutant = "UnansweredFailed"),
             @Rule(value = "It may do so at any time after its call", mutant = "UnansweredDone"),
+            @Rule(value = "That time may be very much later", mutant = "UnansweredExpires"),
             @Rule(value = "It does not take effect before its call", mutant = "UnansweredEarly"),
             @Rule(value = "It takes effect only once", mutant = "UnansweredOften"),
             @Rule(value = "It may also never take effect", mutant = "UnansweredMust")})
@@ -87,25 +99,32 @@ public final class RegisterCheckerExercise implements Exercise {
     }
 
     private static void judge(Trials<RegisterChecker> trials, Subject subject) {
-        trials.each(trial -> {
-            List<Call> calls = RegisterCalls.of(trial.draws(subject.ordinal()), subject, trial.size(), trial.length());
-            var checker = Linearizable.of(new Register(false));
-            History history = history(calls);
-            boolean truth = checker.verdict(history) == Verdict.PASS;
-            trial.saw(truth ? "linearizable" : "not linearizable");
-            if (calls.stream().anyMatch(c -> !c.isAnswered())) trial.saw("an unanswered write");
-            RegisterChecker answer = trial.make();
-            // Each time a copy: a search may remove calls from the list that it gets, and put them back.
-            boolean said = answer.linearizable(new ArrayList<>(calls));
-            if (said == truth && calls.size() <= FEW && answer.linearizable(new ArrayList<>(calls)) != said) {
-                throw broken("The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
-                        + " when it was asked about the same calls again.").expected(truth, !said);
-            }
-            if (said == truth) return;
-            throw broken(truth ? "This is linearizable." : "This is not linearizable.", text(calls) + ". " + (truth
-                    ? "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + "."
-                    : why(calls, checker.check(history).part()))).expected(truth, said);
+        trials.andOnce(trial -> LargeHistories.rare(subject).forEach(calls -> judge(trial, calls))).each(trial -> {
+            judge(trial, RegisterCalls.of(trial.draws(subject.ordinal()), subject, trial.size(), trial.length()));
+            Draws draws = trial.draws(10 + subject.ordinal());
+            // Seldom twenty calls: a right checker may take time in proportion to the number of their subsets.
+            int count = trial.ranges().volume("calls", 2 + draws.nextInt(3 * trial.length()), LargeHistories.MOST);
+            judge(trial, LargeHistories.drawn(draws, subject, count));
         });
+    }
+
+    private static void judge(Trial<RegisterChecker> trial, List<Call> calls) {
+        var checker = Linearizable.of(new Register(false));
+        History history = history(calls);
+        boolean truth = checker.verdict(history) == Verdict.PASS;
+        trial.saw(truth ? "linearizable" : "not linearizable");
+        if (calls.stream().anyMatch(c -> !c.isAnswered())) trial.saw("an unanswered write");
+        RegisterChecker answer = trial.make();
+        // Each time a copy: a search may remove calls from the list that it gets, and put them back.
+        boolean said = answer.linearizable(new ArrayList<>(calls));
+        if (said == truth && calls.size() <= FEW && answer.linearizable(new ArrayList<>(calls)) != said) {
+            throw broken("The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
+                    + " when it was asked about the same calls again.").expected(truth, !said);
+        }
+        if (said == truth) return;
+        throw broken(truth ? "This is linearizable." : "This is not linearizable.", text(calls) + ". " + (truth
+                ? "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + "."
+                : why(calls, checker.check(history).part()))).expected(truth, said);
     }
 
     private static String why(List<Call> calls, List<Operation> few) {

@@ -5,6 +5,8 @@ import distsys.algo.consistency.RegisterChecker;
 import distsys.exercise.Answers;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -219,6 +221,86 @@ final class RegisterCheckerMutants {
             var tried = new HashSet<Long>();
             return left.stream().filter(c -> mayBeNext(c, end) && (c.write() ? tried.add(c.value()) : same(c.value(), held)))
                     .anyMatch(c -> explains(without(c, left), c.write() ? c.value() : held));
+        }
+    }
+
+    @Mutant(value = "looks for the next call among the first eight only", fails = "right", hints = {
+            "Many calls are concurrent here. Does your search consider every one of them as the next?",
+            "Any call that was made before the first return may come next, however far down the list it is."})
+    static final class FirstEight extends Search {
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            return left.stream().limit(8).filter(c -> mayBeNext(c, end) && (c.write() || same(c.value(), held)))
+                    .anyMatch(c -> explains(without(c, left), c.write() ? c.value() : held));
+        }
+    }
+
+    @Mutant(value = "is satisfied when it has explained eighteen calls", fails = "realTime", hints = {
+            "This history is long. Does your search get as far as its last calls?",
+            "A history may have twenty calls. Return true only when no answered call is left."})
+    static final class EighteenCalls extends Search {
+        private int all;
+
+        @Override public boolean linearizable(List<Call> calls) {
+            all = calls.size();
+            return super.linearizable(calls);
+        }
+
+        @Override boolean explains(List<Call> left, Long held) {
+            return all - left.size() == 18 || super.explains(left, held);
+        }
+    }
+
+    @Mutant(value = "takes the smallest long for a register that holds nothing", fails = "realTime", hints = {
+            "Look at the values in this history. Does your checker use one of them to mean that the register is empty?",
+            "Any long can be written, so none can stand for an empty register. Use null, and compare with Objects.equals."})
+    static final class SmallestIsNothing extends Search {
+        @Override boolean same(Long read, Long held) {
+            return (read == null ? Long.MIN_VALUE : read) == (held == null ? Long.MIN_VALUE : held);
+        }
+    }
+
+    @Mutant(value = "gives an unanswered write a million units of time", fails = "unanswered", hints = {
+            "A write was never answered. When may it take effect at the latest?",
+            "There is no latest moment, and it may also never happen: returned() of such a write is later than every other time."})
+    static final class UnansweredExpires extends Search {
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            long now = left.stream().filter(Call::isAnswered).mapToLong(Call::called).min().orElseThrow();
+            return super.goesOn(left.stream().filter(c -> c.isAnswered() || now - c.called() < 1_000_000).toList(), held, end);
+        }
+    }
+
+    @Right("goes through all subsets of the calls, and notes which values each can leave in the register")
+    static final class Subsets implements RegisterChecker {
+        @Override public boolean linearizable(List<Call> calls) {
+            var values = new ArrayList<Long>();
+            values.add(null);
+            for (Call c : calls) values.add(c.value());
+            int[] possible = new int[1 << calls.size()];
+            possible[0] = 1;
+            for (int placed = 0; placed < possible.length; placed++) {
+                if (possible[placed] == 0) continue;
+                long end = Call.NEVER;
+                for (int i = 0; i < calls.size(); i++) if ((placed >> i & 1) == 0) end = Math.min(end, calls.get(i).returned());
+                if (end == Call.NEVER) return true;
+                for (int i = 0; i < calls.size(); i++) {
+                    Call c = calls.get(i);
+                    int value = 1 << values.indexOf(c.value());
+                    boolean fits = c.write() || (possible[placed] & value) != 0;
+                    if ((placed >> i & 1) == 0 && c.called() < end && fits) possible[placed | 1 << i] |= value;
+                }
+            }
+            return false;
+        }
+    }
+
+    @Right("tries every order, even after it has found one")
+    static final class Exhaustive extends Search {
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            boolean found = false;
+            for (Call c : left) {
+                if (mayBeNext(c, end) && (c.write() || same(c.value(), held))) found |= explains(without(c, left), c.value());
+            }
+            return found;
         }
     }
 }
