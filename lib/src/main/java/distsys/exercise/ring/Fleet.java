@@ -16,7 +16,9 @@ final class Fleet {
 
     private static final int NAMES = 100, KEYS = 25, UNEVEN_KEYS = 60, EARLY = 8;
     /** The greatest weight that the text allows. */
-    private static final int HEAVIEST = 20;
+    static final int HEAVIEST = 20;
+    /** More servers than a long has bits. */
+    private static final int CROWD = 70;
 
     private final Draws draws;
     private final int copies;
@@ -46,6 +48,15 @@ final class Fleet {
         fleet.servers.put(NodeId.of(2), 5);
         fleet.servers.put(NodeId.of(11), 1);
         while (fleet.keys.size() < UNEVEN_KEYS) fleet.keys.add(fleet.draw());
+        return fleet;
+    }
+
+    /** Many servers, with numbers of up to four digits, some of which differ by a power of two. */
+    static Fleet crowd(Trial<?> trial) {
+        var fleet = new Fleet(trial);
+        fleet.servers.clear();
+        for (int i = 0; i < CROWD; i++) fleet.servers.put(NodeId.of(i % 2 == 0 ? i : 2 * NAMES + 32 * i), 1);
+        fleet.keys.subList(EARLY, KEYS).clear();
         return fleet;
     }
 
@@ -102,7 +113,7 @@ final class Fleet {
         List<NodeId> all = List.copyOf(servers.keySet());
         for (NodeId server : all.reversed()) {
             if (server.equals(all.getFirst())) keys.subList(0, EARLY).forEach(key -> directory.replicas(key, copies));
-            directory.add(server, servers.get(server));
+            directory.add(NodeId.of(server.index()), servers.get(server));
         }
         return directory;
     }

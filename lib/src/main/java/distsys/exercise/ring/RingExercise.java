@@ -13,9 +13,11 @@ import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -38,11 +40,13 @@ public final class RingExercise implements Exercise {
      */
     private static final double LEAST = 0.10, MOST = 0.40;
     private static final int SAMPLE = 400;
+    /** The last unit of weight moves about one key in 90, so that among this many some key moves. */
+    private static final int UNTIL_MOVED = 3_000;
     private static final String DIVIDED = "did two keys have different owners";
 
     /** Enough to look at every point for each key. Not more: a loop that never ends fills the memory with points. */
     @Override public long steps(Scope scope) {
-        return 1_000_000L + 300_000L * scope.runs();
+        return 2_000_000L + 300_000L * scope.runs();
     }
 
     @Order(1)
@@ -51,10 +55,15 @@ public final class RingExercise implements Exercise {
             @Rule(value = "The circle has no end", mutant = "NoWrapAround"),
             @Rule(value = "A server that has left stores nothing", mutant = "LeavesPoints"),
             @Rule(value = "Equal ids name the same server", mutant = "ByIdentity"),
-            @Rule(value = "If there are fewer servers, all of them store it; if there are none, the list is empty", mutant = "NeverEmpty")})
+            @Rule(value = "If there are fewer servers, all of them store it; if there are none, the list is empty", mutant = "NeverEmpty"),
+            @Rule(value = "If count is 0, the list is empty", mutant = "NeverNone"),
+            @Rule(value = "The owner comes first, whatever count is", mutant = "OwnerLast"),
+            @Rule(value = "A server of the greatest weight can leave, too", mutant = "RemovesAThousand"),
+            @Rule(value = "One server may replace another between two lookups", mutant = "WatchesTheSize"),
+            @Rule(value = "There may be any number of servers", mutant = "RoomFor64")})
     @DisplayName("A key is stored on as many different servers as it should be")
     void whole(Trials<Directory> trials) {
-        trials.each(trial -> {
+        trials.andOnce(RingExercise::extremes).each(trial -> {
             var fleet = new Fleet(trial);
             Directory directory = fleet.fill(trial.make());
             for (long key : fleet.keys()) whole(fleet.servers().keySet().stream().toList(), key, fleet.copies(), directory);
@@ -68,12 +77,41 @@ public final class RingExercise implements Exercise {
         });
     }
 
-    private static void whole(List<NodeId> there, long key, int count, Directory directory) {
+    /** No copies, one server, very many servers, and a heavy server that another one replaces. */
+    private static void extremes(Trial<Directory> trial) {
+        var uneven = Fleet.uneven(trial);
+        var there = new ArrayList<NodeId>();
+        Directory directory = trial.make();
+        long key = uneven.draw();
+        whole(there, key, 1, directory);
+        uneven.servers().forEach((server, weight) -> {
+            directory.add(server, weight);
+            there.add(server);
+            for (int count : List.of(0, 1, 2, 1_000)) whole(there, key, count, directory);
+        });
+        for (long other : uneven.keys()) sameOwner(there, other, directory);
+        directory.remove(there.removeFirst());
+        directory.add(uneven.another(), Fleet.HEAVIEST);
+        there.add(uneven.another());
+        for (long other : uneven.keys()) whole(there, other, there.size(), directory);
+        var crowd = Fleet.crowd(trial);
+        whole(List.copyOf(crowd.servers().keySet()), key, crowd.servers().size(), crowd.fill(trial.make()));
+    }
+
+    private static void sameOwner(List<NodeId> there, long key, Directory directory) {
+        NodeId owner = whole(there, key, 1, directory).getFirst();
+        List<NodeId> all = whole(there, key, there.size(), directory);
+        if (all.getFirst().equals(owner)) return;
+        throw broken("The owner does not come first.", "replicas(" + key + ", 1) returned [" + owner + "], so that is the key's owner. But "
+                + "replicas(" + key + ", " + there.size() + ") returned " + all + ".");
+    }
+
+    private static List<NodeId> whole(List<NodeId> there, long key, int count, Directory directory) {
         List<NodeId> found = directory.replicas(key, count);
         int right = Math.min(count, there.size());
         boolean known = found != null && new HashSet<>(there).containsAll(found);
-        if (known && found.size() == right && new HashSet<>(found).size() == right) return;
-        throw broken("A key is on the wrong servers.", (there.isEmpty() ? "All servers have left" : "The servers are " + there)
+        if (known && found.size() == right && new HashSet<>(found).size() == right) return found;
+        throw broken("A key is on the wrong servers.", (there.isEmpty() ? "There are no servers" : "The servers are " + there)
                 + ", and replicas(" + key + ", " + count + ") was called.")
                 .expected(right == 0 ? "an empty list" : right == 1 ? "one of them" : right + " different ones of them", found);
     }
@@ -120,7 +158,10 @@ public final class RingExercise implements Exercise {
             @Rule(value = "A server that joins again has its new weight", mutant = "OldWeight")})
     @DisplayName("Clients that know the same servers find a key on the same ones")
     void agrees(Trials<Directory> trials) {
-        trials.ifNever(DIVIDED).andOnce(trial -> agree(trial, Fleet.uneven(trial))).each(trial -> agree(trial, new Fleet(trial)));
+        trials.ifNever(DIVIDED).andOnce(trial -> {
+            agree(trial, Fleet.uneven(trial));
+            agree(trial, Fleet.crowd(trial));
+        }).each(trial -> agree(trial, new Fleet(trial)));
     }
 
     private static void agree(Trial<Directory> trial, Fleet fleet) {
@@ -138,10 +179,11 @@ public final class RingExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "With weight 3 a server gets three times as many keys as with weight 1", mutant = "NoWeights"),
+            @Rule(value = "This holds for weights up to 20", mutant = "CapsTheWeight"),
             @Rule(value = "The shares are even enough", mutant = "FewPoints")})
     @DisplayName("A server gets keys in proportion to its weight")
     void shares(Trials<Directory> trials) {
-        trials.each(trial -> {
+        trials.andOnce(RingExercise::heaviest).each(trial -> {
             var fleet = new Fleet(trial);
             NodeId light = fleet.any(), heavy = fleet.another();
             Directory directory = trial.make();
@@ -156,5 +198,24 @@ public final class RingExercise implements Exercise {
                     + 3 * weight + ", so of " + SAMPLE + " keys about a quarter should be on " + light + ".").expected("about "
                     + SAMPLE / 4, owned);
         });
+    }
+
+    /** A sample of keys is too coarse to tell the shares of weights 19 and 20 apart, but it shows whether the last unit counts at all. */
+    private static void heaviest(Trial<Directory> trial) {
+        var fleet = new Fleet(trial);
+        Directory less = pair(trial, fleet, Fleet.HEAVIEST - 1), more = pair(trial, fleet, Fleet.HEAVIEST);
+        for (int i = 0; i < UNTIL_MOVED; i++) {
+            long key = fleet.draw();
+            if (!Objects.equals(less.replicas(key, 1), more.replicas(key, 1))) return;
+        }
+        throw broken("A greater weight makes no difference.", "Next to a server with weight " + Fleet.HEAVIEST / 2 + ", " + fleet.another()
+                + " gets exactly the same keys with weight " + Fleet.HEAVIEST + " as with weight " + (Fleet.HEAVIEST - 1) + ".");
+    }
+
+    private static Directory pair(Trial<Directory> trial, Fleet fleet, int weight) {
+        Directory directory = trial.make();
+        directory.add(fleet.any(), Fleet.HEAVIEST / 2);
+        directory.add(fleet.another(), weight);
+        return directory;
     }
 }

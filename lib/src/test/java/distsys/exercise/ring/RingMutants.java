@@ -11,11 +11,16 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Wrong answers to 18-ring. */
 @Mutants(value = "18-ring", shows = {"a key for the new server", "a key of the server that goes"})
 final class RingMutants {
+
+    private static final String EXTREME = "The ordinary cases work. What is unusual about this call: the count, or the servers before it?";
+    private static final String ANY = "Any count from 0 up, any number of servers and any weight up to 20 must work, after any add(…) or "
+            + "remove(…). Return the servers in the order in which the walk finds them.";
 
     private RingMutants() {}
 
@@ -300,6 +305,57 @@ final class RingMutants {
 
         @Override List<NodeId> walk(long key) {
             return super.walk(key).reversed();
+        }
+    }
+
+    @Mutant(value = "looks at the count only when it has found a server", fails = "whole", hints = {EXTREME, ANY})
+    static final class NeverNone extends Base {
+        @Override public List<NodeId> replicas(long key, int count) {
+            return super.replicas(key, count == 0 ? Integer.MAX_VALUE : count);
+        }
+    }
+
+    @Mutant(value = "returns the servers in the opposite order if all of them are wanted", fails = "whole", hints = {EXTREME, ANY})
+    static final class OwnerLast extends Base {
+        @Override public List<NodeId> replicas(long key, int count) {
+            List<NodeId> found = super.replicas(key, count);
+            return found.size() == Set.copyOf(points.values()).size() ? found.reversed() : found;
+        }
+    }
+
+    @Mutant(value = "removes at most 1,000 points of a server", fails = "whole", hints = {EXTREME, ANY})
+    static final class RemovesAThousand extends Base {
+        @Override public void remove(NodeId server) {
+            for (int i = 0; i < 1_000; i++) points.remove(place(server, i));
+        }
+    }
+
+    @Mutant(value = "takes the ring for unchanged if it has as many points as at the last lookup", fails = "whole", hints = {EXTREME, ANY})
+    static final class WatchesTheSize extends Base {
+        private final Base known = new Base() {};
+
+        @Override List<NodeId> walk(long key) {
+            if (known.points.size() != points.size()) {
+                known.points.clear();
+                known.points.putAll(points);
+            }
+            return known.walk(key);
+        }
+    }
+
+    @Mutant(value = "has room for 64 servers in a list", fails = "whole", hints = {EXTREME, ANY})
+    static final class RoomFor64 extends Base {
+        @Override public List<NodeId> replicas(long key, int count) {
+            return super.replicas(key, Math.min(count, Long.SIZE));
+        }
+    }
+
+    @Mutant(value = "gives no server more than 1,600 points", fails = "shares", hints = {
+            "How many points does a server with weight 19 have on your circle, and how many one with weight 20?",
+            "Give each server 100 points per unit of weight, however great the weight is."})
+    static final class CapsTheWeight extends Base {
+        @Override int count(int weight) {
+            return Math.min(1_600, super.count(weight));
         }
     }
 }
