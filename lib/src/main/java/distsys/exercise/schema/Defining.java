@@ -209,7 +209,7 @@ final class Defining {
     }
 
     /** Whether a message carries a definition, other than in an exchange of all that two servers know. */
-    private static boolean isNews(Event sent) {
+    static boolean isNews(Event sent) {
         MessageText said = sent.message();
         return said.type().equals("Definition") || said.has("news") && said.text("news").startsWith("[")
                 && said.parts("news").stream().anyMatch(news -> news.type().equals("Definition"));

@@ -40,6 +40,7 @@ public final class SchemaExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "The server that a client asks spreads the definition", mutant = "SpreadsNothing"),
+            @Rule(value = "A later definition of a table spreads like the first one", mutant = "PassesOnFirstOnly"),
             @Rule(value = "Gossip brings a definition to nearly every server within a few seconds, however many there are",
                     mutant = "KeepsNewsToItself")})
     @DisplayName("Gossip alone brings a definition to all servers, or all but one, within a few seconds")
@@ -47,13 +48,28 @@ public final class SchemaExercise implements Exercise {
         trials.each(trial -> {
             var run = Defining.of(trial, World.GOSSIP);
             missing(run, run.size() > 3 ? 1 : 0, "although no server was cut off");          // gossip alone may miss one
+            changeSpreads(run);
         });
+    }
+
+    /** A single definition misses two or three servers now and then. It misses four only if those that hear it don't pass it on. */
+    private static void changeSpreads(Defining run) {
+        Event asked = run.asked(Defining.CHANGED);
+        Definition made = run.known(asked.node().index(), Defining.CHANGED);
+        if (run.replaced() == null || made == null) return;
+        List<NodeId> without = IntStream.range(0, run.size()).filter(i -> !made.equals(run.known(i, Defining.CHANGED)))
+                .mapToObj(run::server).toList();
+        if (without.size() <= (run.size() > 3 ? 3 : 0)) return;
+        throw broken("A change does not spread.", "At " + Times.text(asked.time()) + " a client asked " + asked.node() + " to change a "
+                + "table. At the end that server has " + words(made) + ", but gossip has not brought this to " + without + ".")
+                .in(run.trace(), asked);
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Old news does not replace a newer definition", mutant = "BelievesTheLast"),
             @Rule(value = "A new definition has a version one higher than the one it replaces", mutant = "CountsNothing"),
+            @Rule(value = "This holds even if the server learned the old one by push-pull", mutant = "CountsWhatItHears"),
             @Rule(value = "It has the next version even if its columns are the same", mutant = "SkipsSameColumns"),
             @Rule(value = "Old news does not replace it when a server joins either", mutant = "BelievesOnJoin"),
             @Rule(value = "The first definition of a table has version 1", mutant = "CountsFromZero"),
@@ -61,7 +77,10 @@ public final class SchemaExercise implements Exercise {
             @Rule(value = "A newer definition replaces an older one, whichever servers they come from", mutant = "ComparesServersFirst")})
     @DisplayName("A later definition has the next version and stays, whatever is heard last")
     void latest(Trials<SharedSchema> trials) {
-        trials.andOnce(SchemaExercise::oldNews).each(trial -> {
+        trials.andOnce(trial -> {
+            oldNews(trial);
+            Drill.nextVersion(trial);
+        }).each(trial -> {
             var run = Defining.of(trial, World.WHOLE);
             Event asked = run.asked(Defining.TWICE);
             for (int i = 0; i < run.size(); i++) {
@@ -108,11 +127,12 @@ public final class SchemaExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "This holds even if both define the same columns", mutant = "ComparesColumns"),
+            @Rule(value = "It holds for any version, however large", mutant = "BoxedVersions"),
             @Rule(value = "If two servers define the same table at the same moment, all end up with the same one of the two",
                     mutant = "KeepsTheFirst")})
     @DisplayName("If two servers define a table at the same moment, all agree on one of the two")
     void agree(Trials<SharedSchema> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::ties).each(trial -> {
             var run = Defining.of(trial, World.WHOLE);
             trial.saw("two definitions at the same moment");
             disagreement(run, Defining.BOTH);
@@ -123,11 +143,16 @@ public final class SchemaExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A server that was away learns what it has missed", mutant = "TellsNothing"),
+            @Rule(value = "After a restart it learns its own definitions again, too", mutant = "IgnoresItsOwn"),
+            @Rule(value = "It learns all tables, however many there are", mutant = "TellsAThousand"),
             @Rule(value = "It learns about tables that it knew and that have changed, too", mutant = "TakesOnlyUnknown"),
             @Rule(value = "The others learn what only it knows, and lose nothing", mutant = "Overwrites")})
     @DisplayName("A server that was cut off or down eventually knows what the others know, and they know what it knows")
     void catchesUp(Trials<SharedSchema> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> {
+            Drill.ownTables(trial);
+            Drill.manyTables(trial);
+        }).each(trial -> {
             var run = Defining.of(trial, World.AWAY);
             trial.saw(run.crashed() ? "a server that crashes" : "a server that is cut off");
             missing(run, 0, "long after all servers could reach each other again");
@@ -139,10 +164,11 @@ public final class SchemaExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "News that every server knows is not passed on", mutant = "NeverSilent"),
+            @Rule(value = "This holds however many tables there are", mutant = "RemembersAHundred"),
             @Rule(value = "What push-pull brings is passed on only if it is news", mutant = "SpreadsAllItMerges")})
     @DisplayName("News that all servers know is not passed on")
     void diesOut(Trials<SharedSchema> trials) {
-        trials.ifNever("did your server spread a definition").each(trial -> {
+        trials.ifNever("did your server spread a definition").andOnce(Drill::staleNews).each(trial -> {
             for (World world : List.of(World.GOSSIP, World.WHOLE)) {
                 var run = Defining.of(trial, world);
                 if (run.isGossip()) trial.acted();
@@ -194,7 +220,8 @@ public final class SchemaExercise implements Exercise {
         }
     }
 
-    private static String words(Definition d) {
+    static String words(Definition d) {
+        if (d == null) return "no definition";
         return d.table() + " with \"" + d.columns() + "\", version " + d.version() + " by " + d.by();
     }
 }

@@ -3,8 +3,13 @@ package distsys.exercise.schema;
 import distsys.algo.schema.SharedSchema;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
 
 /** Wrong delegates. */
 @Mutants(value = "32-schema", shows = {"two definitions at the same moment", "a server that crashes", "a server that is cut off"})
@@ -254,6 +259,87 @@ final class SchemaMutants {
     static final class BelievesOnJoin extends Base {
         @Override protected void merge(List<Definition> remote, boolean join) {
             if (join) remote.forEach(d -> tables.put(d.table(), d)); else super.merge(remote, false);
+        }
+    }
+
+    @Mutant(value = "passes on new tables, but not changes that it hears of", fails = "reaches", hints = {
+            "A table that all servers knew has changed. Which servers pass the change on?",
+            "Call spread(…) whenever a definition changes tables, not only when the table is new."})
+    static final class PassesOnFirstOnly extends Base {
+        @Override void tell(Definition heard) {
+            if (heard.version() == 1 || heard.by().equals(id())) spread(heard);
+        }
+    }
+
+    @Mutant(value = "keeps the versions in a map that push-pull does not update", fails = "latest", hints = {
+            "The server learned the old definition by push-pull. Where does it look up the version?",
+            "Take the version from tables, which holds what came by gossip and by push-pull alike."})
+    static final class CountsWhatItHears extends Base {
+        private final Map<String, Integer> versions = new HashMap<>();
+
+        @Override protected void hear(NodeId from, Word word) {
+            super.hear(from, word);
+            if (word instanceof Definition heard) versions.merge(heard.table(), heard.version(), Math::max);
+        }
+
+        @Override int next(String table) {
+            return versions.merge(table, 1, Integer::sum);
+        }
+    }
+
+    @Mutant(value = "compares boxed versions with !=", fails = "agree", hints = {
+            "Both definitions have the same version, and it is a large one. How do you compare the two numbers?",
+            "Above 127, != on two Integer objects compares the objects, not the numbers. Use int."})
+    static final class BoxedVersions extends Base {
+        @Override boolean replaces(Definition heard, Definition known) {
+            Integer later = heard.version(), earlier = known.version();
+            return later != earlier ? later > earlier : super.replaces(heard, known);
+        }
+    }
+
+    @Mutant(value = "takes no definition from others that it has made itself", fails = "catchesUp", hints = {
+            "The server made this definition before it crashed. Does it still have it afterwards?",
+            "Treat a definition with your own id() in by like any other: a restart empties tables."})
+    static final class IgnoresItsOwn extends Base {
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            super.merge(remote.stream().filter(d -> !d.by().equals(id())).toList(), join);
+        }
+    }
+
+    @Mutant(value = "tells others of at most 1,000 tables", fails = "catchesUp", hints = {
+            "The server has very many tables, and none of them is new. Which ones does localState(…) return?",
+            "Return all of tables.values(), however many and however old they are."})
+    static final class TellsAThousand extends Base {
+        @Override protected List<Definition> localState(boolean join) {
+            return tables.values().stream().limit(1_000).toList();
+        }
+    }
+
+    @Mutant(value = "recognizes only the last 100 definitions that it has spread", fails = "diesOut", hints = {
+            "The server has many tables, and hears again of one that it has. How does it decide what is news?",
+            "A definition is news only if it changes tables. You need no list of what you have spread."})
+    static final class RemembersAHundred extends Base {
+        private final SequencedSet<Definition> told = new LinkedHashSet<>();
+
+        @Override void tell(Definition heard) {
+            if (told.add(heard)) spread(heard);
+            if (told.size() > 100) told.removeFirst();
+        }
+
+        @Override void stale(Definition heard) {
+            if (heard.equals(tables.get(heard.table()))) tell(heard);
+        }
+    }
+
+    @Right("breaks ties by the columns and then by name, and does not spread what push-pull brings")
+    static final class Otherwise extends Base {
+        @Override boolean replaces(Definition heard, Definition known) {
+            if (heard.version() != known.version()) return heard.version() > known.version();
+            return (heard.columns() + " " + heard.by()).compareTo(known.columns() + " " + known.by()) < 0;
+        }
+
+        @Override protected void merge(List<Definition> remote, boolean join) {
+            for (Definition d : remote) tables.merge(d.table(), d, (known, heard) -> replaces(heard, known) ? heard : known);
         }
     }
 }
