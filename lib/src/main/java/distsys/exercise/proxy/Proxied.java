@@ -49,17 +49,8 @@ final class Proxied {
     /** Whether the proxy asked and answered, and whether the store failed while somebody waited. */
     boolean asks, answers, fails;
 
-    private Proxied(Trial<Forwarder> trial) {
-        Draws draws = trial.draws(1);
-        int readers = 1 + draws.nextInt(READERS), keys = 1 + draws.nextInt(KEYS);
-        double share = draws.chance(0.5) ? FAILS : 0;
-        List<Supplier<? extends Node<?>>> nodes = new ArrayList<>();
-        nodes.add(trial.nodes());
-        nodes.add(() -> new Backend(share));
-        for (int i = 0; i < readers; i++) nodes.add(() -> new Reader(keys, trial.length()));
-        Outcome<Node<?>> outcome = trial.run(2, trial.settings().withUntil(Duration.ofSeconds(8))
-                .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))), nodes);
-        trace = outcome.trace();
+    Proxied(Trace trace) {
+        this.trace = trace;
         for (Event e : trace.events()) if (e.node() != null && e.node().index() == 0) read(e);
         told();
         waiting.forEach((key, readersOfKey) -> readersOfKey.forEach((reader, ask) -> {
@@ -71,7 +62,20 @@ final class Proxied {
     }
 
     static Proxied of(Trial<Forwarder> trial) {
-        return trial.once("run", () -> new Proxied(trial));
+        return trial.once("run", () -> new Proxied(run(trial)));
+    }
+
+    private static Trace run(Trial<Forwarder> trial) {
+        Draws draws = trial.draws(1);
+        int readers = 1 + draws.nextInt(READERS), keys = 1 + draws.nextInt(KEYS);
+        double share = draws.chance(0.5) ? FAILS : 0;
+        List<Supplier<? extends Node<?>>> nodes = new ArrayList<>();
+        nodes.add(trial.nodes());
+        nodes.add(() -> new Backend(share));
+        for (int i = 0; i < readers; i++) nodes.add(() -> new Reader(keys, trial.length()));
+        Outcome<Node<?>> outcome = trial.run(2, trial.settings().withUntil(Duration.ofSeconds(8))
+                .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))), nodes);
+        return outcome.trace();
     }
 
     private void read(Event e) {

@@ -7,7 +7,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -21,10 +25,11 @@ public final class ProxyExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Every reader gets an answer", mutant = "OnlyFirst"),
+            @Rule(value = "That holds however many readers are waiting", mutant = "ShortList"),
             @Rule(value = "If the store fails, the proxy tells the readers that are waiting", mutant = "TriesAgain")})
     @DisplayName("Every reader gets an answer, even if the store fails")
     void all(Trials<Forwarder> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> scripted(trial, Script.all(), run -> run.unanswered)).each(trial -> {
             var run = Proxied.of(trial);
             if (run.fails) trial.saw("a store that fails");
             if (run.unanswered != null) throw run.unanswered;
@@ -34,11 +39,13 @@ public final class ProxyExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The answer is the picture that the reader asked for", mutant = "OneList"),
+            @Rule(value = "Different keys are different pictures", mutant = "IgnoresCase"),
             @Rule(value = "The proxy keeps no pictures", mutant = "Caches"),
-            @Rule(value = "After a failure it asks the store again for a reader that comes later", mutant = "Poisoned")})
+            @Rule(value = "After a failure it asks the store again for a reader that comes later", mutant = "Poisoned"),
+            @Rule(value = "It does so however often the store has failed", mutant = "Breaker")})
     @DisplayName("A reader gets what it asked for, as the store has just sent it")
     void right(Trials<Forwarder> trials) {
-        trials.ifNever("did your proxy answer").each(trial -> {
+        trials.ifNever("did your proxy answer").andOnce(trial -> scripted(trial, Script.small(), run -> run.wrong)).each(trial -> {
             var run = Proxied.of(trial);
             if (run.answers) trial.acted();
             if (run.wrong != null) throw run.wrong;
@@ -46,14 +53,22 @@ public final class ProxyExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 4,
-            rules = @Rule(value = "For each key, the proxy has at most one request to the store in flight", mutant = "AsksForAll"))
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
+            @Rule(value = "For each key, the proxy has at most one request to the store in flight", mutant = "AsksForAll"),
+            @Rule(value = "That holds however long the store takes", mutant = "Impatient")})
     @DisplayName("For each key, at most one request to the store is in flight")
     void once(Trials<Forwarder> trials) {
-        trials.ifNever("did your proxy ask the store").each(trial -> {
+        trials.ifNever("did your proxy ask the store").andOnce(trial -> scripted(trial, Script.all(), run -> run.twice)).each(trial -> {
             var run = Proxied.of(trial);
             if (run.asks) trial.acted();
             if (run.twice != null) throw run.twice;
         });
+    }
+
+    private static void scripted(Trial<Forwarder> trial, List<Script> scripts, Function<Proxied, Violation> property) {
+        for (Script script : scripts) {
+            Violation found = property.apply(new Proxied(script.run(trial)));
+            if (found != null) throw found;
+        }
     }
 }

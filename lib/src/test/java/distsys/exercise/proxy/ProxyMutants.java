@@ -6,6 +6,7 @@ import distsys.exercise.Mutants;
 import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -143,6 +144,57 @@ final class ProxyMutants {
         @Override protected void fetched(String key, String value) {
             if (value == null) bad.add(key);
             super.fetched(key, value);
+        }
+    }
+
+    @Mutant(value = "lets at most a thousand readers wait for a key", fails = "all", hints = {
+            "How many readers were waiting for this key? Which of them got no answer?",
+            "Every reader must get an answer, so the list of waiting readers has no limit."})
+    static final class ShortList extends Base {
+        @Override protected void asked(NodeId reader, String key) {
+            if (waiting.getOrDefault(key, List.of()).size() < 1_000) super.asked(reader, key);
+        }
+    }
+
+    @Mutant(value = "takes keys that differ only in case for the same", fails = "right", hints = {
+            "Compare this key with the others that were asked for. Can your table tell them apart?",
+            "Use the key exactly as it is."})
+    static final class IgnoresCase extends Base {
+        @Override String name(String key) {
+            return key.toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Mutant(value = "stops asking the store after twenty failures in a row", fails = "right", hints = {
+            "The store had failed many times. Did your proxy ask it for this reader?",
+            "Ask the store again for each reader that comes later, however often it has failed."})
+    static final class Breaker extends Base {
+        private int failures;
+
+        @Override protected void asked(NodeId reader, String key) {
+            if (failures >= 20) answer(reader, key, null); else super.asked(reader, key);
+        }
+
+        @Override protected void fetched(String key, String value) {
+            failures = value == null ? failures + 1 : 0;
+            super.fetched(key, value);
+        }
+    }
+
+    @Mutant(value = "asks again if the store has not responded within a minute", fails = "once", hints = {
+            "Look at the time between the two requests. Had the store responded to the first?",
+            "A request is in flight until fetched(…) is called, however long that takes."})
+    static final class Impatient extends Base {
+        private final Map<String, Long> since = new TreeMap<>();
+
+        @Override protected void asked(NodeId reader, String key) {
+            if (!waiting.containsKey(key)) since.put(key, now().toSeconds());
+            else if (now().toSeconds() - since.get(key) > 60) fetch(key);
+            super.asked(reader, key);
+        }
+
+        @Override protected void fetched(String key, String value) {
+            if (waiting.containsKey(key)) super.fetched(key, value);
         }
     }
 }
