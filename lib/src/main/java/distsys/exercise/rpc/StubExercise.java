@@ -9,6 +9,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -41,7 +43,7 @@ public final class StubExercise implements Exercise {
     private static final int MOST = 10;
 
     /** A copy of a request that is on its way, or an answer; {@code at} orders them. */
-    private record Copy(int at, String client, int number, int heard) {}
+    record Copy(int at, String client, int number, int heard) {}
 
     /**
      * What came of one copy.
@@ -58,16 +60,22 @@ public final class StubExercise implements Exercise {
         }
     }
 
+    /** An answer may look at each of a thousand stored answers in each call. */
+    @Override public long steps(Scope scope) {
+        return 2 * Exercise.super.steps(scope);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A request is carried out once, however many copies arrive", mutant = "NoTable"),
             @Rule(value = "That also holds if its answer is null", mutant = "NullAgain"),
             @Rule(value = "That also holds if many later requests have come in between", mutant = "Latest"),
+            @Rule(value = "That also holds if many other clients have asked in between", mutant = "FewClients"),
             @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")})
     @DisplayName("No request is carried out twice")
     void once(Trials<Stub> trials) {
-        trials.each(trial -> {
-            for (Served served : served(trial)) {
+        judge(trials, (trial, run) -> {
+            for (Served served : run) {
                 if (!served.waits()) trial.saw("a copy whose answer has been received");
                 if (served.times() < 2) continue;
                 throw wrong("A request is carried out twice.", served)
@@ -80,12 +88,13 @@ public final class StubExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Every copy of a request gets the same answer", mutant = "FirstOnly"),
             @Rule(value = "Each client numbers its own requests", mutant = "NumberOnly"),
+            @Rule(value = "Clients with different names are different clients", mutant = "ByHashCode"),
             @Rule(value = "Requests can overtake each other", mutant = "LaterWins"),
             @Rule(value = "A late copy gets null if the client has received the answer", mutant = "AnswersLate")})
     @DisplayName("A client that asks again gets the same answer")
     void same(Trials<Stub> trials) {
-        trials.each(trial -> {
-            for (Served served : served(trial)) {
+        judge(trials, (_, run) -> {
+            for (Served served : run) {
                 if (served.isRight()) continue;
                 throw wrong(served.waits() ? "That is not the answer." : "The client already has that answer.", served)
                         .expected(served.expected(), served.answer());
@@ -96,13 +105,14 @@ public final class StubExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Answers that the client has received are forgotten", mutant = "Keeps"),
+            @Rule(value = "They are forgotten right away, however many there are", mutant = "ForgetsSlowly"),
             @Rule(value = "remembered() returns how many answers are kept", mutant = "CountsClients")})
     @DisplayName("Answers that the client has received are forgotten")
     void forgets(Trials<Stub> trials) {
-        trials.each(trial -> {
+        judge(trials, (_, run) -> {
             // A stub whose answers are all right must have them somewhere.
-            boolean isRight = served(trial).stream().allMatch(Served::isRight);
-            for (Served served : served(trial)) {
+            boolean isRight = run.stream().allMatch(Served::isRight);
+            for (Served served : run) {
                 if (isRight && served.remembered() < served.needed()) {
                     throw wrong("remembered() is too small.", served)
                             .expected(Plural.of(served.needed(), "answer") + " that the clients can ask for again", served.remembered());
@@ -113,6 +123,11 @@ public final class StubExercise implements Exercise {
                 }
             }
         });
+    }
+
+    private static void judge(Trials<Stub> trials, BiConsumer<Trial<Stub>, List<Served>> property) {
+        trials.andOnce(trial -> Scripts.all().forEach(copies -> property.accept(trial, serve(trial.make(), copies))))
+                .each(trial -> property.accept(trial, served(trial)));
     }
 
     private static Violation wrong(String headline, Served served) {
@@ -139,6 +154,7 @@ public final class StubExercise implements Exercise {
     /** What the work gives when it is done for this time: another answer each time, or always null. */
     private static String answer(String key, int time) {
         int number = Integer.parseInt(key.substring(key.lastIndexOf(' ') + 1));
+        if (number > MANY && number % NOTHING == 2 && time == 1) return "done";             // different requests can have equal answers
         return number % NOTHING == 0 ? null : "answer to " + key + (time == 1 ? "" : ", carried out " + time + " times");
     }
 
@@ -155,24 +171,31 @@ public final class StubExercise implements Exercise {
                 send(draws, client, draws.nextInt(isLate ? LATER : 10), requests, copies);
             }
             copies.sort((a, b) -> a.at() - b.at());
-            var times = new TreeMap<String, Integer>();
-            var all = new ArrayList<Served>();
-            var latest = new TreeMap<String, Integer>();
-            var open = new TreeMap<String, TreeSet<Integer>>();
-            for (Copy copy : copies) {
-                String key = copy.client() + "'s request " + copy.number();
-                latest.merge(copy.client(), copy.heard(), Math::max);
-                open.computeIfAbsent(copy.client(), _ -> new TreeSet<>()).add(copy.number());
-                open.get(copy.client()).headSet(latest.get(copy.client()), true).clear();
-                int needed = open.values().stream().mapToInt(TreeSet::size).sum();
-                // A name that comes from the network is a new object each time.
-                Object answer = stub.handle(new String(copy.client()), copy.number(), copy.heard(), new Work(times, key));
-                boolean waits = copy.number() > latest.get(copy.client());
-                all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits, waits ? answer(key, 1) : null, needed,
-                        stub.remembered(), copies.subList(0, all.size() + 1)));
-            }
-            return all;
+            return serve(stub, copies);
         });
+    }
+
+    private static List<Served> serve(Stub stub, List<Copy> copies) {
+        var times = new TreeMap<String, Integer>();
+        var all = new ArrayList<Served>();
+        var latest = new TreeMap<String, Integer>();
+        var open = new TreeMap<String, TreeSet<Integer>>();
+        int needed = 0;
+        for (Copy copy : copies) {
+            String key = copy.client() + "'s request " + copy.number();
+            latest.merge(copy.client(), copy.heard(), Math::max);
+            TreeSet<Integer> numbers = open.computeIfAbsent(copy.client(), _ -> new TreeSet<>());
+            needed -= numbers.size();
+            numbers.add(copy.number());
+            numbers.headSet(latest.get(copy.client()), true).clear();
+            needed += numbers.size();
+            // A name that comes from the network is a new object each time.
+            Object answer = stub.handle(new String(copy.client()), copy.number(), copy.heard(), new Work(times, key));
+            boolean waits = copy.number() > latest.get(copy.client());
+            all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits, waits ? answer(key, 1) : null, needed,
+                    stub.remembered(), copies.subList(0, all.size() + 1)));
+        }
+        return all;
     }
 
     /** A client with some requests on their way at a time; each is sent once, and perhaps again, and any copy may be late. */

@@ -4,6 +4,7 @@ import distsys.algo.rpc.Stub;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -199,6 +200,37 @@ final class StubMutants {
 
         @Override String name(String client) {
             return names.computeIfAbsent(client, _ -> client + " " + names.size());
+        }
+    }
+
+    @Mutant(value = "knows only the latest thousand clients", fails = "once", hints = {
+            "Many other clients asked between the two copies. What did your stub still know about this one?",
+            "A copy can arrive at any time. Never drop a client; forget only what heard allows."})
+    static final class FewClients extends Base {
+        private final LinkedHashSet<String> clients = new LinkedHashSet<>();
+
+        @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+            clients.addLast(client);
+            if (clients.size() > 1_000) answers.remove(clients.removeFirst());
+            return super.handle(client, number, heard, work);
+        }
+    }
+
+    @Mutant(value = "tells clients apart by the hash codes of their names", fails = "same", hints = {
+            "Whose answer did this client get? Can your table tell the two names apart?",
+            "Different names can have the same hash code. Use the name itself as the key."})
+    static final class ByHashCode extends Base {
+        @Override String name(String client) {
+            return String.valueOf(client.hashCode());
+        }
+    }
+
+    @Mutant(value = "forgets at most 500 answers per call", fails = "forgets", hints = {
+            "How far did heard move with the last request, and how many answers did your stub drop?",
+            "Forget all the answers up to heard right away, however many there are."})
+    static final class ForgetsSlowly extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            for (int i = 0; i < 500 && !mine.headMap(upTo, true).isEmpty(); i++) mine.pollFirstEntry();
         }
     }
 }
