@@ -10,9 +10,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
+import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +31,30 @@ import org.junit.jupiter.api.Order;
 public final class CartExercise implements Exercise {
 
     private static final List<String> ITEMS = List.of("book", "lamp", "tea");
+    /** More changes than a replica is likely to keep if it keeps only the recent ones, and more items than a real cart has. */
+    private static final int MANY = 2_100, MANY_ITEMS = 300;
+    /** Stories up to this length are passed on after every change; longer ones would take time, and show no more. */
+    private static final int SHORT = 6;
+    /** Pairs of different names that share their hash code, their letters, their number or their beginning. */
+    private static final List<List<String>> ALIKE = List.of(List.of("Aa", "BB"), List.of("tea", "Tea"), List.of("ann-1", "bob-1"),
+            List.of("ann-1", "ann-10"), List.of("ann-1", "ann-01"), List.of("ab", "ba"),
+            List.of("a-name-that-is-longer-than-most-others-1", "a-name-that-is-longer-than-most-others-2"));
+
+    /** Enough for a cart that goes through all its changes whenever it hears one. */
+    @Override public long steps(Scope scope) {
+        return Exercise.super.steps(scope) + 20L * MANY * MANY;
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Changes with different ids are different changes, even if they look alike", mutant = "LookAlike"),
+            @Rule(value = "They are different even if their ids have the same hash code", mutant = "KeepsHashes"),
+            @Rule(value = "A quantity may be as large as an int", mutant = "SumsInShort"),
             @Rule(value = "An item is in the cart if the sum of its counts is at least 1", mutant = "ShowsNothing"),
             @Rule(value = "contents() changes nothing", mutant = "AddsWhenAsked")})
     @DisplayName("A single replica shows what was put in and not taken out")
     void sums(Trials<Cart> trials) {
-        trials.each(trial -> {
+        trials.andOnce(CartExercise::unusual).each(trial -> {
             List<Change> story = story(trial, true);
             Cart cart = trial.make();
             for (int i = 0; i < story.size(); i++) {
@@ -51,10 +68,11 @@ public final class CartExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A change may arrive more than once, and counts once", mutant = "AddsAgain"),
+            @Rule(value = "That is so however many changes have arrived in between", mutant = "RecentIds"),
             @Rule(value = "That is so even if its item has left the cart in between", mutant = "TidiesWhenAsked")})
     @DisplayName("A change counts once, however often it arrives")
     void once(Trials<Cart> trials) {
-        trials.each(trial -> {
+        trials.andOnce(CartExercise::muchLater).each(trial -> {
             List<Change> story = story(trial, true);
             var heard = new ArrayList<Change>();
             Keyed draws = trial.draws(2);
@@ -100,10 +118,11 @@ public final class CartExercise implements Exercise {
             @Rule(value = "known() has everything that another replica must hear, not only the contents", mutant = "TellsContents"),
             @Rule(value = "It has what was heard since the last call, too", mutant = "TellsOldNews"),
             @Rule(value = "It has what was taken out, too", mutant = "OnlyAdded"),
+            @Rule(value = "It has the old changes, too, however many there are", mutant = "TellsRecent"),
             @Rule(value = "It has all of it each time: there are several other replicas", mutant = "TellsOnce")})
     @DisplayName("Replicas that tell each other what they know have the same contents")
     void meet(Trials<Cart> trials) {
-        trials.each(trial -> {
+        trials.andOnce(CartExercise::tellsMany).each(trial -> {
             List<Change> story = story(trial, false);
             Keyed draws = trial.draws(4);
             var replicas = List.of(trial.make(), trial.make(), trial.make());
@@ -114,16 +133,84 @@ public final class CartExercise implements Exercise {
                 heard.get(at).add(change);
                 replicas.get(at).hear(change);
             }
-            for (int[] way : new int[][] {{0, 1}, {0, 2}, {1, 2}, {1, 0}}) {
-                List<Change> known = replicas.get(way[0]).known();
-                if (known == null) throw broken("Nothing is known.", "known() returned null; an empty list says that there is nothing.");
-                for (Change change : new ArrayList<>(known)) replicas.get(way[1]).hear(change);
-            }
+            for (int[] way : new int[][] {{0, 1}, {0, 2}, {1, 2}, {1, 0}}) tell(replicas.get(way[0]), replicas.get(way[1]));
             trial.saw("replicas that meet");
             String what = "Replica 1 heard " + text(heard.get(0)) + "; replica 2, after a first call of known(), heard "
                     + text(heard.get(1)) + ". Then replica 1 told both others what it knows, and so did replica 2. This is replica ";
             for (int i = 0; i < 3; i++) compare(what + (i + 1) + ".", story, replicas.get(i).contents());
+            if (story.size() <= SHORT) passesOn(trial, story);
         });
+    }
+
+    private static void tell(Cart from, Cart to) {
+        List<Change> known = from.known();
+        if (known == null) throw broken("Nothing is known.", "known() returned null; an empty list says that there is nothing.");
+        for (Change change : new ArrayList<>(known)) to.hear(change);
+    }
+
+    /** The new replica has some of the changes already, so it shows if the first one leaves out changes that cancel each other. */
+    private static void passesOn(Trial<Cart> trial, List<Change> story) {
+        Keyed draws = trial.draws(5);
+        Cart first = trial.make();
+        for (int i = 0; i < story.size(); i++) {
+            first.hear(story.get(i));
+            Change own = story.get(draws.nextInt(i + 1));
+            Cart second = trial.make();
+            second.hear(own);
+            tell(first, second);
+            List<Change> heard = story.subList(0, i + 1);
+            compare("Replica 1 heard " + text(heard) + ", and known() was called after each change. Replica 2 heard " + text(List.of(own))
+                    + ", and then what replica 1 knows. This is replica 2.", heard, second.contents());
+        }
+    }
+
+    /** Names that are easy to confuse, and counts at the ends of their range. */
+    private static void unusual(Trial<Cart> trial) {
+        var stories = new ArrayList<List<Change>>();
+        stories.add(List.of());
+        for (List<String> names : ALIKE) {
+            stories.add(List.of(new Change(names.get(0), "tea", 1), new Change(names.get(1), "tea", 1)));
+            stories.add(List.of(new Change("ann-1", names.get(0), 1), new Change("ann-2", names.get(1), 2)));
+        }
+        stories.add(List.of(new Change("ann-1", "tea", 0), new Change("ann-2", "lamp", 1), new Change("ann-3", "lamp", 0)));
+        stories.add(List.of(new Change("ann-1", "tea", 1 << 30), new Change("ann-2", "tea", (1 << 30) - 1)));
+        stories.add(List.of(new Change("ann-1", "tea", Integer.MAX_VALUE), new Change("ann-2", "tea", 1 - Integer.MAX_VALUE)));
+        for (List<Change> story : stories) {
+            Cart cart = trial.make();
+            story.forEach(cart::hear);
+            compare("The replica heard " + text(story) + ".", story, cart.contents());
+        }
+    }
+
+    private static void muchLater(Trial<Cart> trial) {
+        List<Change> story = longStory(trial);
+        Cart cart = trial.make();
+        story.forEach(cart::hear);
+        compareMany("The replica heard " + Plural.of(MANY, "change") + ".", story, cart.contents());
+        for (Change change : story) cart.hear(again(change));
+        compareMany("The replica heard " + Plural.of(MANY, "change") + ", and then each of them again.", story, cart.contents());
+    }
+
+    private static void tellsMany(Trial<Cart> trial) {
+        List<Change> story = longStory(trial);
+        Cart first = trial.make(), second = trial.make();
+        story.forEach(first::hear);
+        // Changes that were folded into one would be counted twice by a replica that has some of them already.
+        for (int i = 0; i < MANY; i += 7) second.hear(story.get(i));
+        tell(first, second);
+        compareMany("Replica 1 heard " + Plural.of(MANY, "change") + ", and replica 2 some of them. Then replica 1 told replica 2 what "
+                + "it knows. This is replica 2.", story, second.contents());
+    }
+
+    /** Half of the changes are to one item, for a cart that limits what it keeps per item. */
+    private static List<Change> longStory(Trial<Cart> trial) {
+        Keyed draws = trial.draws(13);
+        var story = new ArrayList<Change>();
+        for (int i = 0; i < MANY; i++) {
+            String item = i % 2 == 0 ? "tea" : "book " + draws.nextInt(MANY_ITEMS);
+            story.add(new Change("ann-" + i, item, draws.chance(0.3) ? -1 - draws.nextInt(3) : 1 + draws.nextInt(5)));
+        }
+        return draws.shuffled(story);
     }
 
     /** Changes in the order in which they were made. If {@code careful}, nothing is taken out that is not there. */
@@ -152,10 +239,26 @@ public final class CartExercise implements Exercise {
                 + " " + c.item() + ")").collect(Collectors.joining(", "));
     }
 
+    private static Map<String, Integer> sum(List<Change> all) {
+        var sums = new TreeMap<String, Integer>();
+        for (Change change : all) sums.merge(change.item(), change.count(), Integer::sum);
+        sums.values().removeIf(count -> count < 1);
+        return sums;
+    }
+
+    /** Names one wrong item, where the whole cart would fill a page. */
+    private static void compareMany(String what, List<Change> all, Map<String, Integer> contents) {
+        if (contents != null) {
+            sum(all).forEach((item, count) -> {
+                if (count.equals(contents.get(item))) return;
+                throw broken("The contents are wrong.", what).expected(count + " × " + item, contents.getOrDefault(item, 0) + " × " + item);
+            });
+        }
+        compare(what, all, contents);
+    }
+
     private static void compare(String what, List<Change> all, Map<String, Integer> contents) {
-        var expected = new TreeMap<String, Integer>();
-        for (Change change : all) expected.merge(change.item(), change.count(), Integer::sum);
-        expected.values().removeIf(count -> count < 1);
+        Map<String, Integer> expected = sum(all);
         if (!expected.equals(contents)) throw broken("The contents are wrong.", what).expected(expected, contents);
     }
 }

@@ -4,7 +4,9 @@ import distsys.algo.quicksand.Cart;
 import distsys.algo.quicksand.Change;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -208,6 +210,68 @@ final class CartMutants {
         @Override public List<Change> known() {
             if (list == null) list = super.known();
             return list;
+        }
+    }
+
+    @Mutant(value = "knows a change by the hash code of its id", fails = "sums", hints = {
+            "These two changes have different ids. Does your cart tell them apart?",
+            "Different strings may have the same hash code. Use the whole id as the key, exactly as it is."})
+    static final class KeepsHashes extends Base {
+        @Override String key(Change change) {
+            return String.valueOf(change.id().hashCode());
+        }
+    }
+
+    @Mutant(value = "adds up in a short", fails = "sums", hints = {
+            "The counts are large here. Which type does your code add them up in?",
+            "A quantity may be as large as an int. Add up in an int or a long, and do not cap the sum."})
+    static final class SumsInShort extends Base {
+        @Override int sum(int a, int b) {
+            return (short) (a + b);
+        }
+    }
+
+    @Mutant(value = "recognises only the last thousand changes", fails = "once", hints = {
+            "A change arrived again after many others. Did your cart still know its id?",
+            "A duplicate may arrive at any time, so never forget an id."})
+    static final class RecentIds extends Base {
+        private int heard;
+        private final Map<String, Integer> when = new TreeMap<>();
+
+        @Override String key(Change change) {
+            heard++;
+            if (heard - when.computeIfAbsent(change.id(), _ -> heard) > 1_000) when.put(change.id(), heard);
+            return change.id() + "/" + when.get(change.id());
+        }
+    }
+
+    @Mutant(value = "tells others at most a thousand changes", fails = "meet", hints = {
+            "Replica 1 had heard very many changes. How many of them did known() return?",
+            "The other replica may have missed any of them. Return every change, however old it is."})
+    static final class TellsRecent extends Base {
+        @Override public List<Change> known() {
+            return super.known().reversed().stream().limit(1_000).toList();
+        }
+    }
+
+    @Right("keeps a list, searches it for each change, and adds everything up again each time")
+    static final class Slow implements Cart {
+        private final List<Change> changes = new ArrayList<>();
+        private final Map<String, Integer> sums = new HashMap<>();
+
+        @Override public void hear(Change change) {
+            if (changes.stream().noneMatch(other -> other.id().equals(change.id()))) changes.add(change);
+            sums.clear();
+            for (Change each : changes) sums.merge(each.item(), each.count(), Integer::sum);
+            sums.values().removeIf(count -> count < 1);
+        }
+
+        @Override public List<Change> known() {
+            return changes;
+        }
+
+        @Override public Map<String, Integer> contents() {
+            return sums;
         }
     }
 }
