@@ -10,10 +10,14 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
 import distsys.trace.Plural;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,20 +37,29 @@ import org.junit.jupiter.api.Order;
 public final class TimingsExercise implements Exercise {
 
     private static final double[] ASKED = {2.5, 10, 50, 90, 99, 99.9, 100};
-    private static final double TOLERANCE = 0.05, SHORTEST = 0.1, LONGEST = 100_000;
+    static final double SHORTEST = 0.1, LONGEST = 100_000;
+    /** With doubles, an answer that is off by exactly 5% can seem to be off by a little more. */
+    private static final double TOLERANCE = 0.05 + 1e-9;
     private static final int MOST = 500;
     /** Twice as many requests, so many times: billions. */
     private static final int DOUBLED = 30;
+
+    /** An answer may search its buckets one by one for each request of a busy server. */
+    @Override public long steps(Scope scope) {
+        return 3 * Exercise.super.steps(scope);
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "Percentiles are accurate to within 5%", mutant = "Wide"),
             @Rule(value = "That holds for short times, from 0.1 ms", mutant = "Even"),
             @Rule(value = "It also holds for long times, up to 100,000 ms", mutant = "Capped"),
-            @Rule(value = "The percentage can be any number, such as 99.9", mutant = "WholePercents")})
+            @Rule(value = "The percentage can be any number, such as 99.9", mutant = "WholePercents"),
+            @Rule(value = "It can have more than one decimal", mutant = "Tenths"),
+            @Rule(value = "There can be any number of requests", mutant = "SixteenBits")})
     @DisplayName("Percentiles are accurate to within 5%")
     void exact(Trials<Timings> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::oneServer).each(trial -> {
             var times = times(trial, 0, false);
             Timings timings = trial.make();
             for (double time : times) timings.answered(time);
@@ -62,7 +75,8 @@ public final class TimingsExercise implements Exercise {
             @Rule(value = "There are at most 500 pairs of numbers, whatever the times are", mutant = "TooFine"),
             @Rule(value = "A percentile covers all requests so far, whenever it is asked for", mutant = "CountsOnce"),
             @Rule(value = "So do the counts", mutant = "ReportsOnce"),
-            @Rule(value = "A count can be greater than an int", mutant = "IntRank")})
+            @Rule(value = "A count can be greater than an int", mutant = "IntRank"),
+            @Rule(value = "A single request among millions counts", mutant = "FloatRank")})
     @DisplayName("Servers that are combined give the same percentiles as one server with all their requests")
     void together(Trials<Timings> trials) {
         trials.andOnce(TimingsExercise::fixedCases).each(trial -> {
@@ -100,6 +114,7 @@ public final class TimingsExercise implements Exercise {
     private static void fixedCases(Trial<Timings> trial) {
         everyTime(trial);
         askedMeanwhile(trial);
+        Extremes.manyServers(trial);
     }
 
     /** A server is asked after each kind of change. Each batch is big enough to move the percentiles, so an old answer shows. */
@@ -133,6 +148,7 @@ public final class TimingsExercise implements Exercise {
     private static void everyTime(Trial<Timings> trial) {
         var times = new ArrayList<Double>();
         for (double time = SHORTEST; time < LONGEST; time *= 1.01) times.add(time);
+        times.add(LONGEST);
         Timings timings = trial.make(), other = trial.make();
         for (double time : times) timings.answered(time);
         timings.givenUp();
@@ -141,7 +157,7 @@ public final class TimingsExercise implements Exercise {
     }
 
     /** What a server tells another one: a copy, as it would arrive there. */
-    private static Map<Integer, Long> told(Timings timings, int requests) {
+    static Map<Integer, Long> told(Timings timings, int requests) {
         Map<Integer, Long> counts = timings.counts();
         if (counts != null && counts.size() <= MOST) return Collections.unmodifiableMap(new LinkedHashMap<>(counts));
         throw broken("That is too much to send.", "A server has answered " + Plural.of(requests, "request") + ".")
@@ -186,10 +202,19 @@ public final class TimingsExercise implements Exercise {
             // With doubles, 99.9 / 100 * 1,000 can be a little more than 999. Then the next one is right, too.
             boolean isMore = percent / 100 * all > rank || percent * all / 100 > rank;
             if (fits(got, right) || isMore && fits(got, at(sorted, rank + 1))) continue;
-            String which = percent == Math.rint(percent) ? "" + (int) percent : "" + percent;
-            throw broken("The " + which + "th percentile is " + (got < right ? "too low." : got > right ? "too high." : "wrong."), told)
-                    .expected(words(right) + (Double.isInfinite(right) ? ", since that request was given up" : ""), words(got));
+            throw wrong(percent, right, got, told);
         }
+    }
+
+    static void expect(Timings timings, double percent, double right, String told) {
+        double got = timings.percentile(percent);
+        if (!fits(got, right)) throw wrong(percent, right, got, told);
+    }
+
+    private static Violation wrong(double percent, double right, double got, String told) {
+        String which = BigDecimal.valueOf(percent).round(new MathContext(6)).stripTrailingZeros().toPlainString();
+        return broken("The " + which + "th percentile is " + (got < right ? "too low." : got > right ? "too high." : "wrong."), told)
+                .expected(words(right) + (Double.isInfinite(right) ? ", since that request was given up" : ""), words(got));
     }
 
     private static double at(List<Double> sorted, int rank) {

@@ -3,6 +3,7 @@ package distsys.exercise.latency;
 import distsys.algo.latency.Timings;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -274,6 +275,44 @@ final class TimingsMutants {
         @Override public Map<Integer, Long> counts() {
             if (report == null) report = new TreeMap<>(counts);
             return report;
+        }
+    }
+
+    @Mutant(value = "rounds the percentage to one decimal", fails = "exact", hints = {
+            "Look at the decimals of the percentage. Does your code use all of them?",
+            "Do not round the percentage. Multiply it by the number of requests, and round that up."})
+    static final class Tenths extends Base {
+        @Override public double percentile(double percent) {
+            return super.percentile(Math.round(10 * percent) / 10.0);
+        }
+    }
+
+    @Mutant(value = "counts its own requests in 16 bits", fails = "exact", hints = {
+            "How many requests fell into the same bucket? Can your counter hold that number?",
+            "Keep the counts in longs, and count every request."})
+    static final class SixteenBits extends Base {
+        @Override public void answered(double millis) {
+            counts.merge(kind(millis), 1L, (count, one) -> (long) (short) (count + one));
+        }
+    }
+
+    @Mutant(value = "calculates the rank with a float", fails = "together", hints = {
+            "How many requests are there? Does your arithmetic keep all the digits of that number?",
+            "A float holds whole numbers exactly only up to 16,777,216. Use longs and doubles."})
+    static final class FloatRank extends Base {
+        @Override double rank(double requests) {
+            return (float) Math.ceil(requests);
+        }
+    }
+
+    @Right("returns the upper limit of buckets that are exactly 5% wide")
+    static final class UpperLimit extends Base {
+        @Override int kind(double millis) {
+            return (int) Math.floor(Math.log(millis / 0.1) / Math.log(1.05));
+        }
+
+        @Override double time(int kind) {
+            return 0.1 * Math.pow(1.05, kind + 1);
         }
     }
 }
