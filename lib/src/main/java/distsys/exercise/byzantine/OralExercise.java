@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.byzantine.Council;
 import distsys.algo.byzantine.Council.Flooded;
 import distsys.algo.byzantine.Council.Outcome;
+import distsys.algo.byzantine.Council.Traitor;
 import distsys.algo.byzantine.Letter;
 import distsys.algo.byzantine.Lieutenant;
 import distsys.algo.byzantine.Post;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -38,6 +40,9 @@ import org.junit.jupiter.api.Order;
 public final class OralExercise implements Exercise {
 
     private static final String TOO_MANY = "There are too many letters.";
+
+    /** More generals than a long has bits, and numbers beyond 127, up to which {@code ==} works on {@code Integer}s. */
+    private static final int MANY = 131;
 
     /** Ten generals write 3,609 letters, and an answer may look at all of them for each. */
     @Override public long steps(Scope scope) {
@@ -90,27 +95,86 @@ public final class OralExercise implements Exercise {
             @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered", mutant = "OthersOnly"))
     @DisplayName("Loyal lieutenants obey a loyal commander")
     void obey(Trials<Lieutenant> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> {
+            for (boolean order : new boolean[] {true, false}) {
+                for (int generals : List.of(2, 3, MANY)) obeyed(scripted(trial, generals, 0, Set.of(), order, (_, _) -> order));
+                obeyed(scripted(trial, 14, 2, Set.of(3, 10), order, (_, _) -> !order));
+            }
+            obeyed(scripted(trial, MANY, 1, Set.of(3), true, (_, _) -> false));
+        }).each(trial -> {
             Story story = of(trial, true);
             if (!story.lies().isEmpty()) trial.saw("a lieutenant who lies");
-            if (!story.outcome().attacks().containsValue(!story.order())) return;
-            throw wrong("A loyal lieutenant does not obey.", story).expected("all loyal lieutenants: " + word(story.order()), told(story));
+            obeyed(story);
         });
+    }
+
+    private static void obeyed(Story story) {
+        if (!story.outcome().attacks().containsValue(!story.order())) return;
+        throw wrong("A loyal lieutenant does not obey.", story).expected("all loyal lieutenants: " + word(story.order()), told(story));
+    }
+
+    private static Story scripted(Trial<Lieutenant> trial, int generals, int most, Set<Integer> who, boolean order, Traitor traitor) {
+        var lies = new ArrayList<String>();
+        try {
+            Outcome outcome = Sampled.hold(trial, generals, most, who, order, (truth, to) -> {
+                boolean says = traitor.attack(truth, to);
+                if (says != truth.attack()) lies.add(truth.path().getLast() + " writes to " + to + ": " + new Letter(truth.path(), says));
+                return says;
+            });
+            return new Story(generals, most, new TreeSet<>(who), order, outcome, lies);
+        } catch (Flooded flooded) {
+            throw broken(TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
+        }
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "All loyal lieutenants do the same, even if several generals are traitors", mutant = "AsksOnce"),
             @Rule(value = "A tie means retreat", mutant = "EvenAttack"),
-            @Rule(value = "With m traitors a path has up to m + 1 hands", mutant = "AtMostThree")})
+            @Rule(value = "With m traitors a path has up to m + 1 hands", mutant = "AtMostThree"),
+            @Rule(value = "A tie about what another general was told means retreat, too", mutant = "InnerTie"),
+            @Rule(value = "There can be more than ten generals", mutant = "Digits")})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Lieutenant> trials) {
-        trials.andOnce(OralExercise::tie).each(trial -> {
+        trials.andOnce(trial -> {
+            tie(trial);
+            closeVotes(trial);
+        }).each(trial -> {
             Story story = of(trial, false);
             trial.saw("a commander who lies");
-            if (story.outcome().isUnited()) return;
-            throw wrong("Loyal lieutenants do not do the same.", story).expected("all loyal lieutenants do the same", told(story));
+            united(story);
         });
+    }
+
+    private static void united(Story story) {
+        if (story.outcome().isUnited()) return;
+        throw wrong("Loyal lieutenants do not do the same.", story).expected("all loyal lieutenants do the same", told(story));
+    }
+
+    /** Random lies seldom make a vote so close that a single letter decides it, least of all among many generals. */
+    private static void closeVotes(Trial<Lieutenant> trial) {
+        for (int generals : List.of(7, 9, 13)) retreats(scripted(trial, generals, 2, Set.of(0), true, (_, to) -> to % 2 == 0));
+        retreats(scripted(trial, 8, 2, Set.of(0, 7), true, (_, to) -> to % 2 == 0));
+        retreats(scripted(trial, MANY, 1, Set.of(0), true, (_, to) -> to > MANY / 2));
+        for (int generals : List.of(12, 70)) united(scripted(trial, generals, 1, Set.of(0), true, (_, to) -> to % 2 == 1));
+        Keyed draws = trial.draws(3);
+        for (int council = 0; council < 4; council++) {
+            // The loyal lieutenants are split evenly, so all depends on what they conclude about the traitor, who splits them again.
+            int traitor = council < 2 ? 12 : 1 + draws.nextInt(13);
+            List<Integer> loyal = IntStream.range(1, 14).filter(general -> general != traitor).boxed().toList();
+            List<Integer> line = council == 0 ? loyal : council == 1 ? loyal.reversed() : draws.shuffled(loyal);
+            List<Integer> byCommander = line.subList(0, 6), byTraitor = line.subList(0, 6 + council % 2);
+            united(scripted(trial, 14, 2, Set.of(0, traitor), true, (truth, to) -> switch (truth.path().size()) {
+                case 1 -> byCommander.contains(to);
+                case 2 -> byTraitor.contains(to);
+                default -> draws.chance(0.5);
+            }));
+        }
+    }
+
+    private static void retreats(Story tie) {
+        if (!tie.outcome().attacks().containsValue(true)) return;
+        throw wrong("A tie means retreat.", tie).expected("all loyal lieutenants: retreat", told(tie));
     }
 
     /** Five generals: the commander writes "attack" to two lieutenants and "retreat" to two, and each of them passes on what he heard. */
@@ -120,9 +184,7 @@ public final class OralExercise implements Exercise {
             lies.add("0 writes to " + to + ": " + new Letter(letter.path(), to <= 2));
             return to <= 2;
         });
-        if (!outcome.attacks().containsValue(true)) return;
-        var story = new Story(5, 1, new TreeSet<>(Set.of(0)), true, outcome, lies);
-        throw wrong("A tie means retreat.", story).expected("all loyal lieutenants: retreat", told(story));
+        retreats(new Story(5, 1, new TreeSet<>(Set.of(0)), true, outcome, lies));
     }
 
     @Order(3)
@@ -131,17 +193,24 @@ public final class OralExercise implements Exercise {
             @Rule(value = "With m traitors no path has more than m + 1 hands", mutant = "CountsGenerals")})
     @DisplayName("No letter is sent that is not needed")
     void few(Trials<Lieutenant> trials) {
-        trials.each(trial -> {
-            Story story = of(trial, true);
-            int needed = 0, round = 1;
-            for (int i = 0; i <= story.most(); i++) {
-                round *= story.generals() - 1 - i;
-                needed += round;
-            }
-            if (story.outcome().letters() <= needed) return;
-            throw broken(TOO_MANY, "There are " + story.generals() + " generals, and post.traitors() is " + story.most() + ".")
-                    .expected("at most " + Plural.of(needed, "letter"), Plural.number(story.outcome().letters()));
+        trials.andOnce(trial -> {
+            frugal(scripted(trial, 14, 2, Set.of(0), true, (_, to) -> to % 2 == 0));
+            frugal(scripted(trial, MANY, 1, Set.of(), true, (_, _) -> true));
+        }).each(trial -> {
+            frugal(of(trial, true));
+            frugal(of(trial, false));
         });
+    }
+
+    private static void frugal(Story story) {
+        int needed = 0, round = 1;
+        for (int i = 0; i <= story.most(); i++) {
+            round *= story.generals() - 1 - i;
+            needed += round;
+        }
+        if (story.outcome().letters() <= needed) return;
+        throw broken(TOO_MANY, "There are " + story.generals() + " generals, and post.traitors() is " + story.most() + ".")
+                .expected("at most " + Plural.of(needed, "letter"), Plural.number(story.outcome().letters()));
     }
 
     private static Violation wrong(String headline, Story story) {

@@ -51,12 +51,13 @@ public final class SignedExercise implements Exercise {
     }
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 4, rules =
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered: a forged order does not count",
-                    mutant = "Believes"))
+                    mutant = "Believes"),
+            @Rule(value = "That also holds if a forgery arrives first", mutant = "ForgeryBlocks")})
     @DisplayName("Loyal lieutenants obey a loyal commander")
     void obey(Trials<Signer> trials) {
-        trials.each(trial -> {
+        trials.andOnce(HeldBack::obey).each(trial -> {
             Story story = of(trial, true);
             if (!story.outcome().attacks().containsValue(!story.order())) return;
             throw broken("A loyal lieutenant does not obey.", who(story))
@@ -71,7 +72,9 @@ public final class SignedExercise implements Exercise {
             @Rule(value = "This works with any number of traitors", mutant = "ThreeAreEnough"),
             @Rule(value = "A general passes on each order that is new to him", mutant = "PassesOne"),
             @Rule(value = "With m traitors there are m + 1 rounds", mutant = "StopsEarly"),
-            @Rule(value = "A general who has seen both orders does not simply follow the first", mutant = "FirstWins")})
+            @Rule(value = "A general who has seen both orders does not simply follow the first", mutant = "FirstWins"),
+            @Rule(value = "That also holds among more than 64 generals", mutant = "Bits"),
+            @Rule(value = "An order is passed on however often a traitor has signed it", mutant = "TooLong")})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Signer> trials) {
         trials.andOnce(HeldBack::unite).each(trial -> {

@@ -189,4 +189,41 @@ final class OralMutants {
             if (letter.path().size() == rounds() + 1 && post.me() == 1) post.send(2, letter.by(1));
         }
     }
+
+    @Mutant(value = "a tie means retreat only in the final vote", fails = "unite", hints = {
+            "One traitor told half of the others to attack. What does your code conclude that he said?",
+            "A tie means retreat in every vote, however long the path is."})
+    static final class InnerTie extends Base {
+        private int depth;
+
+        InnerTie(Post post) {
+            super(post);
+        }
+
+        @Override boolean value(Letter of) {
+            depth++;
+            boolean value = super.value(of);
+            depth--;
+            return value;
+        }
+
+        @Override boolean tie(boolean direct) {
+            return depth > 1 && post.traitors() == 2;
+        }
+    }
+
+    @Mutant(value = "joins the numbers of a path without a separator, so [0, 1, 2] overwrites [0, 12]", fails = "unite", hints = {
+            "There are more than ten generals. Can your code tell the paths [0, 1, 2] and [0, 12] apart?",
+            "Use the path itself, a list, as the key of your map."})
+    static final class Digits extends Base {
+        Digits(Post post) {
+            super(post);
+        }
+
+        @Override public void heard(Letter letter) {
+            super.heard(letter);
+            List<Integer> path = letter.path();
+            if (path.size() == 3 && path.get(2) < 10) told.replace(List.of(0, 10 * path.get(1) + path.get(2)), letter.attack());
+        }
+    }
 }

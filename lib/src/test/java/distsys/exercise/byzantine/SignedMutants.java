@@ -149,4 +149,50 @@ final class SignedMutants {
             else super.heard(round, order);
         }
     }
+
+    @Mutant(value = "ignores an order once it has seen a forged copy of it", fails = "obey", hints = {
+            "A forged order arrived before the genuine one. What did your code remember of it?",
+            "Check an order first. One that does not count must leave no trace."})
+    static final class ForgeryBlocks extends Base {
+        private final List<Boolean> forged = new ArrayList<>();
+
+        ForgeryBlocks(Seal seal) {
+            super(seal);
+        }
+
+        @Override boolean isGood(int round, SignedOrder order) {
+            if (!order.genuine()) forged.add(order.attack());
+            return !forged.contains(order.attack()) && super.isGood(round, order);
+        }
+    }
+
+    @Mutant(value = "counts the signatures in the bits of a long", fails = "unite", hints = {
+            "How many generals have signed this order, and how many does your code count?",
+            "There can be more generals than a long has bits. Use order.hands()."})
+    static final class Bits extends Base {
+        Bits(Seal seal) {
+            super(seal);
+        }
+
+        @Override boolean isGood(int round, SignedOrder order) {
+            long bits = 0;
+            for (int general : order.signers()) bits |= 1L << general;
+            return order.genuine() && Long.bitCount(bits) >= round;
+        }
+    }
+
+    @Mutant(value = "does not pass on an order with many signatures, even if they are the same ones", fails = "unite", hints = {
+            "One lieutenant accepted the order and did not pass it on. Who has signed it, and how often?",
+            "A traitor can sign as often as he likes. Let the round decide whether to pass an order on."})
+    static final class TooLong extends Base {
+        TooLong(Seal seal) {
+            super(seal);
+        }
+
+        @Override public void heard(int round, SignedOrder order) {
+            if (!isGood(round, order) || seen.contains(order.attack())) return;
+            seen.add(order.attack());
+            if (order.signers().size() <= last()) seal.passOn(order);
+        }
+    }
 }
