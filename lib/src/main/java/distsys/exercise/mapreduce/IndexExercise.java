@@ -15,11 +15,14 @@ import distsys.judge.grade.Trials;
 import distsys.model.Draws;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -34,30 +37,40 @@ public final class IndexExercise implements Exercise {
     /** Several begin alike, so that a part has to hold more than one word. Two have a character beyond a to z. */
     private static final List<String> WORDS = List.of("ant", "apple", "bean", "bee", "café", "i", "tea", "ten", "they're", "zoo");
     private static final List<String> NAMES = List.of("atlas", "bestiary", "cookbook", "diary", "fables", "novel", "poems", "riddles");
+    /** Words and names that are easily dropped, cut short or confused. The last two of each have the same hash code. */
+    private static final List<String> RARE_WORDS = List.of("a", "the", "cafe", "élan", "well-known", "atlas", "long".repeat(20), "kabumefi",
+            "mukakomo");
+    private static final List<String> RARE_NAMES = List.of("a", "ab", "war and peace", "notes.txt", "kabumefi", "mukakomo");
+    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzé";
+    /** Above the numbers that Java boxes only once, and above a limit of 1,024 words. */
+    private static final int MANY_DOCUMENTS = 130, MANY_WORDS = 1_100;
+    /** Up to so many documents are quoted in a report. */
+    private static final int QUOTED = 8;
 
     /** How many of them are asked for the part of a word. */
     private static final int WORKERS = 6;
-    /** Numbers of parts that a formula easily forgets: a single one, and more than there are letters. */
-    private static final List<Integer> EXTREMES = List.of(1, 40);
+    /** Numbers of parts that a formula easily forgets: a single one, powers of two, and as many as there are letters or more. */
+    private static final List<Integer> EXTREMES = List.of(1, 40, 2, 4, 7, 8, 13, 16, 25, 26, 27, 256, 100_000);
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Words are separated by spaces, and by nothing else", mutant = "OnlyLetters"),
+            @Rule(value = "Every word of a document counts, however long the document is", mutant = "FirstWords"),
             @Rule(value = "A word that occurs in only one document is left out", mutant = "CountsValues"),
             @Rule(value = "reduce returns the names of the documents in alphabetical order", mutant = "AsTheyCome"),
-            @Rule(value = "reduce returns each name once", mutant = "Often")})
+            @Rule(value = "reduce returns each name once", mutant = "Often"),
+            @Rule(value = "reduce returns all the names, however many there are", mutant = "FirstNames")})
     @DisplayName("For each word in several documents, the index lists these documents in alphabetical order, each once")
     void index(Trials<Job<String>> trials) {
-        trials.each(trial -> {
-            Map<String, String> documents = documents(trial);
-            var values = new TreeMap<String, List<String>>();
-            documents.forEach((name, text) -> {
-                for (Pair<String> pair : mapped(trial.make(), name, text)) {
-                    values.computeIfAbsent(pair.key(), _ -> new ArrayList<>()).add(pair.value());
-                }
-            });
-            compare(documents, reduced(trial, values), "");
-        });
+        trials.andOnce(trial -> index(trial, largeCollection())).each(trial -> index(trial, documents(trial)));
+    }
+
+    private static void index(Trial<Job<String>> trial, Map<String, String> documents) {
+        var values = new TreeMap<String, List<String>>();
+        for (String name : inputOrder(trial, documents)) {
+            byWord(mapped(trial.make(), name, documents.get(name))).forEach((word, all) -> add(values, word, all));
+        }
+        compare(documents, reduced(trial, values), "");
     }
 
     @Order(2)
@@ -67,27 +80,25 @@ public final class IndexExercise implements Exercise {
                     mutant = "ReduceCombines")})
     @DisplayName("The index is the same if each worker combines its values, and then no pair is sent twice")
     void combined(Trials<Job<String>> trials) {
-        trials.each(trial -> {
-            Map<String, String> documents = documents(trial);
-            var values = new TreeMap<String, List<String>>();
-            documents.forEach((name, text) -> {
-                var here = new TreeMap<String, List<String>>();
-                for (Pair<String> p : mapped(trial.make(), name, text)) {
-                    here.computeIfAbsent(p.key(), _ -> new ArrayList<>()).add(p.value());
+        trials.andOnce(trial -> combined(trial, largeCollection())).each(trial -> combined(trial, documents(trial)));
+    }
+
+    private static void combined(Trial<Job<String>> trial, Map<String, String> documents) {
+        var values = new TreeMap<String, List<String>>();
+        for (String name : inputOrder(trial, documents)) {
+            Map<String, List<String>> here = byWord(mapped(trial.make(), name, documents.get(name)));
+            Job<String> job = trial.make();
+            here.forEach((word, all) -> {
+                List<String> sent = complete(job.combine(word, copies(all)), "combine(\"" + word + "\", " + all + ")");
+                if (all.size() > 1) trial.saw("a word twice in a document");
+                if (sent.size() > new TreeSet<>(sent).size()) {
+                    throw broken("The same pair is sent twice.", "The worker that has " + name + " combines " + all + " for “" + word
+                            + "”, and sends " + sent + ".").expected(new TreeSet<>(sent), sent);
                 }
-                Job<String> job = trial.make();
-                here.forEach((word, all) -> {
-                    List<String> sent = complete(job.combine(word, copies(all)), "combine(\"" + word + "\", " + all + ")");
-                    if (all.size() > 1) trial.saw("a word twice in a document");
-                    if (sent.size() > new TreeSet<>(sent).size()) {
-                        throw broken("The same pair is sent twice.", "The worker that has " + name + " combines " + all + " for “" + word
-                                + "”, and sends " + sent + ".").expected(new TreeSet<>(sent), sent);
-                    }
-                    if (!sent.isEmpty()) values.computeIfAbsent(word, _ -> new ArrayList<>()).addAll(sent);
-                });
+                if (!sent.isEmpty()) add(values, word, sent);
             });
-            compare(documents, reduced(trial, values), " if each worker combines its values");
-        });
+        }
+        compare(documents, reduced(trial, values), " if each worker combines its values");
     }
 
     @Order(3)
@@ -96,10 +107,11 @@ public final class IndexExercise implements Exercise {
             @Rule(value = "They go to the same part whichever worker asks", mutant = "OwnHash"),
             @Rule(value = "Parts are numbered from 0 to parts - 1", mutant = "FromOne"),
             @Rule(value = "This holds for any number of parts, even for one", mutant = "TwoHalves"),
+            @Rule(value = "It holds for any first letter", mutant = "UpToZ"),
             @Rule(value = "The letters do not all go to one part", mutant = "OnePart")})
     @DisplayName("Words with the same first letter go to the same part, whichever worker asks")
     void parts(Trials<Job<String>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(IndexExercise::everyLetter).each(trial -> {
             int parts = trial.size();
             var places = new TreeMap<Character, Integer>();                 // of all workers
             for (int worker = 1; worker <= WORKERS; worker++) {
@@ -120,16 +132,32 @@ public final class IndexExercise implements Exercise {
                             + (worker - 1) + ", and worker " + worker + " sends them to part " + part + ".").expected(before, part);
                 }
             }
-            // One part for all would keep that promise, and leave the other workers without work.
-            if (new TreeSet<>(places.values()).size() < 2) {
-                throw broken("All words are in one part.", "There are " + parts + " parts, and all of " + WORDS + " go to part "
-                        + places.firstEntry().getValue() + ".").expected("words in several parts", "all in one");
-            }
-            for (int extreme : EXTREMES) {
-                Job<String> job = trial.make();
-                for (String word : WORDS) part(job, word, extreme);
-            }
+            spreads(trial.make(), parts);
         });
+    }
+
+    /** One part for all would keep the other promises, and leave the other workers without work. */
+    private static void spreads(Job<String> job, int parts) {
+        int first = part(job, "a", parts);
+        if (LETTERS.chars().anyMatch(letter -> part(job, Character.toString(letter), parts) != first)) return;
+        throw broken("All words are in one part.", "There are " + parts + " parts, and all letters from a to z go to part " + first + ".")
+                .expected("words in several parts", "all in one");
+    }
+
+    /** Each letter with each extreme number of parts, at a new worker and at one that has been asked about other numbers before. */
+    private static void everyLetter(Trial<Job<String>> trial) {
+        Job<String> busy = trial.make();
+        for (int parts : EXTREMES) {
+            Job<String> fresh = trial.make();
+            for (char letter : LETTERS.toCharArray()) {
+                String one = String.valueOf(letter), other = letter + "uite-long".repeat(5);
+                int part = part(fresh, one, parts), again = part(busy, other, parts);
+                if (part == again) continue;
+                throw broken("Two workers disagree.", "Of " + parts + " parts, a new worker sends “" + one + "” to part " + part
+                        + ". One that has worked on other jobs sends “" + other + "” to part " + again + ".").expected(part, again);
+            }
+            if (parts > 1) spreads(fresh, parts);
+        }
     }
 
     private static int part(Job<String> job, String word, int parts) {
@@ -142,30 +170,47 @@ public final class IndexExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Any worker may repeat map, whatever it has done before, and gets the same pairs", mutant = "Remembers"),
-            @Rule(value = "The same holds for combine and reduce", mutant = "KeepsSet")})
+            @Rule(value = "The same holds for combine and reduce", mutant = "KeepsSet"),
+            @Rule(value = "The result does not depend on an earlier call with the same word", mutant = "Memoizes")})
     @DisplayName("A call that is repeated, by any worker, gives the same result")
     void again(Trials<Job<String>> trials) {
         trials.each(trial -> {
             Map<String, String> documents = documents(trial);
             Job<String> busy = trial.make();
-            var values = new TreeMap<String, List<String>>();
-            documents.forEach((name, text) -> {
-                for (Pair<String> pair : mapped(busy, name, text)) {
-                    values.computeIfAbsent(pair.key(), _ -> new ArrayList<>()).add(pair.value());
-                }
-            });
-            values.forEach((word, all) -> {
-                busy.combine(word, copies(all));
-                busy.reduce(word, copies(all));
-            });
-            documents.forEach((name, text) -> same("map(\"" + name + "\", \"" + text + "\")", mapped(trial.make(), name, text),
-                    mapped(busy, name, text)));
-            values.forEach((word, all) -> {
-                String given = "(\"" + word + "\", " + all + ")";
-                same("combine" + given, trial.make().combine(word, copies(all)), busy.combine(word, copies(all)));
-                same("reduce" + given, trial.make().reduce(word, copies(all)), busy.reduce(word, copies(all)));
+            // A worker that keeps its first result for each name or word is found out only by other arguments.
+            if (trial.draws(6).chance(0.2)) calls(busy, rotated(documents));
+            for (Call call : calls(busy, documents)) same(call.text, call.on.apply(trial.make()), call.on.apply(busy));
+        });
+    }
+
+    private record Call(String text, Function<Job<String>, List<?>> on) {}
+
+    /** Makes all calls of a job on this worker, and returns them so that they can be repeated. */
+    private static List<Call> calls(Job<String> job, Map<String, String> documents) {
+        var calls = new ArrayList<Call>();
+        var values = new TreeMap<String, List<String>>();
+        documents.forEach((name, text) -> {
+            calls.add(new Call("map(\"" + name + "\", \"" + text + "\")", worker -> mapped(worker, name, text)));
+            byWord(mapped(job, name, text)).forEach((word, all) -> {
+                job.combine(word, copies(all));
+                calls.add(new Call("combine(\"" + word + "\", " + all + ")", worker -> worker.combine(word, copies(all))));
+                add(values, word, all);
             });
         });
+        values.forEach((word, all) -> {
+            job.reduce(word, copies(all));
+            calls.add(new Call("reduce(\"" + word + "\", " + all + ")", worker -> worker.reduce(word, copies(all))));
+        });
+        return calls;
+    }
+
+    /** The same names, each with the text of the next document. */
+    private static Map<String, String> rotated(Map<String, String> documents) {
+        var texts = new ArrayList<>(documents.values());
+        Collections.rotate(texts, -1);
+        var rotated = new TreeMap<String, String>();
+        for (String name : documents.keySet()) rotated.put(name, texts.get(rotated.size()));
+        return rotated;
     }
 
     private static void same(String call, List<?> first, List<?> second) {
@@ -191,6 +236,38 @@ public final class IndexExercise implements Exercise {
         return documents;
     }
 
+    /** Many documents of one word, one long document, and rare words in documents with rare names. */
+    private static Map<String, String> largeCollection() {
+        var documents = new TreeMap<String, String>();
+        for (int i = 0; i < MANY_DOCUMENTS; i++) documents.put("page" + letters(i), "ant");
+        for (String name : RARE_NAMES) documents.put(name, String.join(" ", RARE_WORDS));
+        var words = new ArrayList<>(Collections.nCopies(MANY_WORDS, "bee"));
+        IntStream.range(0, MANY_DOCUMENTS).forEach(i -> words.add("w" + letters(i)));
+        words.addAll(List.of("café", "zoo", "wab"));
+        documents.put("novel", String.join(" ", words));
+        documents.put("poems", "zoo wab");
+        return documents;
+    }
+
+    private static String letters(int number) {
+        return "" + LETTERS.charAt(number / 26) + LETTERS.charAt(number % 26);
+    }
+
+    /** {@link Job#reduce} promises that values come in the order of the input, but that need not be the alphabetical one. */
+    private static List<String> inputOrder(Trial<?> trial, Map<String, String> documents) {
+        return trial.draws(5).shuffled(List.copyOf(documents.keySet()));
+    }
+
+    private static Map<String, List<String>> byWord(List<Pair<String>> pairs) {
+        var values = new TreeMap<String, List<String>>();
+        for (Pair<String> pair : pairs) add(values, pair.key(), List.of(pair.value()));
+        return values;
+    }
+
+    private static void add(Map<String, List<String>> values, String word, List<String> more) {
+        values.computeIfAbsent(word, _ -> new ArrayList<>()).addAll(more);
+    }
+
     private static List<Pair<String>> mapped(Job<String> job, String name, String text) {
         List<Pair<String>> pairs = complete(job.map(name, text), "map(\"" + name + "\", \"" + text + "\")");
         for (Pair<String> pair : pairs) {
@@ -203,9 +280,7 @@ public final class IndexExercise implements Exercise {
 
     private static Map<String, List<String>> reduced(Trial<Job<String>> trial, Map<String, List<String>> values) {
         var index = new TreeMap<String, List<String>>();
-        Draws draws = trial.draws(5);
-        values.forEach((word, all) -> {
-            List<String> documents = draws.shuffled(all);                   // pairs come from many machines, in any order
+        values.forEach((word, documents) -> {
             List<String> entry = complete(trial.make().reduce(word, copies(documents)), "reduce(\"" + word + "\", " + documents + ")");
             if (!entry.isEmpty()) index.put(word, entry);
         });
@@ -221,17 +296,16 @@ public final class IndexExercise implements Exercise {
 
     private static void compare(Map<String, String> documents, Map<String, List<String>> index, String how) {
         var right = new TreeMap<String, List<String>>();
-        for (String word : WORDS) {
-            var with = documents.keySet().stream().filter(name -> Arrays.asList(documents.get(name).split(" ")).contains(word)).toList();
-            if (with.size() > 1) right.put(word, with);
-        }
+        documents.forEach((name, text) -> Arrays.stream(text.split(" ")).distinct().forEach(word -> add(right, word, List.of(name))));
+        right.values().removeIf(names -> names.size() < 2);
         var words = new TreeSet<>(right.keySet());
         words.addAll(index.keySet());
         for (String word : words) {
             List<String> expected = right.getOrDefault(word, List.of()), got = index.getOrDefault(word, List.of());
             if (got.equals(expected)) continue;
-            throw broken("The index is wrong.", "For “" + word + "” it has " + got + how + ". The documents are " + documents + ".")
-                    .expected(expected, got);
+            String input = documents.size() <= QUOTED ? "The documents are " + documents
+                    : "There are " + documents.size() + " documents, of which “novel” has more than " + MANY_WORDS + " words";
+            throw broken("The index is wrong.", "For “" + word + "” it has " + got + how + ". " + input + ".").expected(expected, got);
         }
     }
 }

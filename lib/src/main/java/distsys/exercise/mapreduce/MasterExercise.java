@@ -50,7 +50,7 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "Finished follows when every part of the result has its name", mutant = "Hasty")})
     @DisplayName("With one worker the result is complete when the master says so")
     void alone(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> {
+        trials.ifNever(GAVE).andOnce(trial -> complete(trial, Plan.smallest(1))).each(trial -> {
             Shift shift = complete(trial, World.ALONE, Shift.END);
             List<Event> given = shift.tasks().given(), done = shift.tasks().done();
             for (int i = 1; i < given.size(); i++) {
@@ -66,24 +66,33 @@ public final class MasterExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "No worker is idle while there is a task for it", mutant = "InRounds"),
+            @Rule(value = "This holds for any number of workers", mutant = "FewWorkers"),
             @Rule(value = "No task is given out twice", mutant = "Twice"),
-            @Rule(value = "A worker that has been silent for less than 20 seconds is not dead", mutant = "Nervous")})
+            @Rule(value = "This holds for any number of tasks", mutant = "BoxedNumbers"),
+            @Rule(value = "A worker that has been silent for less than 20 seconds is not dead", mutant = "Nervous"),
+            @Rule(value = "Not even after 19 seconds", mutant = "AlmostPatient")})
     @DisplayName("Several workers share the tasks: none of them is idle for long, and no task is given out twice")
     void together(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> {
-            Shift shift = complete(trial, World.TOGETHER, Shift.END);
-            var known = new TreeMap<String, Event>();
-            for (Event e : shift.tasks().given()) {
-                if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
-                Event before = known.putIfAbsent(Tasks.name(e), e);
-                if (before == null) continue;
-                throw broken("A task was given out twice.", "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
-                        + before.to() + " had got it at " + Times.text(before.time())
-                        + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e);
+        trials.ifNever(GAVE).andOnce(trial -> {
+            for (Plan plan : List.of(Plan.smallest(5), Plan.nearlyDead(), Plan.manyReducers(), Plan.manyWorkers(), Plan.manyMaps(),
+                    Plan.manyParts())) {
+                shares(complete(trial, plan));
             }
-            noneIdle(shift, shift.tasks().given().getFirst());
-            for (Event e : shift.tasks().done()) noneIdle(shift, e);
-        });
+        }).each(trial -> shares(complete(trial, World.TOGETHER, Shift.END)));
+    }
+
+    private static void shares(Shift shift) {
+        var known = new TreeMap<String, Event>();
+        for (Event e : shift.tasks().given()) {
+            if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
+            Event before = known.putIfAbsent(Tasks.name(e), e);
+            if (before == null) continue;
+            throw broken("A task was given out twice.", "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
+                    + before.to() + " had got it at " + Times.text(before.time())
+                    + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e);
+        }
+        noneIdle(shift, shift.tasks().given().getFirst());
+        for (Event e : shift.tasks().done()) noneIdle(shift, e);
     }
 
     /** From this event on no worker is idle for long while there is a task for it. */
@@ -100,16 +109,18 @@ public final class MasterExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 4, rules = {
             @Rule(value = "A worker that has been silent for 20 seconds is dead, and its task is done again", mutant = "KeepsTask"),
             @Rule(value = "This happens after 20 seconds, not much later", mutant = "Sluggish"),
+            @Rule(value = "It happens to a reduce task, too", mutant = "KeepsReduce"),
             @Rule(value = "A dead worker gets no tasks, even if it was free", mutant = "DeadStaysFree"),
             @Rule(value = "The output of its finished map tasks is lost, and they are done again", mutant = "KeepsMaps"),
             @Rule(value = "The output of the other workers is not lost, and is not made again", mutant = "RedoesAllMaps"),
             @Rule(value = "A finished reduce task is not lost with its worker", mutant = "RedoesReduces"),
             @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
+            @Rule(value = "It gets them however often it has crashed", mutant = "Blacklists"),
             @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
             @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed")})
     @DisplayName("Workers crash or are cut off, some come back, and eventually the result is complete")
     void crashes(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> {
+        trials.ifNever(GAVE).andOnce(MasterExercise::recovers).each(trial -> {
             Shift shift = complete(trial, World.CRASHES, Shift.END);
             long end = shift.finished().toNanos();
             if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
@@ -123,6 +134,15 @@ public final class MasterExercise implements Exercise {
             long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
             throw waits("A task stays with a dead worker.", shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
         });
+    }
+
+    private static void recovers(Trial<Node<?>> trial) {
+        Deadlines.keepsBusy(complete(trial, Plan.diesReducing()), Duration.ofSeconds(30),
+                "n2 crashed during its reduce task, and its last heartbeat was at 10 s.");
+        Deadlines.keepsBusy(complete(trial, Plan.restarts()), Duration.ofSeconds(3), "The only worker crashed and restarted many times.");
+        Deadlines.keepsBusy(complete(trial, Plan.longOutage()), Duration.ofSeconds(999),
+                "The only worker was cut off twice, the second time for a quarter of an hour.");
+        complete(trial, Plan.doneFromTheDead());
     }
 
     /** Only what is lost is done again. Failed does not say which source was missing, so after it a master may distrust all of them. */
@@ -140,10 +160,15 @@ public final class MasterExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A file of the result is complete whenever a reader looks at it", mutant = "NoRename"),
-            @Rule(value = "A task that is done twice is in the result once", mutant = "OneFile")})
+            @Rule(value = "A task that is done twice is in the result once", mutant = "OneFile"),
+            @Rule(value = "It counts once towards Finished, too", mutant = "CountsReports")})
     @DisplayName("At any time, a reader sees either a complete file of the result or no file")
     void whole(Trials<Node<?>> trials) {
-        trials.ifNever("was there a file of the result").each(trial -> {
+        trials.ifNever("was there a file of the result").andOnce(trial -> {
+            var shift = new Shift(trial, Plan.reducedTwice());
+            for (Version v : shift.versions()) wrong(shift, v);
+            if (shift.finished() != null) hasAllFiles(shift);
+        }).each(trial -> {
             for (World world : List.of(World.CRASHES, World.SLOW)) {
                 Shift shift = Shift.of(trial, world);
                 if (!shift.versions().isEmpty()) trial.acted();
@@ -157,11 +182,16 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "A task that has been running for a minute is given to another worker", mutant = "Patient"),
             @Rule(value = "Not before a minute has passed", mutant = "Impatient"),
             @Rule(value = "Nor much later, if a worker is free", mutant = "Hesitant"),
+            @Rule(value = "If no worker is free then, it goes to the first one that is", mutant = "OneChance"),
             @Rule(value = "The minute starts again with each task", mutant = "OnceLateAlwaysLate"),
             @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")})
     @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {
-        trials.ifNever(GAVE).each(trial -> {
+        trials.ifNever(GAVE).andOnce(trial -> {
+            // The heartbeats of the workers that join wake the master just after the minute.
+            Deadlines.backsUp(complete(trial, Plan.stragglers(2, 5_300)), 2, LATE, Duration.ofMillis(5_300));
+            Deadlines.backsUp(complete(trial, Plan.stragglers(1, 100_300)), 1, LATE, Duration.ofMillis(100_300));
+        }).each(trial -> {
             Shift shift = complete(trial, World.SLOW, Shift.SOON);
             var last = new TreeMap<String, Event>();
             for (Event e : shift.tasks().given()) {
@@ -192,9 +222,16 @@ public final class MasterExercise implements Exercise {
                 + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat);
     }
 
-    /** The run, if its result was complete when the master said so, and that was by this time. */
     private static Shift complete(Trial<Node<?>> trial, World world, Duration by) {
-        Shift shift = Shift.of(trial, world);
+        return complete(trial, Shift.of(trial, world), by);
+    }
+
+    private static Shift complete(Trial<Node<?>> trial, Plan plan) {
+        return complete(trial, new Shift(trial, plan), Shift.END);
+    }
+
+    /** The run, if its result was complete when the master said so, and that was by this time. */
+    private static Shift complete(Trial<Node<?>> trial, Shift shift, Duration by) {
         if (!shift.tasks().given().isEmpty()) trial.acted();
         if (shift.isEndless()) {
             throw broken("The nodes talk without end.", "After " + shift.trace().total() + " events, at " + Times.text(shift.trace().end())
@@ -209,6 +246,12 @@ public final class MasterExercise implements Exercise {
                             .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
                             .in(shift.trace());
         }
+        hasAllFiles(shift);
+        return shift;
+    }
+
+    private static void hasAllFiles(Shift shift) {
+        Duration finished = shift.finished();
         var there = new TreeMap<String, Version>();
         for (Version v : shift.versions()) if (v.at().compareTo(finished) <= 0) there.put(v.file(), v);
         for (String file : shift.files()) {
@@ -219,7 +262,6 @@ public final class MasterExercise implements Exercise {
                     .upTo(shift.trace(), shift.trace().lastBy(finished.toNanos()));
         }
         there.values().forEach(v -> wrong(shift, v));
-        return shift;
     }
 
     private static void wrong(Shift shift, Version version) {

@@ -12,6 +12,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,8 @@ final class Shift {
     private static final int WORDS_EACH = 6;
     /** A piece of the input has one to seven times as many: so few that no task takes a minute, whatever else its worker has to do. */
     private static final long BYTES = 4_000_000;
+    /** A job with more tasks than this is large. */
+    private static final int LARGE = 50;
 
     private static final class Count implements Job<Integer> {
         @Override public List<Pair<Integer>> map(String name, String text) {
@@ -50,18 +53,36 @@ final class Shift {
         }
     }
 
-    private final int maps, parts, workers;
+    private final int parts, workers;
     private final List<List<Pair<Integer>>> right;
     private final Outcome<Node<?>> outcome;
     private final UserProgram user;
     private final Tasks tasks;
     private final List<Fault> faults;
 
-    private Shift(Trial<Node<?>> trial, World world) {
+    Shift(Trial<Node<?>> trial, Plan plan) {
+        int maps = plan.input().size();
+        workers = plan.workers();
+        parts = plan.parts();
+        faults = plan.faults();
+        right = Sequential.run(new Count(), plan.input(), parts);
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
+        for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), plan.input()));
+        Settings settings = trial.settings().withFifo(true).withUntil(END).withFaults(faults);
+        // In a large job, reading the fields after each event would cost more than the run.
+        if (maps + parts > LARGE) settings = settings.withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
+        outcome = trial.run(settings, nodes);
+        user = (UserProgram) outcome.nodes().get(1);
+        tasks = new Tasks(outcome.trace(), maps, parts);
+    }
+
+    static Shift of(Trial<Node<?>> trial, World world) {
+        return trial.once(world, () -> new Shift(trial, plan(trial, world)));
+    }
+
+    private static Plan plan(Trial<Node<?>> trial, World world) {
         Draws draws = trial.draws(1 + world.ordinal());
-        workers = world == World.ALONE ? 1 : trial.size();
-        maps = 2 * workers + trial.length() - 1;
-        parts = 2 + draws.nextInt(2);
+        int workers = world == World.ALONE ? 1 : trial.size(), maps = 2 * workers + trial.length() - 1, parts = 2 + draws.nextInt(2);
         boolean recover = world == World.SLOW && trial.draws(10).chance(0.2);
         boolean dieIdle = world == World.CRASHES && trial.draws(11).chance(0.2);
         var input = new ArrayList<Split>();
@@ -70,20 +91,11 @@ final class Shift {
             for (int w = 0; w < WORDS_EACH; w++) words.add(draws.pick(WORDS));
             input.add(new Split("text" + map, String.join(" ", words), BYTES * (recover || dieIdle ? 1 : 1 + draws.nextInt(7))));
         }
-        right = Sequential.run(new Count(), input, parts);
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
-        for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), input));
-        faults = recover ? slowStart() : dieIdle ? idleDeaths(draws.nextInt(workers)) : faults(world, draws);
-        outcome = trial.run(trial.settings().withFifo(true).withUntil(END).withFaults(faults), nodes);
-        user = (UserProgram) outcome.nodes().get(1);
-        tasks = new Tasks(outcome.trace(), maps, parts);
+        return new Plan(workers, input, parts, recover ? slowStart(workers)
+                : dieIdle ? idleDeaths(workers, draws.nextInt(workers)) : faults(workers, world, draws));
     }
 
-    static Shift of(Trial<Node<?>> trial, World world) {
-        return trial.once(world, () -> new Shift(trial, world));
-    }
-
-    private List<Fault> faults(World world, Draws draws) {
+    private static List<Fault> faults(int workers, World world, Draws draws) {
         var faults = new ArrayList<Fault>();
         if (world == World.SLOW) {
             Duration at = Duration.ofMillis(draws.nextInt(draws.chance(0.5) ? 3_000 : 10_000));
@@ -96,7 +108,7 @@ final class Shift {
         }
         if (world != World.CRASHES) return faults;
         int last = draws.nextInt(workers);                                  // this one comes back
-        if (draws.chance(0.4)) return cuts(last, draws);
+        if (draws.chance(0.4)) return cuts(workers, last, draws);
         for (int worker = 0; worker < workers; worker++) {
             if (worker != last && draws.chance(0.4)) continue;
             // Half of them while map tasks are done, the others while it is reduced.
@@ -108,7 +120,7 @@ final class Shift {
     }
 
     /** Work that has begun keeps its pace: so only the first read of each worker is slow, and takes some 70 seconds. */
-    private List<Fault> slowStart() {
+    private static List<Fault> slowStart(int workers) {
         var faults = new ArrayList<Fault>();
         for (int worker = 0; worker < workers; worker++) {
             faults.add(new Fault.Straggler(Duration.ZERO, Duration.ofSeconds(2), 2 + worker, 1_400));
@@ -117,7 +129,7 @@ final class Shift {
     }
 
     /** One worker needs 45 seconds for its first task. The others do all the rest, and crash for good when they have nothing to do. */
-    private List<Fault> idleDeaths(int slow) {
+    private static List<Fault> idleDeaths(int workers, int slow) {
         var faults = new ArrayList<Fault>();
         for (int worker = 0; worker < workers; worker++) {
             if (worker == slow) faults.add(new Fault.Straggler(Duration.ZERO, Duration.ofSeconds(2), 2 + worker, 900));
@@ -127,7 +139,7 @@ final class Shift {
     }
 
     /** The master hears nothing of any worker, for so long that all are considered dead. Only one is certain to be back. */
-    private List<Fault> cuts(int last, Draws draws) {
+    private static List<Fault> cuts(int workers, int last, Draws draws) {
         var faults = new ArrayList<Fault>();
         for (int worker = 0; worker < workers; worker++) {
             Duration at = Duration.ofMillis(400 + draws.nextInt(3_000));
@@ -182,9 +194,9 @@ final class Shift {
         });
     }
 
-    /** Whether the nodes talked so much that the run was cut. */
+    /** Whether the nodes talked so much that the run was cut before the job was done. A timer may well keep ticking after that. */
     boolean isEndless() {
-        return outcome.ending() == Outcome.Ending.BUDGET;
+        return outcome.ending() == Outcome.Ending.BUDGET && finished() == null;
     }
 
     /** What the master gave to whom. */

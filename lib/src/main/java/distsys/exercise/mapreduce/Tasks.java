@@ -7,10 +7,11 @@ import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,6 +33,8 @@ final class Tasks {
     /** All that the master heard from workers. */
     private final List<Event> heard = new ArrayList<>();
     private final List<Event> renames = new ArrayList<>();
+    /** By event. A large job asks for each name hundreds of times, and parsing a message is slow. */
+    private final Map<Long, String> names = new HashMap<>();
 
     Tasks(Trace trace, int maps, int parts) {
         this.trace = trace;
@@ -96,6 +99,7 @@ final class Tasks {
     /** A worker that had no task from one time to the other; null if there is none. */
     NodeId idle(long from, long to) {
         return workers.stream().filter(worker -> {
+            if (heard.stream().noneMatch(e -> e.time() <= to && e.from().equals(worker))) return false;      // it has not joined yet
             long got = given.stream().filter(e -> e.time() <= to && e.to().equals(worker)).count();
             return got <= Stream.concat(done.stream(), failed.stream()).filter(e -> e.time() <= from && e.from().equals(worker)).count();
         }).findFirst().orElse(null);
@@ -147,8 +151,9 @@ final class Tasks {
         return heard.stream().filter(e -> e.time() <= by && e.from().equals(worker)).mapToLong(Event::time).max().orElse(0);
     }
 
-    private static Set<String> names(List<Event> events, long by) {
-        return events.stream().filter(e -> e.time() <= by).map(Tasks::name).collect(Collectors.toCollection(TreeSet::new));
+    private Set<String> names(List<Event> events, long by) {
+        return events.stream().filter(e -> e.time() <= by).map(e -> names.computeIfAbsent(e.seq(), _ -> name(e)))
+                .collect(Collectors.toSet());
     }
 
     /** A sentence on the first reduce task that was to fetch something lost in a crash; empty if there is none. */

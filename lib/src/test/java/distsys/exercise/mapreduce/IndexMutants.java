@@ -4,10 +4,13 @@ import distsys.algo.mapreduce.Job;
 import distsys.algo.mapreduce.Pair;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Wrong answers to 21-index. */
@@ -193,6 +196,58 @@ final class IndexMutants {
     static final class TwoHalves extends Base {
         @Override public int partition(String word, int parts) {
             return word.charAt(0) < 'n' ? 0 : 1;
+        }
+    }
+
+    @Mutant(value = "maps the first 1,000 words of a document", fails = "index", hints = {
+            "A word near the end of a long document is missing. How far does your map read?",
+            "Make a pair for every word of the text."})
+    static final class FirstWords extends Base {
+        @Override public List<Pair<String>> map(String name, String text) {
+            return super.map(name, text).stream().limit(1_000).toList();
+        }
+    }
+
+    @Mutant(value = "names at most 100 documents", fails = "index", hints = {
+            "Very many documents contain this word. How many of them does your reduce return?",
+            "Return every name once, however many there are."})
+    static final class FirstNames extends Base {
+        @Override public List<String> reduce(String word, List<String> documents) {
+            return super.reduce(word, documents).stream().limit(100).toList();
+        }
+    }
+
+    @Mutant(value = "divides the letters from a to z among the parts, and knows no others", fails = "parts", hints = {
+            "Look at the first letter of the word. Is it between a and z?",
+            "The remainder of a division by parts is in range for any letter: word.charAt(0) % parts."})
+    static final class UpToZ extends Base {
+        @Override public int partition(String word, int parts) {
+            return (word.charAt(0) - 'a') * parts / 26;
+        }
+    }
+
+    @Mutant(value = "keeps the first result for each word", fails = "again", hints = {
+            "This worker has reduced the same word before, with other documents. Which of the two results did it return?",
+            "Keep no results in fields: compute each one from the parameters."})
+    static final class Memoizes extends Base {
+        private final Map<String, List<String>> known = new TreeMap<>();
+
+        @Override public List<String> reduce(String word, List<String> documents) {
+            return known.computeIfAbsent(word, _ -> super.reduce(word, documents));
+        }
+    }
+
+    @Right("relies on the order of the values, and on combine getting those of a single document")
+    static final class Trusting extends Base {
+        @Override public List<String> reduce(String word, List<String> documents) {
+            var each = new ArrayList<String>();
+            for (String name : documents) if (each.isEmpty() || !each.getLast().equals(name)) each.add(name);
+            return each.size() < 2 ? List.of() : each.stream().sorted().toList();
+        }
+
+        @Override public List<String> combine(String word, List<String> documents) {
+            if (Set.copyOf(documents).size() > 1) throw new IllegalArgumentException("values of several documents");
+            return List.of(documents.getFirst());
         }
     }
 }

@@ -12,6 +12,7 @@ import distsys.algo.mapreduce.Protocol.Submit;
 import distsys.algo.mapreduce.Protocol.Task;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -430,6 +431,126 @@ final class MasterMutants {
             super.lost(worker);
             if (reduced.size() == parts) return;
             reduced.removeIf(part -> reducers.remove(part, worker));
+        }
+    }
+
+    @Mutant(value = "keeps at most 64 workers busy", fails = "together", hints = {
+            "There are very many workers, and one of them got no task. How many can your master keep track of?",
+            "Keep the workers in a set or a map, which grows as needed."})
+    static final class FewWorkers extends Base {
+        @Override boolean mayGive() {
+            return super.mayGive() && busy.size() < 64;
+        }
+    }
+
+    @Mutant(value = "compares the numbers of tasks as Integer objects", fails = "together", hints = {
+            "Look at the number of the task that was given out twice. How do you compare such numbers?",
+            "Above 127, == on two Integer objects compares the objects. Use int, or equals."})
+    static final class BoxedNumbers extends Base {
+        @Override boolean isTaken(NodeId worker) {
+            if (!(busy.get(worker) instanceof MapTask task)) return super.isTaken(worker);
+            Integer running = task.number(), wanted = task.number();
+            return super.isTaken(worker) && running == wanted;
+        }
+    }
+
+    @Mutant(value = "considers a worker dead after 19.5 seconds", fails = "together", hints = {
+            "A worker was silent for almost 20 seconds. How long exactly does your master wait?",
+            "A worker is dead after a full 20 seconds of silence. Do not round the time."})
+    static final class AlmostPatient extends Base {
+        @Override Duration silence() {
+            return ms(19_500);
+        }
+    }
+
+    @Mutant(value = "gives out the reduce task of a dead worker only when it is late", fails = "crashes", hints = {
+            "A worker died during a reduce task. When did your master hand that task out again?",
+            "Remove a dead worker from busy, whatever kind of task it had."})
+    static final class KeepsReduce extends Base {
+        private final Set<NodeId> dead = new TreeSet<>();
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (dead.remove(from) || message instanceof Started) done(from);
+            super.receive(from, message);
+        }
+
+        @Override void lost(NodeId worker) {
+            if (busy.get(worker) instanceof ReduceTask) {
+                dead.add(worker);
+                mapped.values().removeIf(worker::equals);
+            } else {
+                super.lost(worker);
+            }
+        }
+    }
+
+    @Mutant(value = "gives nothing to a worker that has started more than ten times", fails = "crashes", hints = {
+            "The only worker crashed many times, and came back each time. When did your master stop giving it tasks?",
+            "Count neither crashes nor attempts: a worker that says Started is free, and a task that is not done is open."})
+    static final class Blacklists extends Base {
+        private final Map<NodeId, Integer> starts = new TreeMap<>();
+
+        @Override void started(NodeId worker) {
+            starts.merge(worker, 1, Integer::sum);
+            super.started(worker);
+        }
+
+        @Override boolean mayGive() {
+            free.removeIf(worker -> starts.getOrDefault(worker, 0) > 10);
+            return super.mayGive();
+        }
+    }
+
+    @Mutant(value = "counts the reports of reduce tasks, not the parts", fails = "whole", hints = {
+            "Two workers reported the same reduce task as done. How many parts were complete then?",
+            "Keep the finished parts in a set, and send Finished when it holds all of them."})
+    static final class CountsReports extends Base {
+        private int reports;
+
+        @Override protected void receive(NodeId from, Object message) {
+            super.receive(from, message);
+            if (!(message instanceof Done(ReduceTask _))) return;
+            reports++;
+            if (reports == parts) send(user, new Finished());
+        }
+    }
+
+    @Mutant(value = "looks for a second worker only once a minute", fails = "slow", hints = {
+            "No worker was free when the task became late. What happened when one arrived?",
+            "Remember that the task is late, and hand it out as soon as a worker is free."})
+    static final class OneChance extends Base {
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof Late && free.isEmpty()) after(patience(), message);
+            else super.receive(from, message);
+        }
+    }
+
+    @Right("acts only on a timer, rounds its timeouts up, and keeps ticking after the job")
+    static final class Polls extends Base {
+        private record Tick() {}
+
+        private boolean ticks;
+
+        @Override protected void start() {
+            after(ms(900), new Tick());
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            ticks = message instanceof Tick;
+            if (ticks) start();
+            super.receive(from, message);
+        }
+
+        @Override boolean mayGive() {
+            return ticks && super.mayGive();
+        }
+
+        @Override Duration silence() {
+            return seconds(21);
+        }
+
+        @Override Duration patience() {
+            return seconds(61);
         }
     }
 }
