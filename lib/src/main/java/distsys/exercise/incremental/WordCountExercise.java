@@ -33,11 +33,13 @@ public final class WordCountExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A word counts as often as it occurs on all pages", mutant = "CountsPages"),
+            @Rule(value = "This holds with any number of machines", mutant = "MachineAndNumber"),
+            @Rule(value = "It holds each time a client asks", mutant = "Caches"),
             @Rule(value = "Words that a new version no longer has count no more", mutant = "NewWordsOnly"),
             @Rule(value = "An empty text means that the page is gone", mutant = "LeavesOutEmpty")})
     @DisplayName("Pages change, and at the end each word has the right count")
     void counts(Trials<WordCounter> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::extremes).each(trial -> {
             Index index = Index.calm(trial);
             if (index.pages().stream().anyMatch(page -> page.version() > 1)) trial.saw("a page that changes");
             index.mustBeRight();
@@ -47,10 +49,11 @@ public final class WordCountExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A version that you know changes nothing, even if its text was not new", mutant = "SameText"),
+            @Rule(value = "A page that is gone stays gone, however late an old version arrives", mutant = "ForgetsGone"),
             @Rule(value = "A version older than the one you know changes nothing", mutant = "AnotherIsNewer")})
     @DisplayName("A page that is crawled again, or arrives after a newer version, changes nothing")
     void again(Trials<WordCounter> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::oldPages).each(trial -> {
             Index index = Index.again(trial);
             List<Page> pages = index.pages();
             for (int i = 1; i < pages.size(); i++) {
@@ -67,11 +70,13 @@ public final class WordCountExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A delta that arrives twice is added once", mutant = "AddsAll"),
+            @Rule(value = "It is added once however many others arrive in between", mutant = "RecentTickets"),
+            @Rule(value = "It is added once however late it arrives again", mutant = "TicketsExpire"),
             @Rule(value = "A delta that is overtaken by a later one is added, too", mutant = "InOrder"),
             @Rule(value = "Each delta has a ticket of its own", mutant = "OwnNumbers")})
     @DisplayName("Messages are lost and sent again, and each delta is added exactly once")
     void once(Trials<WordCounter> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Drill::lateDeltas).each(trial -> {
             Index index = Index.lossy(trial);
             if (index.toldAgain()) trial.saw("a delta that is sent again");
             index.mustBeRight();
@@ -81,10 +86,11 @@ public final class WordCountExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Tell only what has changed", mutant = "Zeros"),
+            @Rule(value = "A version that you know is not told again", mutant = "TellsAgain"),
             @Rule(value = "One delta for each word whose number on the page is different now", mutant = "AllOver")})
     @DisplayName("Only what has changed is told: one delta for each word whose number on the page is different now")
     void onlyChanges(Trials<WordCounter> trials) {
-        trials.ifNever("did your machine tell a delta").each(trial -> {
+        trials.ifNever("did your machine tell a delta").andOnce(Drill::nothingNew).each(trial -> {
             Index index = Index.calm(trial);
             List<Event> told = index.told();
             int changes = index.changes();

@@ -5,7 +5,11 @@ import distsys.algo.incremental.Page;
 import distsys.algo.incremental.WordCounter;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -276,6 +280,88 @@ final class WordCountMutants {
     static final class TicketOfTheText extends Base {
         @Override String ticket(Page page, String word, int by) {
             return page.url() + " " + word + " " + page.text();
+        }
+    }
+
+    @Mutant(value = "puts no space between machine and number: n1 and 11 look like n11 and 1", fails = "counts", hints = {
+            "There are more than ten machines. Can two of them make the same ticket?",
+            "Separate the parts of a ticket, for example with a space."})
+    static final class MachineAndNumber extends Base {
+        private int number;
+
+        @Override String ticket(Page page, String word, int by) {
+            return id().toString() + ++number;
+        }
+    }
+
+    @Mutant(value = "keeps the answer that it gave first", fails = "counts", hints = {
+            "A client asked for this word before. Did the answer change with the pages?",
+            "count(word) returns the sum of all deltas so far, each time it is called."})
+    static final class Caches extends Base {
+        private final Map<String, Integer> answers = new TreeMap<>();
+
+        @Override protected int count(String word) {
+            return answers.computeIfAbsent(word, super::count);
+        }
+    }
+
+    @Mutant(value = "forgets the pages that are gone when it has more than 1,000", fails = "again", hints = {
+            "An old version of a page arrived very late. Did your machine still know the newest one?",
+            "Keep the newest version of every page for good, even if the page is gone."})
+    static final class ForgetsGone extends Base {
+        @Override void remember(Page page) {
+            if (pages.size() > 1_000) pages.values().removeIf(known -> known.text().isEmpty());
+            super.remember(page);
+        }
+    }
+
+    @Mutant(value = "remembers the last 1,024 tickets", fails = "once", hints = {
+            "A delta arrived again, long after the first time. Did your machine still know its ticket?",
+            "Keep every ticket for good: there is no limit to how late a delta can arrive."})
+    static final class RecentTickets extends Base {
+        private final SequencedSet<String> recent = new LinkedHashSet<>();
+
+        @Override boolean isFirst(Delta delta) {
+            if (recent.size() > 1_024) recent.removeFirst();
+            return recent.add(delta.ticket());
+        }
+    }
+
+    @Mutant(value = "remembers a ticket for an hour", fails = "once", hints = {
+            "A delta arrived again, long after the first time. Did your machine still know its ticket?",
+            "Keep every ticket for good: there is no limit to how late a delta can arrive."})
+    static final class TicketsExpire extends Base {
+        private final Map<String, Duration> seen = new TreeMap<>();
+
+        @Override boolean isFirst(Delta delta) {
+            Duration before = seen.put(delta.ticket(), now());
+            return before == null || now().minus(before).toHours() > 0;
+        }
+    }
+
+    @Mutant(value = "repeats its deltas when a version comes again", fails = "onlyChanges", hints = {
+            "The same version of a page was crawled twice. What had changed the second time?",
+            "Tell nothing for a version that you know: tell(…) already resends what is lost."})
+    static final class TellsAgain extends Base {
+        private final Map<String, Page> previous = new TreeMap<>();
+
+        @Override void remember(Page page) {
+            previous.put(page.url(), pages.getOrDefault(page.url(), new Page(page.url(), 0, "")));
+            super.remember(page);
+        }
+
+        @Override protected void crawled(Page page) {
+            if (page.equals(pages.get(page.url()))) pages.put(page.url(), previous.get(page.url()));
+            super.crawled(page);
+        }
+    }
+
+    @Right("numbers its deltas, and names the machine in the ticket")
+    static final class Numbered extends Base {
+        private int number;
+
+        @Override String ticket(Page page, String word, int by) {
+            return id() + ":" + ++number;
         }
     }
 }
