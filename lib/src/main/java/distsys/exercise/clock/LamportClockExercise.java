@@ -15,6 +15,7 @@ import distsys.trace.Causality;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -102,27 +103,35 @@ public final class LamportClockExercise implements Exercise {
             @Rule(value = "Nothing but events moves the clock", mutant = "TimeOfDay"),
             @Rule(value = "An event counts one; on an arrival the clock moves to one more than the larger of the two stamps",
                     mutant = "CountsTwo"),
-            @Rule(value = "An arrival counts one even if the clock is ahead of the message", mutant = "TicksFirst")})
+            @Rule(value = "An arrival counts one even if the clock is ahead of the message", mutant = "TicksFirst"),
+            @Rule(value = "An event counts one, however large the stamps are", mutant = "Doubles")})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
-        trials.each(trial -> {
+        var lags = new AtomicBoolean();
+        trials.andOnce(trial -> {
+            if (!lags.get()) LongLife.countsOne(trial.make());              // otherwise another property has said so
+        }).each(trial -> {
             var talk = talk(trial);
             Causality truth = Causality.of(talk.trace());
             List<Conversation.Stamped<Long>> events = talk.events();
             for (Conversation.Stamped<Long> b : events) {
                 long past = events.stream().filter(a -> truth.before(a.event(), b.event())).count();
                 if (past < events.indexOf(b)) trial.saw("concurrent events");
-                countsOne(talk, b);
+                if (!countsOne(talk, b)) lags.set(true);
             }
         });
     }
 
-    /** Step by step: the number of earlier events is a bound, too, but concurrent events leave room below it for a step of two. */
-    private static void countsOne(Conversation<Long> talk, Conversation.Stamped<Long> event) {
+    /**
+     * Step by step: the number of earlier events is a bound, too, but concurrent events leave room below it for a step of two.
+     *
+     * @return false if the clock moved too little
+     */
+    private static boolean countsOne(Conversation<Long> talk, Conversation.Stamped<Long> event) {
         Conversation.Stamped<Long> previous = talk.previous(event), sending = talk.sendingOf(event);
         long own = previous == null ? 0 : previous.stamp();
         long most = (sending == null ? own : Math.max(own, sending.stamp())) + 1;
-        if (event.stamp() <= most) return;
+        if (event.stamp() <= most) return event.stamp() == most;
         String before = previous == null ? "It was its first event" : "Its previous event was stamped " + own;
         throw broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
                 + Times.text(event.event().time()) + " with " + event.stamp() + ". " + before

@@ -65,12 +65,17 @@ public final class LockExercise implements Exercise {
             @Rule(value = "A process enters only if its request is the first in its queue", mutant = "AnswersSuffice"),
             @Rule(value = "It enters only after every other process has sent it something with a later stamp", mutant = "HeardFromAny"),
             @Rule(value = "Requests with equal stamps are ordered by process", mutant = "TiesByArrival"),
-            @Rule(value = "That also holds when the stamps have grown large", mutant = "BoxedStamps")})
+            @Rule(value = "That also holds when the stamps have grown large", mutant = "BoxedStamps"),
+            @Rule(value = "That also holds among more than 64 processes", mutant = "HeardBits"),
+            @Rule(value = "That also holds however long a message or an owner takes", mutant = "LosesPatience"),
+            @Rule(value = "That also holds however many processes are waiting", mutant = "ShortQueue")})
     @DisplayName("At most one process is inside")
     void exclusive(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(trial -> {
             everyOrder(trial);
             oneInside(trial, longRun(trial).trace(), "In a long run, two processes are inside at the same time.");
+            oneInside(trial, Scripted.duel(trial, true).trace(), "Among many processes, two are inside at the same time.");
+            oneInside(trial, Scripted.crowd(trial).trace(), "While many processes wait, two are inside at the same time.");
         }).each(trial -> oneInside(trial, run(trial).trace(), TWO_INSIDE));
     }
 
@@ -116,7 +121,10 @@ public final class LockExercise implements Exercise {
             @Rule(value = "That also holds for a process that has received fewer messages than the others", mutant = "CountsArrivals")})
     @DisplayName("A request that happened before another is served before it")
     void inOrder(Trials<Lock<?>> trials) {
-        trials.ifNever(ENTERED).andOnce(LockExercise::lagging).each(trial -> noOvertaking(trial, run(trial).trace()));
+        trials.ifNever(ENTERED).andOnce(trial -> {
+            lagging(trial);
+            noOvertaking(trial, Scripted.duel(trial, false).trace());
+        }).each(trial -> noOvertaking(trial, run(trial).trace()));
     }
 
     /**
@@ -164,6 +172,9 @@ public final class LockExercise implements Exercise {
             Outcome<?> outcome = longRun(trial);
             // A lock with many timers of its own may use up the events while a request is rightly waiting.
             if (outcome.ending() == Outcome.Ending.QUIET) allServed(outcome, "In a long run, a request was never served.");
+            for (Outcome<?> large : List.of(Scripted.crowd(trial), Scripted.duel(trial, false))) {
+                if (large.ending() == Outcome.Ending.QUIET) allServed(large, "Among many processes, a request was never served.");
+            }
         }).each(trial -> {
             Outcome<?> outcome = run(trial);
             allServed(outcome, "A request was never served.");
@@ -194,16 +205,17 @@ public final class LockExercise implements Exercise {
             @Rule(value = "An entry costs at most 3(N − 1) messages", mutant = "AcknowledgesToAll"))
     @DisplayName("An entry costs at most 3(N − 1) messages")
     void cost(Trials<Lock<?>> trials) {
-        trials.ifNever(ENTERED).each(trial -> {
-            Outcome<?> outcome = run(trial);
-            int entries = MutualExclusion.entries(outcome.trace());
-            if (entries > 0) trial.acted();
-            long most = 3L * (trial.size() - 1) * MutualExclusion.grants(outcome.trace()).size();
-            if (outcome.sent() <= most) return;
-            Violation many = broken("Too many messages.", trial.size() + " processes sent " + Plural.of(outcome.sent(), "message") + " for "
-                    + Plural.of(entries, "entry") + ".").expected("at most " + most, outcome.sent());
-            throw outcome.ending() == Outcome.Ending.BUDGET ? many.beginning(outcome.trace(), BEGINNING) : many.in(outcome.trace());
-        });
+        trials.ifNever(ENTERED).andOnce(trial -> cheap(trial, Scripted.duel(trial, true))).each(trial -> cheap(trial, run(trial)));
+    }
+
+    private static void cheap(Trial<Lock<?>> trial, Outcome<?> outcome) {
+        int entries = MutualExclusion.entries(outcome.trace()), size = outcome.nodes().size();
+        if (entries > 0) trial.acted();
+        long most = 3L * (size - 1) * MutualExclusion.grants(outcome.trace()).size();
+        if (outcome.sent() <= most) return;
+        Violation many = broken("Too many messages.", size + " processes sent " + Plural.of(outcome.sent(), "message") + " for "
+                + Plural.of(entries, "entry") + ".").expected("at most " + most, outcome.sent());
+        throw outcome.ending() == Outcome.Ending.BUDGET ? many.beginning(outcome.trace(), BEGINNING) : many.in(outcome.trace());
     }
 
     /** Two processes, then three, in every order that FIFO links allow. */

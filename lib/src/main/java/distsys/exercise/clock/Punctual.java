@@ -33,14 +33,7 @@ final class Punctual extends Node<Object> {
     }
 
     @Override protected void receive(NodeId from, Object msg) {
-        try {
-            Lifecycle.receive(lock, from, msg);
-        } catch (Steps.Stopped stopped) {
-            throw stopped;
-        } catch (RuntimeException | Error thrown) {
-            // Otherwise it would count as a failure of the check, whose node this is.
-            throw LearnersFault.inHandler(id(), lock.getClass(), msg, thrown);
-        }
+        pass(lock, id(), from, msg);
         if (isTimer(msg, "Want")) want = msg;
         if (!isTimer(msg, "Done")) return;
         served++;
@@ -48,8 +41,20 @@ final class Punctual extends Node<Object> {
         if (served < WISHES) after(ms((now().toMillis() / PERIOD_MILLIS + 1) * PERIOD_MILLIS).minus(now()), want);
     }
 
+    /** Hands the message to the lock, which runs inside the node {@code at}. */
+    static void pass(Node<?> lock, NodeId at, NodeId from, Object msg) {
+        try {
+            Lifecycle.receive(lock, from, msg);
+        } catch (Steps.Stopped stopped) {
+            throw stopped;
+        } catch (RuntimeException | Error thrown) {
+            // Otherwise it would count as a failure of the check, whose node this is.
+            throw LearnersFault.inHandler(at, lock.getClass(), msg, thrown);
+        }
+    }
+
     /** The timers are private to {@link Lock}, and the lock under test may run in another process. */
-    private static boolean isTimer(Object msg, String name) {
+    static boolean isTimer(Object msg, String name) {
         return msg.getClass().getNestHost() == Lock.class && msg.getClass().getSimpleName().equals(name);
     }
 }

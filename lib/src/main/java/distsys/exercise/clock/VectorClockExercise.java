@@ -45,11 +45,14 @@ public final class VectorClockExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "An arrival knows what its process knew and what the sender knew", mutant = "PassesOver"),
             @Rule(value = "An arrival is an event, too", mutant = "NoPlusOne"),
-            @Rule(value = "before(a, b) is true for any two stamps of which the first led to the second", mutant = "AllGrow")})
+            @Rule(value = "before(a, b) is true for any two stamps of which the first led to the second", mutant = "AllGrow"),
+            @Rule(value = "That also holds after millions of events", mutant = "Shorts")})
     @DisplayName("If a happened before b, then before(V(a), V(b)) is true")
     void causesAreLess(Trials<CausalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, MISSED, "before(a, b) true", (caused, less) -> less
-                || !caused)).each(trial -> {
+        trials.andOnce(trial -> {
+            everyOrder(trial, MISSED, "before(a, b) true", (caused, less) -> less || !caused);
+            Extremes.compare(trial, true, MISSED);
+        }).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
             Causality truth = Causality.of(talk.trace());
             CausalClock judge = trial.make(trial.size(), 0);
@@ -72,11 +75,14 @@ public final class VectorClockExercise implements Exercise {
             @Rule(value = "A process counts its own events, and no others", mutant = "CountsAll"),
             @Rule(value = "before(a, b) is false if neither event led to the other", mutant = "Sums"),
             @Rule(value = "There can be any number of processes", mutant = "ThreeProcesses"),
-            @Rule(value = "No event happened before itself", mutant = "AllowsEqual")})
+            @Rule(value = "No event happened before itself", mutant = "AllowsEqual"),
+            @Rule(value = "That also holds among more than 64 processes", mutant = "BitMask")})
     @DisplayName("If before(V(a), V(b)) is true, then a happened before b")
     void lessIsCaused(Trials<CausalClock> trials) {
-        trials.andOnce(trial -> everyOrder(trial, INVENTED, "before(a, b) false",
-                (caused, less) -> caused || !less)).each(trial -> {
+        trials.andOnce(trial -> {
+            everyOrder(trial, INVENTED, "before(a, b) false", (caused, less) -> caused || !less);
+            Extremes.compare(trial, false, INVENTED);
+        }).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
             Causality truth = Causality.of(talk.trace());
             CausalClock judge = trial.make(trial.size(), 0);
@@ -98,10 +104,12 @@ public final class VectorClockExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "A stamp never changes after it was returned", mutant = "GivesItself"))
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A stamp never changes after it was returned", mutant = "GivesItself"),
+            @Rule(value = "That holds however many events follow", mutant = "Recycles")})
     @DisplayName("A stamp never changes after it was returned")
     void stampsStay(Trials<CausalClock> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::stay).each(trial -> {
             var given = new ArrayList<List<Integer>>();
             var talk = talk(trial, stamp -> stamp, given);
             for (int i = 0; i < given.size(); i++) {
@@ -167,7 +175,7 @@ public final class VectorClockExercise implements Exercise {
     }
 
     /** An equal stamp of other objects, as one that has come over a network. */
-    private static List<Integer> copy(List<Integer> stamp) {
+    static List<Integer> copy(List<Integer> stamp) {
         return stamp.stream().mapToInt(count -> count).boxed().toList();
     }
 
@@ -190,7 +198,7 @@ public final class VectorClockExercise implements Exercise {
     }
 
     /** A copy, after a look at its shape: a list of the learner's may hold anything. */
-    private static List<Integer> checked(String call, List<?> stamp, int size) {
+    static List<Integer> checked(String call, List<?> stamp, int size) {
         if (stamp == null) throw broken("That is no stamp.", call + " returned null.").expected("a list of " + size + " numbers", "null");
         if (stamp.size() != size || stamp.stream().anyMatch(count -> !(count instanceof Integer))) {
             throw broken("That is no stamp.", call + " returned " + stamp + ".").expected("a list of " + size + " numbers", stamp);

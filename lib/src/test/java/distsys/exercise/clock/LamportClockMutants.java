@@ -166,4 +166,14 @@ final class LamportClockMutants {
             return next;
         }
     }
+
+    @Mutant(value = "takes the larger stamp as a double", fails = "onlyThePast", hints = {
+            "Look at the size of the stamp. Does your arithmetic keep all its digits?",
+            "A double holds whole numbers exactly only up to 2^53. Calculate with longs throughout."})
+    static final class Doubles extends Base {
+        @Override public long receive(long stamp) {
+            time = (long) Math.max((double) time, stamp) + 1;
+            return time;
+        }
+    }
 }

@@ -399,4 +399,45 @@ final class LockMutants {
             if (waited && !waiting()) tellAll(new Acknowledge(clock.tick()));
         }
     }
+
+    @Mutant(value = "notes in the bits of a long which processes have sent a later stamp", fails = "exclusive", hints = {
+            "Look at the second entry. From which process had its owner not heard yet, and what is that process's number?",
+            "There can be more processes than a long has bits. Keep what you have heard in a map or a set."})
+    static final class HeardBits extends Base {
+        @Override boolean hasHeard() {
+            long missing = 0;
+            for (NodeId peer : peers()) missing |= 1L << peer.index();
+            for (NodeId peer : peers()) if (isLater(peer)) missing &= ~(1L << peer.index());
+            return missing == 0;
+        }
+    }
+
+    @Mutant(value = "enters after waiting for a minute", fails = "exclusive", hints = {
+            "Look at how long the second process had waited. What made it enter?",
+            "An owner or a message can take any length of time. Only rule 5 lets a process enter, never a timeout."})
+    static final class LosesPatience extends Base {
+        private static final Msg TIMEOUT = new Acknowledge(-1);
+        private long asked;
+
+        @Override protected void request() {
+            super.request();
+            asked = now().toSeconds();
+            after(ms(60_000), TIMEOUT);
+        }
+
+        @Override protected void message(NodeId from, Msg msg) {
+            if (!msg.equals(TIMEOUT)) super.message(from, msg);
+            else if (now().toSeconds() - asked >= 60) enter();
+            if (!waiting()) cancel(TIMEOUT);
+        }
+    }
+
+    @Mutant(value = "ignores a request when sixteen are in its queue", fails = "exclusive", hints = {
+            "How many processes were waiting at the same time? What does your code do with the last requests?",
+            "Every process can be waiting at the same time. Queue and acknowledge every request."})
+    static final class ShortQueue extends Base {
+        @Override void asked(long stamp, NodeId from) {
+            if (queue.size() < 16) super.asked(stamp, from);
+        }
+    }
 }

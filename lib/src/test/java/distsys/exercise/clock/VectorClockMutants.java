@@ -250,4 +250,50 @@ final class VectorClockMutants {
             return !a.equals(b);
         }
     }
+
+    @Mutant(value = "keeps its counts in shorts", fails = "causesAreLess", hints = {
+            "Look at the size of the numbers. What has become of the counts above 32,767?",
+            "Keep the counts as they are, in ints."})
+    static final class Shorts extends Base {
+        Shorts(int size, int me) {
+            super(size, me);
+        }
+
+        @Override int merged(int ours, int theirs) {
+            return (short) Math.max(ours, theirs);
+        }
+    }
+
+    @Mutant(value = "before keeps the larger components in the bits of a long, which has only 64", fails = "lessIsCaused", hints = {
+            "How many processes are there? In which components do the two stamps differ?",
+            "Compare all components, one by one: there can be more of them than a long has bits."})
+    static final class BitMask extends Base {
+        BitMask(int size, int me) {
+            super(size, me);
+        }
+
+        @Override public boolean before(List<Integer> a, List<Integer> b) {
+            long larger = 0;
+            for (int i = 0; i < Math.min(Long.SIZE, a.size()); i++) if (a.get(i) > b.get(i)) larger |= 1L << i;
+            return larger == 0 && !a.equals(b);
+        }
+    }
+
+    @Mutant(value = "uses each list again after a thousand events", fails = "stampsStay", hints = {
+            "The stamp changed only after many more events. Does your code use an old list again?",
+            "A message can be in flight for any length of time. Make a new list for each event."})
+    static final class Recycles extends Base {
+        private final List<List<Integer>> pool = new ArrayList<>();
+
+        Recycles(int size, int me) {
+            super(size, me);
+        }
+
+        @Override List<Integer> out() {
+            List<Integer> stamp = pool.size() < 1_000 ? new ArrayList<>(known) : pool.removeFirst();
+            Collections.copy(stamp, known);
+            pool.add(stamp);
+            return stamp;
+        }
+    }
 }

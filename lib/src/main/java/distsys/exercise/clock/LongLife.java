@@ -1,0 +1,53 @@
+package distsys.exercise.clock;
+
+import static distsys.judge.grade.Violation.broken;
+
+import distsys.algo.clock.LogicalClock;
+import distsys.trace.Plural;
+
+/** One Lamport clock with far more events and far larger stamps than a simulated conversation reaches. */
+final class LongLife {
+
+    /** Events of one kind in a row: more than a window of 1,024 holds. */
+    private static final int IN_A_ROW = 1_100;
+
+    private final LogicalClock clock;
+    private long time;
+    private int events;
+
+    private LongLife(LogicalClock clock) {
+        this.clock = clock;
+    }
+
+    /** Each event must add exactly one. The clock crosses every power of two, since that is where a narrower type gives out. */
+    static void countsOne(LogicalClock clock) {
+        var life = new LongLife(clock);
+        for (int i = 0; i < IN_A_ROW; i++) life.tick();
+        for (int i = 0; i < IN_A_ROW; i++) life.receive(1 + i / 2);
+        for (int bit = 12; bit < Long.SIZE - 1; bit++) {
+            life.receive((1L << bit) - 3);
+            for (int i = 0; i < 3; i++) life.tick();
+            for (int ahead = -1; ahead <= 1; ahead++) life.receive(life.time + ahead);
+            life.receive(1);
+            life.receive(life.time / 2);
+            life.tick();
+        }
+    }
+
+    private void tick() {
+        judge("tick()", time + 1, clock.tick());
+    }
+
+    private void receive(long stamp) {
+        judge("receive(" + stamp + ")", Math.max(time, stamp) + 1, clock.receive(stamp));
+    }
+
+    private void judge(String call, long right, long stamp) {
+        if (stamp != right) {
+            throw broken("An event did not add exactly one.", "After " + Plural.of(events, "event") + " the clock was at " + time
+                    + ". Then " + call + " returned " + stamp + ".").expected(right, stamp);
+        }
+        time = stamp;
+        events++;
+    }
+}
