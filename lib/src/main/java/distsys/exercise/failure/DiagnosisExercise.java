@@ -10,10 +10,10 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Plural;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,13 +35,17 @@ public final class DiagnosisExercise implements Exercise {
     private static final String OTHER = "anything else";
     /** A report lists so many answers; of more, only those that stand out. */
     private static final int LISTED = 20;
-    /** Each of a few questions has one of five fates: its answer is missing, just in time, just too late, wrong, or late and wrong. */
-    private static final int FEW = 3, FATES = 5, BOUND = 80;
+
+    /** An answer may search all the answers for each of a thousand questions. */
+    @Override public long steps(Scope scope) {
+        return 3 * Exercise.super.steps(scope);
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A wrong answer is a Byzantine failure, whatever else is late or missing", mutant = "LateFirst"),
             @Rule(value = "That also holds if the wrong answer itself is late", mutant = "LateHidesWrong"),
+            @Rule(value = "That holds however many answers there are", mutant = "LastThousand"),
             @Rule(value = "Nothing but a wrong answer is one", mutant = "Paranoid")})
     @DisplayName("It says \"byzantine\" if and only if some answer is wrong")
     void byzantine(Trials<Diagnosis> trials) {
@@ -52,7 +56,8 @@ public final class DiagnosisExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A right answer after more than boundMillis is a timing failure, whatever is missing", mutant = "MissingFirst"),
             @Rule(value = "An answer after exactly boundMillis is in time", mutant = "JustTooLate"),
-            @Rule(value = "The bound is the one that is passed", mutant = "OneBound")})
+            @Rule(value = "The bound is the one that is passed", mutant = "OneBound"),
+            @Rule(value = "An answer is late, not missing, however long it takes", mutant = "TooLateToCount")})
     @DisplayName("It says \"timing\" if and only if all answers are right and some are late")
     void timing(Trials<Diagnosis> trials) {
         judge(trials, "timing");
@@ -92,23 +97,19 @@ public final class DiagnosisExercise implements Exercise {
             }
             if (word.equals(truth) == word.equals(said)) return;
             throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(seen.questions(), "question")
-                    + ", bound " + seen.bound() + " ms. " + told(seen) + ".")
+                    + ", bound " + seen.bound() + " ms. " + told(seen.questions(), seen.bound(), seen.answers()) + ".")
                     .expected(truth, said).in(seen.trace());
         });
     }
 
-    /** Random faults seldom hit the same answer, or only the first one, or miss the bound by a millisecond. */
     private static void everyCase(Trial<Diagnosis> trial, String word) {
-        for (int code = 0; code < StrictMath.pow(FATES, FEW); code++) {
-            var answers = new ArrayList<Answer>();
-            for (int question = 1, rest = code; question <= FEW; question++, rest /= FATES) {
-                int fate = rest % FATES;
-                if (fate > 0) answers.add(new Answer(question, fate % 2 == 0 ? BOUND + 1 : BOUND, fate <= 2));
-            }
-            String truth = Examination.truth(FEW, BOUND, answers), said = trial.make().of(FEW, BOUND, List.copyOf(answers));
-            if (word.equals(truth) == word.equals(said)) continue;
-            throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(FEW, "question") + ", bound " + BOUND
-                    + " ms. Answers in the order of arrival: " + listed(answers.stream()) + ".").expected(truth, said);
+        for (Cases.Case one : Cases.all()) {
+            String truth = Examination.truth(one.questions(), one.bound(), one.answers());
+            String said = trial.make().of(one.questions(), one.bound(), one.answers());
+            boolean isNoWord = word.equals("crash") && truth.equals("none") && named(said).equals(OTHER);
+            if (!isNoWord && word.equals(truth) == word.equals(said)) continue;
+            throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(one.questions(), "question")
+                    + ", bound " + one.bound() + " ms. " + told(one.questions(), one.bound(), one.answers()) + ".").expected(truth, said);
         }
     }
 
@@ -123,12 +124,12 @@ public final class DiagnosisExercise implements Exercise {
         };
     }
 
-    private static String told(Examination seen) {
-        if (seen.answers().size() <= LISTED) return "Answers in the order of arrival: " + listed(seen.answers().stream());
-        var answered = seen.answers().stream().map(Answer::question).collect(Collectors.toSet());
-        var missing = IntStream.rangeClosed(1, seen.questions()).filter(q -> !answered.contains(q)).boxed().toList();
+    private static String told(int questions, int bound, List<Answer> answers) {
+        if (answers.size() <= LISTED) return "Answers in the order of arrival: " + listed(answers.stream());
+        var answered = answers.stream().map(Answer::question).collect(Collectors.toSet());
+        var missing = IntStream.rangeClosed(1, questions).filter(q -> !answered.contains(q)).boxed().toList();
         return "Questions without an answer: " + (missing.isEmpty() ? "none" : missing) + ". Late or wrong answers: "
-                + listed(seen.answers().stream().filter(a -> !a.right() || a.millis() > seen.bound()));
+                + listed(answers.stream().filter(a -> !a.right() || a.millis() > bound));
     }
 
     private static String listed(Stream<Answer> answers) {

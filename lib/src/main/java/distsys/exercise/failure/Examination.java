@@ -136,9 +136,10 @@ final class Examination {
     /** The same for answers that come from no run. */
     static String truth(int questions, int bound, List<Answer> answers) {
         boolean missing = false, gapThenAnswer = false, late = false, wrong = false;
+        var byQuestion = new Answer[questions + 1];
+        for (Answer a : answers) byQuestion[a.question()] = a;
         for (int q = 1; q <= questions; q++) {
-            Answer answer = null;
-            for (Answer a : answers) if (a.question() == q) answer = a;
+            Answer answer = byQuestion[q];
             if (answer == null) {
                 missing = true;
                 continue;

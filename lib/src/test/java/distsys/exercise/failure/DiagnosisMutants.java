@@ -224,4 +224,22 @@ final class DiagnosisMutants {
             return (bits & bits + 1) != 0;
         }
     }
+
+    @Mutant(value = "looks for a wrong answer only among the last thousand", fails = "byzantine", hints = {
+            "How many answers are there, and which of them is wrong?",
+            "Look at every answer, however many there are."})
+    static final class LastThousand extends Base {
+        @Override boolean wrong(List<Answer> answers) {
+            return super.wrong(answers.subList(Math.max(0, answers.size() - 1_000), answers.size()));
+        }
+    }
+
+    @Mutant(value = "takes an answer that is a minute late for a missing one", fails = "timing", hints = {
+            "One answer took very long, but it did arrive. Is it missing?",
+            "An answer after more than boundMillis is a timing failure, however late it is."})
+    static final class TooLateToCount extends Base {
+        @Override public String of(int questions, int bound, List<Answer> answers) {
+            return super.of(questions, bound, answers.stream().filter(a -> a.millis() - bound < 60_000).toList());
+        }
+    }
 }
