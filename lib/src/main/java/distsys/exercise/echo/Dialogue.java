@@ -12,6 +12,7 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,7 @@ final class Dialogue {
     /** A request that a client waits for, and all answers that name it. */
     static final class Request {
         final Sort sort;
+        final String line;
         final Envelope envelope;
         final Event heard;
         final List<Envelope> answers = new ArrayList<>();
@@ -47,8 +49,9 @@ final class Dialogue {
         /** What the store was asked for it; null if nothing. */
         Envelope passedOn;
 
-        Request(Sort sort, Envelope envelope, Event heard) {
+        Request(Sort sort, String line, Envelope envelope, Event heard) {
             this.sort = sort;
+            this.line = line;
             this.envelope = envelope;
             this.heard = heard;
         }
@@ -65,7 +68,10 @@ final class Dialogue {
     private static final List<Sort> REQUESTS = List.of(Sort.INIT_AGAIN, Sort.ECHO, Sort.ECHO, Sort.ECHO_BARE, Sort.UNKNOWN_TYPE,
             Sort.NO_TYPE, Sort.NO_NUMBER, Sort.NO_JSON, Sort.NO_BODY,
             Sort.CAS, Sort.CAS, Sort.CAS, Sort.STRANGE_ANSWER);
+    private static final List<Integer> CODES = List.of(11, 12, 14, 20, 22);
     private static final long STEP = 1_000_000;
+    /** From this length on, a dialogue has rare lines, too. The shorter ones stay easy to read. */
+    private static final int RARE_FROM = 5;
 
     private final Speaker node;
     private final Draws draws;
@@ -74,7 +80,11 @@ final class Dialogue {
     private final NodeId me, store;
     private final Map<String, NodeId> ids = new LinkedHashMap<>();
     private final List<Turn> turns = new ArrayList<>();
-    private final Map<String, Request> requests = new LinkedHashMap<>();
+    private final List<Request> requests = new ArrayList<>();
+    /** By client and number. A client uses a number again only when it has its response. */
+    private final Map<String, Request> latest = new HashMap<>();
+    /** Requests of the node for which no client waits any more, and to which the store may still respond. */
+    private final List<Long> settled = new ArrayList<>();
     private final List<Astray> astray = new ArrayList<>();
     /** What the store owes, by the number of the node's request. */
     private final Map<Long, Request> open = new TreeMap<>();
@@ -94,16 +104,52 @@ final class Dialogue {
         id("c0");
         for (int i = 1; i <= trial.size(); i++) id("c" + i);
         lastIds.put("c1", kinds.pick(List.of(0L, 0L, 299L)));             // it may have counted for a while already
-        hear(Sort.INIT);
-        for (int i = 0; i < trial.length(); i++) {
-            hear(REQUESTS.get(draws.nextInt(REQUESTS.size())));
-            if (!open.isEmpty() && draws.chance(0.5)) theStoreActs();
-        }
-        while (!open.isEmpty()) theStoreActs();
     }
 
     static Dialogue of(Trial<Speaker> trial) {
-        return trial.once("dialogue", () -> new Dialogue(trial));
+        return trial.once("dialogue", () -> new Dialogue(trial).talk(trial.length(), trial.draws(3)));
+    }
+
+    /** Very many requests are open at the same time, and the store responds to some long after their clients were answered. */
+    static Dialogue rush(Trial<Speaker> trial, int requests) {
+        var dialogue = new Dialogue(trial);
+        dialogue.hear(Sort.INIT);
+        for (Object echo : Oddities.LARGE) dialogue.echo(echo);
+        for (int i = 0; i < requests; i++) dialogue.hear(Sort.CAS);
+        while (!dialogue.open.isEmpty()) dialogue.theStoreActs(CODES);
+        dialogue.hear(Sort.CAS);
+        dialogue.settled.stream().limit(3).forEach(dialogue::afterAll);
+        while (!dialogue.open.isEmpty()) dialogue.theStoreActs(CODES);
+        return dialogue;
+    }
+
+    private Dialogue talk(int length, Draws rare) {
+        if (length >= RARE_FROM && rare.chance(0.3)) request(Sort.NO_JSON, "c0", RareLines.noEnvelope("c0", me.name(), rare));
+        hear(Sort.INIT);
+        for (int i = 0; i < length; i++) {
+            hear(REQUESTS.get(draws.nextInt(REQUESTS.size())));
+            if (!open.isEmpty() && draws.chance(0.5)) theStoreActs(CODES);
+        }
+        while (!open.isEmpty()) theStoreActs(CODES);
+        if (length >= RARE_FROM) talkRarely(length / 2 + 2, rare);
+        return this;
+    }
+
+    /** Rare lines, rare codes, and responses that arrive when the node has long been busy with other requests. */
+    private void talkRarely(int length, Draws rare) {
+        for (int i = 0; i < length; i++) {
+            Sort sort = rare.pick(RareLines.SORTS);
+            String from = rare.pick(RareLines.SENDERS);
+            long number = rare.pick(RareLines.NUMBERS);
+            Request before = latest.get(from + " " + number);
+            // The text does not say whether a repeated compare-and-set is a new one, so only the same stateless request is repeated.
+            if (before == null) request(sort, from, RareLines.line(sort, from, me.name(), number, rare));
+            else if (before.sort != Sort.CAS) request(before.sort, from, before.line);
+            if (!settled.isEmpty() && rare.chance(0.3)) afterAll(rare.pick(settled));
+            if (!open.isEmpty() && rare.chance(0.3)) theStoreActs(RareLines.CODES);
+        }
+        if (rare.chance(0.2)) request(Sort.INIT_AGAIN, "c0", requests.getFirst().line);
+        while (!open.isEmpty()) theStoreActs(RareLines.CODES);
     }
 
     private NodeId id(String name) {
@@ -133,12 +179,24 @@ final class Dialogue {
             case STRANGE_ANSWER -> strangeAnswer(client, number);
             default -> throw new IllegalArgumentException(sort + " is no line of a client");
         };
+        request(sort, client, line);
+    }
+
+    private void echo(Object echo) {
+        long number = lastIds.merge("c1", 1L, Long::sum);
+        request(Sort.ECHO, "c1", Envelope.line("c1", me.name(), "type", "echo", "msg_id", number, "echo", echo));
+    }
+
+    private void request(Sort sort, String client, String line) {
         Envelope asked = Envelope.read(line);
         Turn turn = heard(sort, id(asked == null ? client : asked.src()), line);
         // whatever is said to that is the business of another property
         if (asked == null) return;
-        var request = asked.msgId() == null || sort == Sort.STRANGE_ANSWER ? null : new Request(sort, asked, turn.heard());
-        if (request != null) requests.put(client + " " + number, request);
+        var request = asked.msgId() == null || sort == Sort.STRANGE_ANSWER ? null : new Request(sort, line, asked, turn.heard());
+        if (request != null) {
+            requests.add(request);
+            latest.put(client + " " + asked.msgId(), request);
+        }
         told(turn, request);
     }
 
@@ -166,21 +224,22 @@ final class Dialogue {
      * What the store does with one of its requests, in any order: it does it, refuses, or is not heard of; after the timeout its response
      * may still come, and any response may come twice.
      */
-    private void theStoreActs() {
+    private void theStoreActs(List<Integer> codes) {
         Long call = kinds.pick(List.copyOf(open.keySet()));
         Request request = open.remove(call);
+        settled.add(call);
         int fate = draws.nextInt(4);
         request.fate = fate == 0 ? Fate.DONE : fate == 1 ? Fate.REFUSED : Fate.SILENT;
         switch (fate) {
-            case 0 -> told(answered(Sort.STORE_DOES, call, true), null);
+            case 0 -> told(answered(Sort.STORE_DOES, call, true, codes), null);
             case 1 -> {
-                Turn refused = answered(Sort.STORE_REFUSES, call, false);
+                Turn refused = answered(Sort.STORE_REFUSES, call, false, codes);
                 request.refusal = (Long) Envelope.read(refused.line()).body().get("code");
                 told(refused, null);
             }
             default -> {
                 told(late(call), null);
-                if (fate == 3) told(answered(Sort.STORE_AFTER_ALL, call, draws.chance(0.5)), null);
+                if (fate == 3) told(answered(Sort.STORE_AFTER_ALL, call, draws.chance(0.5), codes), null);
             }
         }
         if (fate != 2 && kinds.chance(0.3)) {
@@ -189,9 +248,13 @@ final class Dialogue {
         }
     }
 
-    private Turn answered(Sort sort, long call, boolean done) {
+    private void afterAll(long call) {
+        told(answered(Sort.STORE_AFTER_ALL, call, draws.chance(0.5), CODES), null);
+    }
+
+    private Turn answered(Sort sort, long call, boolean done, List<Integer> codes) {
         return heard(sort, store, done ? fromStore("type", "cas_ok", "in_reply_to", call)
-                : fromStore("type", "error", "in_reply_to", call, "code", draws.pick(List.of(11, 12, 14, 20, 22)), "text", "no"));
+                : fromStore("type", "error", "in_reply_to", call, "code", draws.pick(codes), "text", "no"));
     }
 
     /** The protocol lets a response have a number of its own. */
@@ -256,7 +319,7 @@ final class Dialogue {
                 open.put(e.msgId(), request);
                 continue;
             }
-            Request answered = e.inReplyTo() == null ? null : requests.get(e.dest() + " " + e.inReplyTo());
+            Request answered = e.inReplyTo() == null ? null : latest.get(e.dest() + " " + e.inReplyTo());
             if (answered == null) {
                 astray.add(new Astray(e, said));
                 continue;
@@ -299,7 +362,7 @@ final class Dialogue {
     }
 
     List<Request> requests() {
-        return List.copyOf(requests.values());
+        return requests;
     }
 
     List<Astray> astray() {

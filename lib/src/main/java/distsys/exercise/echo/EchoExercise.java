@@ -10,10 +10,12 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -37,9 +39,11 @@ public final class EchoExercise implements Exercise {
             @Rule(value = "Whatever JSON can hold is answered", mutant = "SomeKinds"),
             @Rule(value = "A list may contain null", mutant = "CopiesLists"),
             @Rule(value = "An object may contain null", mutant = "CopiesObjects"),
-            @Rule(value = "Each request is answered, however many there are", mutant = "Tires")})
+            @Rule(value = "Each request is answered, however many there are", mutant = "Tires"),
+            @Rule(value = "A request is answered however often it comes", mutant = "HundredRepeats")})
     @DisplayName("Every request that arrives is answered, even one that has been answered before")
     void answered(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> onABusyDay(trial, EchoExercise::allAnswered));
         trials.each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
             if (run.asksAgain()) trial.saw("a request that comes again");
@@ -67,55 +71,68 @@ public final class EchoExercise implements Exercise {
             @Rule(value = "A request that arrives once is answered once", mutant = "AnswersTwice")})
     @DisplayName("Only the client that sent the request is answered, and only once")
     void onlyWhoAsked(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> onABusyDay(trial, run -> toTheClient(trial, run)));
         trials.ifNever("did your server send anything").each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
             if (run.clients() > 1) trial.saw("several clients");
-            for (Exchange x : run.exchanges()) {
-                for (Event sent : x.sent()) {
-                    trial.acted();
-                    if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
-                    boolean other = !sent.to().equals(x.client());
-                    throw broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
-                            + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
-                            + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
-                            .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
-                            + " messages")
-                            .upTo(run.trace(), x.request(), sent);
-                }
-            }
+            toTheClient(trial, run);
         });
+    }
+
+    private static void toTheClient(Trial<Node<?>> trial, Echoing run) {
+        for (Exchange x : run.exchanges()) {
+            for (Event sent : x.sent()) {
+                trial.acted();
+                if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
+                boolean other = !sent.to().equals(x.client());
+                throw broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
+                        + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
+                        + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
+                        .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
+                        + " messages")
+                        .upTo(run.trace(), x.request(), sent);
+            }
+        }
     }
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The response is an EchoOk", mutant = "SendsItBack"),
-            @Rule(value = "It carries the number of the request", mutant = "CountsItself")})
+            @Rule(value = "It carries the number of the request", mutant = "CountsItself"),
+            @Rule(value = "The number may be large", mutant = "ShortNumbers")})
     @DisplayName("The response is an EchoOk that carries the number of the request")
     void namesTheRequest(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> onABusyDay(trial, run -> numbered(trial, run)));
         trials.ifNever("did your server send anything to a client that had asked").each(trial -> {
             var run = Echoing.of(trial, World.USUAL);
-            for (Exchange x : run.exchanges()) {
-                for (Event sent : x.sent()) {
-                    if (!sent.to().equals(x.client())) continue;                                    // to whom is another property
-                    trial.acted();
-                    Integer named = Echoing.named(sent);
-                    if (named != null && named == x.number()) continue;
-                    throw broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
-                            + x.request().payload() + " and got " + sent.payload() + ".")
-                            .expected("inReplyTo " + x.number(), named == null ? sent.payload() : "inReplyTo " + named)
-                            .upTo(run.trace(), x.request(), sent);
-                }
-            }
+            numbered(trial, run);
         });
+    }
+
+    private static void numbered(Trial<Node<?>> trial, Echoing run) {
+        for (Exchange x : run.exchanges()) {
+            for (Event sent : x.sent()) {
+                if (!sent.to().equals(x.client())) continue;                                    // to whom is another property
+                trial.acted();
+                Integer named = Echoing.named(sent);
+                if (named != null && named == x.number()) continue;
+                throw broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
+                        + x.request().payload() + " and got " + sent.payload() + ".")
+                        .expected("inReplyTo " + x.number(), named == null ? sent.payload() : "inReplyTo " + named)
+                        .upTo(run.trace(), x.request(), sent);
+            }
+        }
     }
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The echo comes back as it was sent: a number stays a number", mutant = "AsText"),
             @Rule(value = "A text keeps its blanks", mutant = "Trims"),
-            @Rule(value = "A number keeps its fraction", mutant = "WholeNumbers")})
+            @Rule(value = "A number keeps its fraction", mutant = "WholeNumbers"),
+            @Rule(value = "A long text comes back whole", mutant = "Truncates")})
     @DisplayName("The echo comes back exactly as it was sent")
     void unchanged(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> onABusyDay(trial, EchoExercise::sameBack));
         trials.ifNever("did your server send an EchoOk").each(trial -> {
             for (World world : World.values()) {
                 var run = Echoing.of(trial, world);
@@ -134,5 +151,10 @@ public final class EchoExercise implements Exercise {
                         + ".").expected(x.echoOk(named), sent.payload()).upTo(run.trace(), x.request(), sent);
             }
         }
+    }
+
+    private static void onABusyDay(Trial<Node<?>> trial, Consumer<Echoing> check) {
+        var run = Echoing.busyDay(trial);
+        Words.alone(run.clients() + " clients send more than a thousand requests, some of them again and again.", () -> check.accept(run));
     }
 }

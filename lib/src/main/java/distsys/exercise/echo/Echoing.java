@@ -1,13 +1,16 @@
 package distsys.exercise.echo;
 
 import distsys.algo.echo.Asker;
+import distsys.algo.echo.Echo;
 import distsys.algo.echo.EchoOk;
+import distsys.exercise.echo.Caller.Batch;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -20,7 +23,9 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Some clients and the echo server under test, over a network that loses and duplicates; read off the trace: each request, and what was
@@ -52,6 +57,14 @@ final class Echoing {
     /** In the odd world a client on its own makes so many calls, where the trial has this length. */
     private static final int MANY = 150, LONG_RUN = 4;
 
+    /** On a busy day: how many clients call, and how many calls the first one makes, and how often it repeats one. */
+    private static final int CROWD = 70, CALLS = 1_100, REPEATS = 130;
+    /** Up to this number, so that n1's request 11 meets n11's request 1. */
+    private static final int FIRST_CALLS = 12;
+    /** A number beyond what a {@code short} or a {@code char} holds. */
+    private static final int HIGH = 65_537;
+    private static final long BUSY_EVENTS = 30_000;
+
     private final Outcome<Node<?>> outcome;
     private final int clients;
     private final List<Exchange> exchanges = new ArrayList<>();
@@ -72,17 +85,55 @@ final class Echoing {
         Duration slowest = Duration.ofMillis(world == World.ODD && !isLong ? 100 : 20);
         outcome = trial.run(trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), slowest)).withLoss(0.2)
                 .withDuplication(0.1).withEvents(isLong ? MANY_EVENTS : EVENTS), nodes);
+        read((client, number) -> says.get(client - 1).get(number - 1));
+    }
+
+    private Echoing(Trial<Node<?>> trial) {
+        clients = CROWD;
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes()));
+        Duration soon = Duration.ofMillis(50);
+        var batches = new ArrayList<>(List.of(new Batch(soon, calls(1, 1, CALLS))));
+        batches.addAll(Collections.nCopies(REPEATS, new Batch(soon, calls(1, CALLS, CALLS))));
+        batches.add(new Batch(soon, calls(1, 1, 3)));
+        batches.add(new Batch(Duration.ofDays(2), calls(1, CALLS, CALLS + 1)));
+        batches.add(new Batch(soon, calls(1, HIGH, HIGH + 1)));
+        nodes.add(() -> new Caller(batches));
+        for (int client = 2; client <= CROWD; client++) {
+            List<Batch> few = List.of(new Batch(soon, calls(client, 1, client <= FIRST_CALLS ? FIRST_CALLS : 1)));
+            nodes.add(() -> new Caller(few));
+        }
+        outcome = trial.run(trial.settings().withEvents(BUSY_EVENTS).withKeep(Settings.KEEP, false), nodes);
+        read(Echoing::busyEcho);
+    }
+
+    /** Many clients, many calls at the same time, many repetitions, a long pause, and every odd echo. Nothing is lost. */
+    static Echoing busyDay(Trial<Node<?>> trial) {
+        return new Echoing(trial);
+    }
+
+    private static List<Echo> calls(int client, int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj(number -> new Echo(number, busyEcho(client, number))).toList();
+    }
+
+    private static Object busyEcho(int client, int number) {
+        int odd = number - FIRST_CALLS - 1, large = odd - Oddities.SHORT.size();
+        if (odd < 0 || large >= Oddities.LARGE.size()) return client + "/" + number;
+        return large < 0 ? Oddities.SHORT.get(odd) : Oddities.LARGE.get(large);
+    }
+
+    /** @param says the echo, by the client's index and the request's number */
+    private void read(BiFunction<Integer, Integer, Object> says) {
         for (Event e : trace().events()) {
             // What a server sends itself is its own business.
             if (e.node() == null || e.node().index() != 0 || e.isMessage() && e.from().equals(e.to())) continue;
-            if (e.kind() == Kind.DELIVER) exchanges.add(exchange(e, says.get(e.from().index() - 1)));
+            if (e.kind() == Kind.DELIVER) exchanges.add(exchange(e, says));
             else if (e.kind() == Kind.SEND && !exchanges.isEmpty()) askedFor(e).sent().add(e);
         }
     }
 
-    private static Exchange exchange(Event request, List<Object> says) {
+    private static Exchange exchange(Event request, BiFunction<Integer, Integer, Object> says) {
         int number = (int) request.message().number("msgId");
-        return new Exchange(request, number, says.get(number - 1), new ArrayList<>());
+        return new Exchange(request, number, says.apply(request.from().index(), number), new ArrayList<>());
     }
 
     /** The request that this answers. It may have come a while ago; if none fits, it is the one that the server heard last. */

@@ -14,12 +14,14 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.trace.Plural;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -36,6 +38,8 @@ import org.junit.jupiter.api.Order;
 public final class ProtocolExercise implements Exercise {
 
     private static final Set<Sort> MALFORMED = Set.of(Sort.ECHO_BARE, Sort.UNKNOWN_TYPE, Sort.NO_TYPE, Sort.INIT_AGAIN);
+    /** How many requests wait for the store at the same time: more than a table of 1,024 holds, and more than a byte can count. */
+    private static final int MANY = 1_030, SOME = 140;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
@@ -71,42 +75,52 @@ public final class ProtocolExercise implements Exercise {
             @Rule(value = "The client is answered when the store has answered", mutant = "DropsResponses"),
             @Rule(value = "The response goes to the client whose request the store has answered", mutant = "AnswersTheOldest"),
             @Rule(value = "The client is answered when the store is late", mutant = "SaysNothing"),
+            @Rule(value = "A msg_id may be larger than an int", mutant = "IntNumbers"),
+            @Rule(value = "Any number of requests may wait for the store", mutant = "ThousandWaiting"),
+            @Rule(value = "A late response is never taken for the response to a newer request", mutant = "ReusesNumbers"),
             @Rule(value = "A response from the store that no client waits for any more is ignored", mutant = "AnswersAfterAll")})
     @DisplayName("Each request is answered once, by a message that names it in in_reply_to; an echo comes back as it was sent")
     void answeredOnce(Trials<Speaker> trials) {
-        trials.each(trial -> {
-            var run = Dialogue.of(trial);
-            for (Turn t : run.turns()) {
-                if (t.sort() == Sort.STORE_AFTER_ALL) trial.saw("a response from the store that comes too late");
-                if (t.sort() != Sort.NO_NUMBER) continue;
-                trial.saw("a request that wants no response");
-                if (t.said().isEmpty()) continue;
-                throw broken("A request without msg_id is not ignored.", "After " + t.line() + " the node wrote "
-                        + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
-            }
-            for (var a : run.astray()) {
-                throw broken("A response belongs to no request.", run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
-                        + (a.envelope().inReplyTo() == null ? ", which has no whole number as in_reply_to."
-                        : ", but " + a.envelope().dest() + " has sent no request with that number."))
-                        .upTo(run.trace(), a.said());
-            }
-            for (Request r : run.requests()) {
-                if (r.answers.size() != 1) throw broken(r.answers.isEmpty() ? "A request is not answered."
-                        : "A request is answered twice.", r + " got " + Plural.of(r.answers.size(), "response") + ".")
-                        .expected("one response", r.answers.size()).in(run.trace(), r.heard);
-                Envelope e = r.answers.getFirst();
-                if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")
-                        && Objects.equals(r.envelope.body().get("echo"), e.body().get("echo"))) continue;
-                throw broken("The echo is not what was sent.", r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
-                        + ".")
-                        .upTo(run.trace(), r.answeredAt.getFirst());
-            }
-            for (Turn t : run.turns()) {
-                if (t.sort() != Sort.STORE_AFTER_ALL && t.sort() != Sort.STRANGE_ANSWER || t.said().isEmpty()) continue;
-                throw broken("A response that no client waits for is not ignored.", "After " + t.line() + " the node wrote "
-                        + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
-            }
-        });
+        trials.andOnce(trial -> inARush(trial, MANY, ProtocolExercise::eachOnce))
+                .each(trial -> eachOnce(trial, Dialogue.of(trial)));
+    }
+
+    private static void inARush(Trial<Speaker> trial, int requests, BiConsumer<Trial<Speaker>, Dialogue> check) {
+        Words.alone("After a few large echoes, " + requests + " requests wait for the store at the same time.",
+                () -> check.accept(trial, Dialogue.rush(trial, requests)));
+    }
+
+    private static void eachOnce(Trial<Speaker> trial, Dialogue run) {
+        for (Turn t : run.turns()) {
+            if (t.sort() == Sort.STORE_AFTER_ALL) trial.saw("a response from the store that comes too late");
+            if (t.sort() != Sort.NO_NUMBER) continue;
+            trial.saw("a request that wants no response");
+            if (t.said().isEmpty()) continue;
+            throw broken("A request without msg_id is not ignored.", "After " + t.line() + " the node wrote "
+                    + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
+        }
+        for (var a : run.astray()) {
+            throw broken("A response belongs to no request.", run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
+                    + (a.envelope().inReplyTo() == null ? ", which has no whole number as in_reply_to."
+                    : ", but " + a.envelope().dest() + " has sent no request with that number."))
+                    .upTo(run.trace(), a.said());
+        }
+        for (Request r : run.requests()) {
+            if (r.answers.size() != 1) throw broken(r.answers.isEmpty() ? "A request is not answered."
+                    : "A request is answered twice.", r + " got " + Plural.of(r.answers.size(), "response") + ".")
+                    .expected("one response", r.answers.size()).in(run.trace(), r.heard);
+            Envelope e = r.answers.getFirst();
+            if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")
+                    && Objects.equals(r.envelope.body().get("echo"), e.body().get("echo"))) continue;
+            throw broken("The echo is not what was sent.", r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
+                    + ".")
+                    .upTo(run.trace(), r.answeredAt.getFirst());
+        }
+        for (Turn t : run.turns()) {
+            if (t.sort() != Sort.STORE_AFTER_ALL && t.sort() != Sort.STRANGE_ANSWER || t.said().isEmpty()) continue;
+            throw broken("A response that no client waits for is not ignored.", "After " + t.line() + " the node wrote "
+                    + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
+        }
     }
 
     @Order(3)
@@ -142,6 +156,7 @@ public final class ProtocolExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A type that the node does not know gets error 10", mutant = "UnknownIsMalformed"),
             @Rule(value = "A request without a type gets error 12", mutant = "MissingIsUnknown"),
+            @Rule(value = "A type is known only if it is spelt exactly", mutant = "IgnoresCase"),
             @Rule(value = "An echo request with nothing to echo gets error 12", mutant = "EchoesNothing"),
             @Rule(value = "A line that is no envelope gets no response", mutant = "AnswersNoise")})
     @DisplayName("A malformed request gets error 12, an unknown type error 10, and a line that is no message nothing")
@@ -161,7 +176,7 @@ public final class ProtocolExercise implements Exercise {
                 trial.acted();
                 Envelope e = r.answers.getFirst();
                 long code = r.sort == Sort.UNKNOWN_TYPE ? 10 : 12;
-                if (r.sort == Sort.INIT_AGAIN && !e.type().equals("error")) continue;                   // so is this
+                if (r.sort == Sort.INIT_AGAIN && e.type().equals("init_ok")) continue;                  // so is this
                 if (e.type().equals("error") && Long.valueOf(code).equals(e.body().get("code"))) continue;
                 String headline = e.body().get("code") instanceof String ? "A code is no number."
                         : code == 10 ? "An unknown type gets the wrong response." : "A malformed request gets the wrong response.";
@@ -174,24 +189,27 @@ public final class ProtocolExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "What the store refuses gets an error with the store's code", mutant = "OneReason"),
+            @Rule(value = "That holds for every code", mutant = "KnownCodes"),
             @Rule(value = "cas_ok is only for what the store has done", mutant = "RefusalIsDone"),
             @Rule(value = "If the store is late, the code says that it may or may not have happened", mutant = "LateIsDefinite"),
             @Rule(value = "A compare-and-set is passed on to the store as it came", mutant = "SwapsFromAndTo")})
     @DisplayName("A code tells the truth: the store's own for a refusal, 0 or 13 for what no node knows, and cas_ok only for what is done")
     void codes(Trials<Speaker> trials) {
-        trials.ifNever("did your node answer a compare-and-set").each(trial -> {
-            var run = Dialogue.of(trial);
-            for (Request r : run.requests()) {
-                if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("A compare-and-set does not reach the store as it was sent.", r
-                        + " was passed on as " + (r.passedOn == null ? "nothing" : r.passedOn.body()) + ".")
-                        .expected("type cas, " + asked(r), r.passedOn == null ? "no message to " + Dialogue.STORE : r.passedOn.type()
-                        + ", " + asked(r.passedOn.body())).in(run.trace(), r.heard);
-                if (r.fate == Fate.NONE || r.answers.isEmpty()) continue;
-                trial.acted();
-                trial.saw(r.fate == Fate.DONE ? "a compare-and-set that is done" : r.fate == Fate.REFUSED ? "a refusal" : "a silent store");
-                if (!isTrue(r)) throw untrue(r).upTo(run.trace(), r.answeredAt.getFirst());
-            }
-        });
+        trials.andOnce(trial -> inARush(trial, SOME, ProtocolExercise::truthful));
+        trials.ifNever("did your node answer a compare-and-set").each(trial -> truthful(trial, Dialogue.of(trial)));
+    }
+
+    private static void truthful(Trial<Speaker> trial, Dialogue run) {
+        for (Request r : run.requests()) {
+            if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("A compare-and-set does not reach the store as it was sent.", r
+                    + " was passed on as " + (r.passedOn == null ? "nothing" : r.passedOn.body()) + ".")
+                    .expected("type cas, " + asked(r), r.passedOn == null ? "no message to " + Dialogue.STORE : r.passedOn.type()
+                    + ", " + asked(r.passedOn.body())).in(run.trace(), r.heard);
+            if (r.fate == Fate.NONE || r.answers.isEmpty()) continue;
+            trial.acted();
+            trial.saw(r.fate == Fate.DONE ? "a compare-and-set that is done" : r.fate == Fate.REFUSED ? "a refusal" : "a silent store");
+            if (!isTrue(r)) throw untrue(r).upTo(run.trace(), r.answeredAt.getFirst());
+        }
     }
 
     private static boolean isTrue(Request r) {

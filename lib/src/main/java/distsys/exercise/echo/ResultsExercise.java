@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Draws;
 import java.util.Set;
@@ -45,7 +46,8 @@ public final class ResultsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "If no value became stable, nothing was shown", mutant = "NothingIsWell"),
             @Rule(value = "A stale value became stable late, but it did", mutant = "StaleIsUnknown"),
-            @Rule(value = "Nothing shown is more serious than low availability", mutant = "AvailabilityFirst")})
+            @Rule(value = "Nothing shown is more serious than low availability", mutant = "AvailabilityFirst"),
+            @Rule(value = "A test without any request has shown nothing", mutant = "EmptyIsWell")})
     @DisplayName("It says \"unknown\" if and only if nothing was lost and nothing became stable")
     void unknown(Trials<Reading> trials) {
         judge(trials, "unknown");
@@ -58,6 +60,7 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "The fraction is compared exactly", mutant = "Rounds"),
             @Rule(value = "Requests that failed count as well", mutant = "WithoutFail"),
             @Rule(value = "Just as many as the target are enough", mutant = "JustEnough"),
+            @Rule(value = "One request too few is too few, however many there are", mutant = "Tolerant"),
             @Rule(value = "Low availability is more serious than many messages", mutant = "MessagesFirst")})
     @DisplayName("It says \"availability\" if and only if nothing more serious is wrong and too few of all requests succeeded")
     void availability(Trials<Reading> trials) {
@@ -68,6 +71,7 @@ public final class ResultsExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "The messages per request must be below the target", mutant = "JustAsMany"),
             @Rule(value = "The messages per request are compared with their fraction", mutant = "WholeMessages"),
+            @Rule(value = "A number just below the target is below it", mutant = "TwoDecimals"),
             @Rule(value = "Too many messages are more serious than latency", mutant = "LatencyFirst")})
     @DisplayName("It says \"messages\" if and only if nothing more serious is wrong and the messages per request are not below the target")
     void messages(Trials<Reading> trials) {
@@ -79,6 +83,7 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "The slowest value counts as well as the median", mutant = "MedianOnly"),
             @Rule(value = "The median counts as well as the slowest value", mutant = "SlowestOnly"),
             @Rule(value = "Both must be below their targets", mutant = "JustAsSlow"),
+            @Rule(value = "A target of zero is a target like any other", mutant = "ZeroIsNoTarget"),
             @Rule(value = "If all is well, it returns \"nothing\"", mutant = "SaysOk")})
     @DisplayName("If nothing else is wrong, it says \"latency\" if the median or the slowest is not below its target, else \"nothing\"")
     void latency(Trials<Reading> trials) {
@@ -92,18 +97,27 @@ public final class ResultsExercise implements Exercise {
                 boolean whole = i < trial.length();
                 Targets asked = whole ? asked(draws, 1, 0.99, 0.95, 0.9, 0.5) : asked(fine, 0.999, 0.995, 0.975, 0.625);
                 Results results = drawn(whole ? draws : fine, asked);
-                if (!isClear(results, asked)) continue;
-                String truth = truth(results, asked), said = trial.make().failed(results, asked);
-                trial.saw(truth);
-                // No property is about "nothing", so the last one also sees to it that no other word stands in for it.
-                if (word.equals("latency") && truth.equals("nothing") && !WORDS.contains(String.valueOf(said))) {
-                    throw broken("That is none of the six words.", "All is well in " + results + ", with the targets " + asked + ".")
-                            .expected("\"nothing\"", said == null ? "null" : "\"" + said + "\"");
-                }
-                if (word.equals(truth) == word.equals(said)) continue;
-                throw broken("That is not what the table says.", results + ", and the targets are " + asked + ".").expected(truth, said);
+                if (isClear(results, asked)) judge(trial, trial.make(), word, results, asked);
+            }
+            // One object reads them all, as it would in a night of tests.
+            Reading reading = trial.make();
+            for (int i = 0; i < trial.length(); i++) {
+                var table = ExtremeTable.drawn(trial.draws(3 + i));
+                if (isClear(table.results(), table.asked())) judge(trial, reading, word, table.results(), table.asked());
             }
         });
+    }
+
+    private static void judge(Trial<Reading> trial, Reading reading, String word, Results results, Targets asked) {
+        String truth = truth(results, asked), said = reading.failed(results, asked);
+        trial.saw(truth);
+        // No property is about "nothing", so the last one also sees to it that no other word stands in for it.
+        if (word.equals("latency") && truth.equals("nothing") && !WORDS.contains(String.valueOf(said))) {
+            throw broken("That is none of the six words.", "All is well in " + results + ", with the targets " + asked + ".")
+                    .expected("\"nothing\"", said == null ? "null" : "\"" + said + "\"");
+        }
+        if (word.equals(truth) == word.equals(said)) return;
+        throw broken("That is not what the table says.", results + ", and the targets are " + asked + ".").expected(truth, said);
     }
 
     private static Targets asked(Draws draws, double... shares) {

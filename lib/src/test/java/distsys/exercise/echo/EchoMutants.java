@@ -4,6 +4,7 @@ import distsys.algo.echo.Echo;
 import distsys.algo.echo.EchoOk;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.HashSet;
@@ -210,6 +211,45 @@ final class EchoMutants {
 
         @Override protected void receive(NodeId from, Echo ask) {
             if (ask.msgId() == latest.merge(from, ask.msgId(), Math::max)) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "answers the same request at most a hundred times", fails = "answered", hints = {
+            "How often had this request arrived before? Why did your server skip it this time?",
+            "Any number of responses can be lost. Answer every request that arrives, and count nothing."})
+    static final class HundredRepeats extends Node<Echo> {
+        final Map<String, Integer> times = new TreeMap<>();
+
+        @Override protected void receive(NodeId from, Echo ask) {
+            if (times.merge(from + " " + ask.msgId(), 1, Integer::sum) <= 100) send(from, new EchoOk(ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "keeps the number in a short", fails = "namesTheRequest", hints = {
+            "Small numbers come back as they were sent. What happens to a large one in your server?",
+            "Pass on ask.msgId() itself: it can be any positive int."})
+    static final class ShortNumbers extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            send(from, new EchoOk((short) ask.msgId(), ask.echo()));
+        }
+    }
+
+    @Mutant(value = "cuts a long text short", fails = "unchanged", hints = {
+            "Compare the end of the echo in the request with its end in the response.",
+            "Pass on ask.echo() itself, however long it is."})
+    static final class Truncates extends Node<Echo> {
+        @Override protected void receive(NodeId from, Echo ask) {
+            Object echo = ask.echo() instanceof String text && text.length() > 65_535 ? text.substring(0, 65_535) : ask.echo();
+            send(from, new EchoOk(ask.msgId(), echo));
+        }
+    }
+
+    @Right("remembers each response, and sends it again when the request is repeated")
+    static final class Remembers extends Node<Echo> {
+        final Map<String, EchoOk> responses = new TreeMap<>();
+
+        @Override protected void receive(NodeId from, Echo ask) {
+            send(from, responses.computeIfAbsent(from + " " + ask.msgId(), _ -> new EchoOk(ask.msgId(), ask.echo())));
         }
     }
 }

@@ -462,4 +462,51 @@ final class ProtocolMutants {
             return e.type().endsWith("_ok") || e.type().equals("error") ? super.answered(e) : unknown(e);
         }
     }
+
+    @Mutant(value = "cuts the msg_id to an int", fails = "answeredOnce", hints = {
+            "Compare the msg_id of the request with the in_reply_to of your response.",
+            "A msg_id is a long. Pass on request.msgId() as it is."})
+    static final class IntNumbers extends Base {
+        @Override List<String> reply(Envelope request, String type, Object... more) {
+            return super.reply(new Envelope(request.src(), me, Map.of("msg_id", (long) request.msgId().intValue())), type, more);
+        }
+    }
+
+    @Mutant(value = "remembers only the last thousand requests to the store", fails = "answeredOnce", hints = {
+            "Many requests were waiting for the store. Was this one still in serving when its turn came?",
+            "Take a request out of serving only when you answer it."})
+    static final class ThousandWaiting extends Base {
+        @Override List<String> cas(Envelope e) {
+            serving.remove(calls - 999);
+            return super.cas(e);
+        }
+    }
+
+    @Mutant(value = "numbers its requests from 1 again whenever none is waiting", fails = "answeredOnce", hints = {
+            "The store responded to an old request. Which request did your node take that response for?",
+            "Never use a number twice: a response can arrive long after late(…), and more than once."})
+    static final class ReusesNumbers extends Base {
+        @Override List<String> cas(Envelope e) {
+            if (serving.isEmpty()) calls = 0;
+            return super.cas(e);
+        }
+    }
+
+    @Mutant(value = "takes Echo for echo", fails = "malformed", hints = {
+            "Look at the type of this request, letter by letter. Is it one of the three that your node supports?",
+            "Compare the type as it is. Anything but init, echo and cas gets error 10."})
+    static final class IgnoresCase extends Base {
+        @Override List<String> unknown(Envelope e) {
+            return e.type().strip().equalsIgnoreCase("echo") ? echo(e) : super.unknown(e);
+        }
+    }
+
+    @Mutant(value = "passes on only the codes that it knows", fails = "codes", hints = {
+            "Compare the code that the store sent with the code that the client got.",
+            "Pass on e.body().get(\"code\"), whatever it is."})
+    static final class KnownCodes extends Base {
+        @Override List<String> refused(Envelope request, Envelope e) {
+            return e.body().get("code") instanceof Long code && code >= 11 && code <= 22 ? error(request, code) : error(request, 13);
+        }
+    }
 }

@@ -250,4 +250,40 @@ final class ResultsMutants {
             return super.failed(r, asked).replace("nothing", "ok");
         }
     }
+
+    @Mutant(value = "finds nothing wrong with a test without requests", fails = "unknown", hints = {
+            "How many values became stable in this test? What has it shown?",
+            "A test without requests needs no special case: stable == 0 means \"unknown\"."})
+    static final class EmptyIsWell extends Base {
+        @Override public String failed(Results r, Targets asked) {
+            return r.ok() + r.fail() + r.info() == 0 ? "nothing" : super.failed(r, asked);
+        }
+    }
+
+    @Mutant(value = "allows for a rounding error in the fraction", fails = "availability", hints = {
+            "How many requests must succeed in this table, and how many did?",
+            "Compare the fraction with its target as it is. In a large test, any tolerance hides requests that failed."})
+    static final class Tolerant extends Base {
+        @Override double share(Results r) {
+            return super.share(r) + 1e-9;
+        }
+    }
+
+    @Mutant(value = "rounds the messages per request to two decimals", fails = "messages", hints = {
+            "Compare messagesPerOp with its target by hand, with all the digits. Is it below?",
+            "Both are doubles. Compare them as they are, with >=."})
+    static final class TwoDecimals extends Base {
+        @Override boolean tooMany(Results r, Targets asked) {
+            return Math.round(100 * r.messagesPerOp()) >= Math.round(100 * asked.messagesPerOp());
+        }
+    }
+
+    @Mutant(value = "takes a target of zero for no target", fails = "latency", hints = {
+            "Look at the targets for the latency. Is each number in the table below its target?",
+            "No latency is below a target of 0. Compare with >=, and make no exception."})
+    static final class ZeroIsNoTarget extends Base {
+        @Override boolean tooSlow(Results r, Targets asked) {
+            return asked.medianMillis() > 0 && r.medianMillis() >= asked.medianMillis() || r.slowestMillis() >= asked.slowestMillis();
+        }
+    }
 }
