@@ -12,9 +12,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -36,16 +38,17 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "A transaction is shown only when every server has all of it", mutant = "WholeHere"),
             @Rule(value = "tellAll says that all writes of a transaction are here, not only one", mutant = "NoSiblings"),
             @Rule(value = "You are also told about your own calls of tellAll", mutant = "AllButOne"),
+            @Rule(value = "There can be any number of servers", mutant = "CountsInBits"),
+            @Rule(value = "A server can be out of reach for any length of time", mutant = "WaitsAMinute"),
             @Rule(value = "A reader who has seen a transaction gets its write of this key, or a later one", mutant = "IgnoresAtLeast")})
     @DisplayName("A reader who has seen one write of a transaction sees the others, too")
     void whole(Trials<AtomicServer> trials) {
-        trials.ifNever("did a reader see a transaction of several keys").each(trial -> {
-            var pages = Pages.of(trial);
+        each(trials.ifNever("did a reader see a transaction of several keys"), (trial, pages) -> {
             if (pages.cut) trial.saw("a cut");
             for (Seen s : pages.seen) {
                 if (s.write() != null && (!s.write().key().equals(s.key()) || !pages.isReal(s.write()))) {
                     throw broken("This was never written.", s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
-                            + ", and answered " + s.write() + ".").upTo(pages.trace, pages.event(s));
+                            + ", and answered " + s.write() + "." + pages.setting).upTo(pages.trace, pages.event(s));
                 }
                 if (s.because() == null || s.answered() == null) continue;
                 trial.acted();
@@ -53,8 +56,9 @@ public final class AtomicViewExercise implements Exercise {
                 Write known = s.because();
                 String got = s.write() == null ? "nothing" : "the write of transaction " + s.write().transaction();
                 throw broken("Half of a transaction was seen.", "Transaction " + known.transaction() + " wrote "
-                        + String.join(", ", known.keys()) + ". A reader had seen its write of " + known.key() + ". At "
-                        + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + ".")
+                        + keys(known) + ". A reader had seen its write of " + known.key() + ". At "
+                        + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + "."
+                        + pages.setting)
                         .expected("the write of transaction " + known.transaction() + ", or a later one", got)
                         .upTo(pages.trace, pages.event(s));
             }
@@ -69,8 +73,7 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "A key that holds nothing yet is answered with null", mutant = "SilentIfEmpty")})
     @DisplayName("Every read is answered once before read(…) returns, even if the server is cut off from the others")
     void answers(Trials<AtomicServer> trials) {
-        trials.each(trial -> {
-            var pages = Pages.of(trial);
+        each(trials, (_, pages) -> {
             var wrong = pages.notAnsweredOnce();
             if (wrong == null) return;
             Event read = wrong.read();
@@ -78,7 +81,8 @@ public final class AtomicViewExercise implements Exercise {
             String headline = wrong.times() == 0 ? "A read was not answered." : "A read was answered more than once.";
             throw broken(headline, read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
                     + (asked.number("atLeast") == 0 ? "" : ", of transaction " + asked.number("atLeast") + " or a later one")
-                    + ". read(…) has to call answer(…) once before it returns, with what is here.").upTo(pages.trace, read);
+                    + ". read(…) has to call answer(…) once before it returns, with what is here." + pages.setting)
+                    .upTo(pages.trace, read);
         });
     }
 
@@ -87,22 +91,33 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "Messages overtake each other: another server may have a transaction before its writes come here",
                     mutant = "ForgetsEarly"),
             @Rule(value = "Of two writes of a key, the one with the larger transaction number is the later one", mutant = "LastToCome"),
+            @Rule(value = "A transaction can write any number of keys", mutant = "ComparesBoxes"),
+            @Rule(value = "Any number of transactions can be incomplete at the same time", mutant = "KeepsAHundred"),
+            @Rule(value = "A store may have only one server", mutant = "NeedsAnother"),
             @Rule(value = "Eventually every server shows the latest write of each key", mutant = "AllOrNothing")})
     @DisplayName("Eventually every server shows the latest write of each key")
     void shows(Trials<AtomicServer> trials) {
-        trials.each(trial -> {
-            var pages = Pages.of(trial);
+        each(trials, (_, pages) -> {
             for (Held h : pages.held) {
                 int latest = pages.last.getOrDefault(h.key(), 0), shown = h.write() == null ? 0 : h.write().transaction();
                 if (shown == latest) continue;
                 String got = shown == 0 ? "nothing" : "the write of transaction " + shown;
                 throw broken("The latest write is not shown.", "All messages had arrived, and " + h.server() + " still showed " + got
-                        + " for " + h.key() + ".").expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got)
-                        .in(pages.trace);
+                        + " for " + h.key() + "." + pages.setting)
+                        .expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got).in(pages.trace);
             }
-            if (pages.held.size() == trial.size() * Pages.KEYS.size()) return;
+            if (pages.held.size() == pages.due) return;
             throw broken("A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
-                    + trial.size() * Pages.KEYS.size() + " reads were answered.").in(pages.trace);
+                    + pages.due + " reads were answered." + pages.setting).in(pages.trace);
         });
+    }
+
+    private static void each(Trials<AtomicServer> trials, BiConsumer<Trial<AtomicServer>, Pages> judge) {
+        trials.andOnce(trial -> Outage.ALL.forEach(outage -> judge.accept(trial, outage.run(trial))))
+                .each(trial -> judge.accept(trial, Pages.of(trial)));
+    }
+
+    private static String keys(Write write) {
+        return write.keys().size() > 10 ? write.keys().size() + " keys" : String.join(", ", write.keys());
     }
 }

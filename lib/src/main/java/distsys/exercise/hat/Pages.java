@@ -18,8 +18,10 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -74,14 +76,30 @@ final class Pages {
     }
 
     final Trace trace;
-    final List<PageReader.Seen> seen = new ArrayList<>();
+    final List<PageReader.Seen> seen;
     final List<Held> held;
+    /** How many reads there were when all was over. */
+    final int due;
+    /** Sentences about what is special in this run, with a space before them; empty if nothing is. */
+    final String setting;
     /** By key, the number of the last transaction that wrote it; keys that nobody wrote are missing. */
     final Map<String, Integer> last = new TreeMap<>();
     final boolean cut;
-    private final List<Order> orders = new ArrayList<>();
+    private final Set<Write> writes;
 
-    private Pages(Trial<AtomicServer> trial) {
+    Pages(Trace trace, List<Write> writes, List<PageReader.Seen> seen, List<Held> held, int due, boolean cut, String setting) {
+        this.trace = trace;
+        this.writes = new HashSet<>(writes);
+        this.seen = seen;
+        this.held = held;
+        this.due = due;
+        this.cut = cut;
+        this.setting = setting;
+        for (Write write : writes) last.merge(write.key(), write.transaction(), Math::max);
+    }
+
+    private static Pages run(Trial<AtomicServer> trial) {
+        var orders = new ArrayList<Order>();
         Draws draws = trial.draws(1);
         int servers = trial.size(), first = draws.pick(List.of(1, 1_000)), step = draws.pick(List.of(1, 7));
         for (int i = 1; i <= trial.length(); i++) {
@@ -89,14 +107,13 @@ final class Pages {
             List<String> keys = draws.shuffled(KEYS).subList(0, draws.pick(List.of(1, 2, 2, 2, 3)));
             Duration at = Duration.ofMillis(15L * i + draws.nextInt(15));
             for (String key : keys) {
-                last.put(key, number);
                 // An equal key that is another object, as it is when it has crossed a network.
                 orders.add(new Order(at, draws.nextInt(servers), new Write(number, new String(key), draws.nextInt(100), keys)));
                 at = at.plusMillis(draws.nextInt(30));
             }
         }
         var faults = new ArrayList<Fault>();
-        cut = draws.chance(0.5);
+        boolean cut = draws.chance(0.5);
         if (cut) {
             int alone = draws.nextInt(servers);
             List<Integer> one = List.of(alone), others = IntStream.range(0, servers).filter(s -> s != alone).boxed().toList();
@@ -121,19 +138,20 @@ final class Pages {
             int reader = i, pages = 3 + 2 * trial.length();
             nodes.add(() -> readers[reader] = new PageReader(servers, KEYS, pages, Duration.ofMillis(16 + 7 * reader), PATIENCE));
         }
-        trace = trial.run(servers, trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), FAR))
+        Trace trace = trial.run(servers, trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), FAR))
                 .withFaults(faults).withUntil(END.plus(PATIENCE)), nodes).trace();
+        var seen = new ArrayList<PageReader.Seen>();
         for (PageReader r : readers) seen.addAll(r.seen());
-        held = author[0].held;
+        return new Pages(trace, orders.stream().map(Order::write).toList(), seen, author[0].held, servers * KEYS.size(), cut, "");
     }
 
     static Pages of(Trial<AtomicServer> trial) {
-        return trial.once("pages", () -> new Pages(trial));
+        return trial.once("pages", () -> run(trial));
     }
 
     /** Whether somebody had this written. */
     boolean isReal(Write write) {
-        return orders.stream().anyMatch(o -> o.write.equals(write));
+        return writes.contains(write);
     }
 
     /** The first read that its server did not answer once, and before it did anything else; null if there is none. */
@@ -147,7 +165,7 @@ final class Pages {
             read = e.type().equals("Read") ? e : null;
             answers = 0;
         }
-        return read != null && answers != 1 ? new Answered(read, answers) : null;
+        return read != null && answers != 1 && !trace.isCutOff() ? new Answered(read, answers) : null;
     }
 
     /** The last event that has to do with this question: the answer, or the question where there is none. */

@@ -4,7 +4,9 @@ import distsys.algo.hat.AtomicServer;
 import distsys.algo.hat.Write;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,6 +235,85 @@ final class AtomicViewMutants {
         @Override protected void read(NodeId reader, String key, int atLeast) {
             if (isOld(key, atLeast)) super.read(reader, key, atLeast);
             else answer(reader, key, shown.values().stream().filter(w -> w.key() == key).findAny().orElse(null));
+        }
+    }
+
+    @Mutant(value = "notes the servers that have a transaction in the bits of a long", fails = "whole", hints = {
+            "How many servers does this run have? Had all of them said that they have the transaction?",
+            "There can be any number of servers. Collect them in a set, and wait until it is as large as servers()."})
+    static final class CountsInBits extends Base {
+        private final Map<Integer, Long> bits = new TreeMap<>();
+
+        @Override protected void complete(int transaction, NodeId server) {
+            long all = 0;
+            for (NodeId one : servers()) all |= 1L << one.index();
+            if (bits.merge(transaction, 1L << server.index(), (a, b) -> a | b) == all) show(transaction);
+        }
+    }
+
+    @Mutant(value = "stops waiting for the other servers after a minute", fails = "whole", hints = {
+            "Your server had waited for a long time. Did the other server have the whole transaction by then?",
+            "A server can be out of reach for any length of time. Show a transaction only when complete(…) has named every server."})
+    static final class WaitsAMinute extends Base {
+        private final Map<Integer, Duration> since = new TreeMap<>();
+
+        @Override protected void complete(int transaction, NodeId server) {
+            if (server.equals(id())) since.put(transaction, now());
+            super.complete(transaction, server);
+        }
+
+        @Override protected void read(NodeId reader, String key, int atLeast) {
+            since.forEach((transaction, at) -> {
+                if (now().minus(at).compareTo(seconds(60)) > 0) show(transaction);
+            });
+            super.read(reader, key, atLeast);
+        }
+    }
+
+    @Mutant(value = "compares the numbers of writes and keys as objects", fails = "shows", hints = {
+            "How many keys does the transaction have? Did your server call tellAll for it?",
+            "A transaction can write any number of keys. == between two Integer objects is reliable only up to 127: compare int values."})
+    static final class ComparesBoxes extends Base {
+        @SuppressWarnings("NumberEquality")
+        @Override protected void arrived(Write write) {
+            var writes = here.computeIfAbsent(write.transaction(), _ -> new TreeMap<>());
+            writes.put(write.key(), write);
+            Integer have = writes.size(), need = write.keys().size();
+            if (have == need) tellAll(write.transaction());
+        }
+    }
+
+    @Mutant(value = "keeps the writes of only a hundred transactions", fails = "shows", hints = {
+            "Many transactions were incomplete at the same time. Does your server still have the writes of the oldest?",
+            "Each write arrives only once. Keep it until its transaction is shown, however many are waiting."})
+    static final class KeepsAHundred extends Base {
+        @Override protected void arrived(Write write) {
+            super.arrived(write);
+            if (here.size() > 100) here.remove(here.keySet().iterator().next());
+        }
+    }
+
+    @Mutant(value = "shows a transaction only when it hears from another server", fails = "shows", hints = {
+            "How many servers does this run have? Which call would make your server show the transaction?",
+            "Your own call of tellAll may be the last one, or the only one. In complete(…), treat it like those of the other servers."})
+    static final class NeedsAnother extends Base {
+        @Override int enough() {
+            return Math.max(2, servers().size());
+        }
+    }
+
+    @Right("keeps nothing but what it was told, and works out each answer from that")
+    static final class Lazy extends Base {
+        @Override void show(int transaction) {}
+
+        @Override protected void read(NodeId reader, String key, int atLeast) {
+            Write latest = null;
+            for (int t : here.keySet()) {
+                Write write = of(t, key);
+                if (write == null) continue;
+                if (t == atLeast || write.keys().size() == 1 || complete.getOrDefault(t, Set.of()).size() == enough()) latest = write;
+            }
+            answer(reader, key, latest);
         }
     }
 }
