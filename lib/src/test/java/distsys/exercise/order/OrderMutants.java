@@ -3,6 +3,9 @@ package distsys.exercise.order;
 import distsys.algo.order.Orderer;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,12 +39,14 @@ final class OrderMutants {
 
         @Override protected void decided(int place, String text) {
             places.put(place, text);
-            while (places.containsKey(next)) {
-                String now = places.get(next++);
-                open.remove(now);
-                if (done.add(now)) deliver(now);
-            }
+            while (places.containsKey(next)) advance();
             again();
+        }
+
+        void advance() {
+            String now = places.get(next++);
+            open.remove(now);
+            if (done.add(now)) deliver(now);
         }
 
         void again() {
@@ -140,6 +145,76 @@ final class OrderMutants {
 
         @Override protected void told(String text) {
             if (!done.contains(text)) open.add(text);
+        }
+    }
+
+    @Mutant(value = "delivers at most one text per decision: if in place of while", fails = "all", hints = {
+            "The decisions arrived out of order. How many texts became ready for delivery when the missing one arrived?",
+            "Keep every decision, and deliver in a loop: while (places.containsKey(next)). An if delivers only one text."})
+    static final class OneAtATime extends Base {
+        @Override protected void decided(int place, String text) {
+            places.put(place, text);
+            if (places.containsKey(next)) advance();
+            again();
+        }
+    }
+
+    @Mutant(value = "keeps only the decisions for the next hundred places", fails = "all", hints = {
+            "How far ahead of the next place to deliver was this decision when it arrived?",
+            "Each decision arrives only once. Keep it until its place is delivered, however many are waiting."})
+    static final class KeepsAHundredPlaces extends Base {
+        @Override protected void decided(int place, String text) {
+            if (place < next + 100) super.decided(place, text);
+        }
+    }
+
+    @Mutant(value = "skips a place whose decision is more than a minute late", fails = "same", hints = {
+            "Which decision was your server waiting for, and what did it do with the later ones?",
+            "A decision can take any length of time. Never deliver a place before all earlier ones."})
+    static final class SkipsALatePlace extends Base {
+        private Duration heard = Duration.ZERO;
+
+        @Override protected void decided(int place, String text) {
+            if (now().minus(heard).compareTo(seconds(60)) > 0 && places.higherKey(next) != null) next = places.higherKey(next);
+            heard = now();
+            super.decided(place, text);
+        }
+    }
+
+    @Mutant(value = "remembers only the last hundred texts that it has delivered", fails = "once", hints = {
+            "The server was told of this text long after it had delivered it. Did it still remember the text?",
+            "A message can be late by any length of time. Remember every text that you have delivered."})
+    static final class RemembersAHundred extends Base {
+        @Override void advance() {
+            super.advance();
+            List<String> all = delivered();
+            done.retainAll(Set.copyOf(all.subList(Math.max(0, all.size() - 100), all.size())));
+        }
+    }
+
+    @Mutant(value = "leaves it to the other servers to propose its texts", fails = "all", hints = {
+            "No other server was up. Which server could have proposed the text?",
+            "tellOthers(…) does not tell your own server. In wanted(…), propose the text yourself, too."})
+    static final class LeavesItToOthers extends Base {
+        @Override protected void wanted(String text) {
+            tellOthers(text);
+        }
+    }
+
+    @Right("passes every new text on, and proposes all open texts for consecutive places")
+    static final class Eager extends Base {
+        private final Set<String> known = new TreeSet<>();
+
+        @Override void know(String text) {
+            if (done.contains(text) || !known.add(text)) return;
+            tellOthers(text);
+            open.add(text);
+            again();
+        }
+
+        @Override void again() {
+            int place = next;
+            for (String text : open) propose(place++, text);
         }
     }
 }
