@@ -70,7 +70,7 @@ final class Counted {
     private static final Duration CUT_FROM = Duration.ofSeconds(2), CUT_UNTIL = Duration.ofSeconds(5);
     private static final Duration CRASH = Duration.ofSeconds(3), BACK = Duration.ofSeconds(16);
     /** A message takes up to 20 ms; a server that answers immediately may still write to its disk. */
-    private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
+    static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
     private static final int MOST = 9;
     /** Two of these are too much for an {@code int}. */
     private static final int HUGE = 1_500_000_000;

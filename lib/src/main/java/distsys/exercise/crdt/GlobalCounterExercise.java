@@ -58,6 +58,8 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "Every server shows the sum of all additions, whichever server they were made at", mutant = "NumberedByArrival"),
             @Rule(value = "It does so at most ten seconds after the last one", mutant = "OnlyExchanges"),
             @Rule(value = "It does so in a large cluster, too", mutant = "KeepsNewsToItself"),
+            @Rule(value = "There may be any number of servers", mutant = "ThirtyTwoServers"),
+            @Rule(value = "A client may read again and again", mutant = "RemembersItsAnswer"),
             @Rule(value = "An update that arrives several times counts once", mutant = "SpreadsOperations"),
             @Rule(value = "Additions by different clients count, even if they have the same number", mutant = "SkipsKnownNumbers"),
             @Rule(value = "The sum may be too large for an int", mutant = "SumsInInt")})
@@ -66,6 +68,7 @@ public final class GlobalCounterExercise implements Exercise {
         trials.andOnce(trial -> {
             reachesMany(trial);
             SameNumber.allCount(trial);
+            Extremes.sum(trial);
         }).each(trial -> agree(trial, World.CALM));
     }
 
@@ -84,10 +87,11 @@ public final class GlobalCounterExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "delta may be negative", mutant = "OneMapForBoth"),
+            @Rule(value = "delta may be the smallest int", mutant = "NegatesInInt"),
             @Rule(value = "delta may be 0, and is answered like any other", mutant = "AnswersOnlyNews")})
     @DisplayName("Negative numbers and 0 can be added, too")
     void signed(Trials<Node<?>> trials) {
-        trials.each(trial -> agree(trial, World.SIGNED));
+        trials.andOnce(Extremes::signed).each(trial -> agree(trial, World.SIGNED));
     }
 
     @Order(3)
@@ -97,7 +101,10 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "Additions that cancel each other out count, too", mutant = "ComparesValues")})
     @DisplayName("Additions are answered during a partition, and after it every server shows what was added on both sides")
     void cut(Trials<Node<?>> trials) {
-        trials.andOnce(GlobalCounterExercise::cancelsOut).each(trial -> agree(trial, World.CUT));
+        trials.andOnce(trial -> {
+            cancelsOut(trial);
+            Extremes.cuts(trial);
+        }).each(trial -> agree(trial, World.CUT));
     }
 
     /** An exchange repairs the sum, so there are three attempts, which cover the 30 s between two exchanges. */
@@ -130,22 +137,25 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "No acknowledged addition is lost in a crash", mutant = "SaysFirst"),
             @Rule(value = "This holds for what was added and for what was taken away", mutant = "SavesOnlyNews"),
             @Rule(value = "Only what was synced survives a crash", mutant = "NeverSyncs"),
+            @Rule(value = "That holds however often a server crashes, and wherever in a method", mutant = "TellsBeforeItSyncs"),
+            @Rule(value = "It holds however long a server is down", mutant = "ExchangesOnlyRecent"),
             @Rule(value = "A server that comes back under its old name goes on from its old total", mutant = "Forgets"),
             @Rule(value = "An addition at a server that considers all others dead reaches them when they are back",
                     mutant = "SilentWhenAlone")})
     @DisplayName("Every acknowledged addition is eventually counted, even if servers crash and others are left alone")
     void crash(Trials<Node<?>> trials) {
-        trials.each(trial -> agree(trial, World.CRASH));
+        trials.andOnce(Extremes::crashes).each(trial -> agree(trial, World.CRASH));
     }
 
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "A server does not pass on what it already knew", mutant = "PassesOnForEver"),
             @Rule(value = "Nor does it pass on an exchanged state that is no news", mutant = "SpreadsAllItMerges"),
+            @Rule(value = "A read is nothing new", mutant = "SpreadsWhenRead"),
             @Rule(value = "When there is nothing new, the servers send only what membership needs", mutant = "TellsEverySecond")})
     @DisplayName("When there is nothing new, the servers send only what membership needs")
     void quiet(Trials<Node<?>> trials) {
-        trials.ifNever("did your server answer a client").each(trial -> {
+        trials.ifNever("did your server answer a client").andOnce(GlobalCounterExercise::staysQuiet).each(trial -> {
             var run = Counted.of(trial, World.CALM);
             if (run.isEndless()) throw storm(run);
             if (!run.shown().isEmpty()) trial.acted();
@@ -163,6 +173,18 @@ public final class GlobalCounterExercise implements Exercise {
                     + " servers sent " + each + " messages on average; membership alone needs about 42.")
                     .expected("at most " + BUDGET, each).upTo(run.trace(), sent.getFirst());
         });
+    }
+
+    /** For updates that are sent only every few minutes, only after a fault, or only when a client reads. */
+    private static void staysQuiet(Trial<Node<?>> trial) {
+        Script script = Extremes.settled();
+        Duration settled = script.time();
+        Interview run = script.read().pause(Duration.ofMinutes(3)).judge(trial);
+        Event extra = run.sent(settled).stream().filter(e -> !isMembership(e.message())).findFirst().orElse(null);
+        if (extra == null) return;
+        throw broken("There is nothing new, and a server still sends updates.", "After some additions, a partition and a restart, two "
+                + "minutes passed. At " + Times.text(settled) + " a client read the value. At " + Times.text(extra.time()) + " "
+                + extra.node() + " sends " + extra.to() + " something that membership does not need.").upTo(run.trace(), extra);
     }
 
     /** Whether this is one of membership's own messages, with nothing of the application piggybacked on it. */

@@ -28,12 +28,14 @@ public final class TallyExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 5, rules = {
             @Rule(value = "value() is the sum of what all servers have added", mutant = "OneNumber"),
+            @Rule(value = "There may be any number of servers", mutant = "SixtyFourServers"),
+            @Rule(value = "The sum may be as large as an int", mutant = "SumsInFloat"),
             @Rule(value = "totals() contains a number for each server that this copy knows to have added something",
                     mutant = "TellsOnlyItsOwn"),
             @Rule(value = "What merge(…) takes in may be out of date, and then takes nothing away", mutant = "LastWriterWins")})
     @DisplayName("Everything that a copy has added or heard of is counted, even after old news")
     void nothingLost(Trials<Tally> trials) {
-        trials.each(trial -> Telling.judge(trial, Mistake.TOO_LITTLE));
+        judge(trials, Mistake.TOO_LITTLE);
     }
 
     @Order(2)
@@ -42,6 +44,10 @@ public final class TallyExercise implements Exercise {
             @Rule(value = "A server's own additions that come back from another copy are not counted again", mutant = "CountsItselfTwice")})
     @DisplayName("Nothing is counted twice, even if the same totals arrive again, or from several copies")
     void nothingTwice(Trials<Tally> trials) {
-        trials.ifNever("did your counter show anything but 0").each(trial -> Telling.judge(trial, Mistake.TOO_MUCH));
+        judge(trials.ifNever("did your counter show anything but 0"), Mistake.TOO_MUCH);
+    }
+
+    private static void judge(Trials<Tally> trials, Mistake mistake) {
+        trials.andOnce(trial -> ManyCopies.judge(trial, mistake)).each(trial -> Telling.judge(trial, mistake));
     }
 }

@@ -101,7 +101,7 @@ final class Telling {
     }
 
     /** A copy of what the learner's object says: it may go on writing into its own. */
-    private static Map<NodeId, Integer> told(Map<NodeId, Integer> totals) {
+    static Map<NodeId, Integer> told(Map<NodeId, Integer> totals) {
         if (totals == null) throw broken("The totals cannot be sent.", "totals() returned null.");
         var copy = new HashMap<>(totals);
         if (copy.containsKey(null) || copy.values().stream().anyMatch(Objects::isNull)) {
@@ -110,7 +110,7 @@ final class Telling {
         return Collections.unmodifiableMap(new TreeMap<>(copy));
     }
 
-    private static Violation wrong(NodeId who, String what, int shown, long right) {
+    static Violation wrong(NodeId who, String what, int shown, long right) {
         return broken(shown < right ? "Something is not counted." : "Something is counted twice.", "The copy of " + who + " shows " + shown
                 + ". " + what + " Everything that it has added or heard of comes to " + right + ".").expected(right, shown);
     }

@@ -7,6 +7,7 @@ import distsys.algo.crdt.Asked.ReadOk;
 import distsys.algo.swim.Memberlist;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.util.Collections;
 import java.util.Map;
@@ -48,7 +49,16 @@ final class GlobalCounterMutants {
         }
 
         void add(int delta) {
-            learn(new Totals(Map.of(key(delta), totals.getOrDefault(key(delta), 0L) + Math.abs(delta))));
+            learn(totalWith(delta));
+        }
+
+        /** This server's new total. */
+        Totals totalWith(int delta) {
+            return new Totals(Map.of(key(delta), totals.getOrDefault(key(delta), 0L) + size(delta)));
+        }
+
+        long size(int delta) {
+            return Math.abs((long) delta);
         }
 
         long value() {
@@ -422,5 +432,94 @@ final class GlobalCounterMutants {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Add(int number, _) && !numbers.add(number)) added(from, number); else super.hear(from, msg);
         }
+    }
+
+    @Mutant(value = "has room for 32 servers", fails = "sum", hints = {
+            "There are many servers in this run. Does each of them have a total of its own in your counter?",
+            "Do not assume how many servers there are. Keep each total under the whole id() of its server."})
+    static final class ThirtyTwoServers extends Base {
+        @Override String key(int delta) {
+            return (delta < 0 ? "-" : "+") + id().index() % 32;
+        }
+    }
+
+    @Mutant(value = "remembers the value that it has shown until its own next addition", fails = "sum", hints = {
+            "This server was read before. What has it heard from the others since, and does its answer include that?",
+            "Work out the value from the totals for each Read."})
+    static final class RemembersItsAnswer extends Base {
+        private Long shown;
+
+        @Override void add(int delta) {
+            shown = null;
+            super.add(delta);
+        }
+
+        @Override long value() {
+            if (shown == null) shown = super.value();
+            return shown;
+        }
+    }
+
+    @Mutant(value = "negates a negative amount as an int", fails = "signed", hints = {
+            "The amount was the smallest int. What is its negative, as an int?",
+            "-delta and Math.abs(delta) overflow for Integer.MIN_VALUE. Convert to long first."})
+    static final class NegatesInInt extends Base {
+        @Override long size(int delta) {
+            return Math.abs(delta);
+        }
+    }
+
+    @Mutant(value = "sends its new total to the others before it is on the disk", fails = "crash", hints = {
+            "The server crashed in the middle of an addition. What had the others heard by then, and what was on its disk?",
+            "Sync before you send anything. Otherwise the others hold a total that the server has forgotten, which hides later additions."})
+    static final class TellsBeforeItSyncs extends Base {
+        @Override void add(int delta) {
+            for (NodeId other : alive()) if (!other.equals(id())) send(other, totalWith(delta));
+            super.add(delta);
+        }
+    }
+
+    @Mutant(value = "exchanges its state only for five minutes after it has changed", fails = "crash", hints = {
+            "A server was down for a long time. What did the others tell it when it came back?",
+            "A server cannot know how long another one is away. Let localState(…) always return the whole counter."})
+    static final class ExchangesOnlyRecent extends Base {
+        private long changed;
+
+        @Override void save() {
+            changed = now().toSeconds();
+            super.save();
+        }
+
+        @Override protected Totals localState(boolean join) {
+            return now().toSeconds() - changed < 300 ? super.localState(join) : null;
+        }
+    }
+
+    @Mutant(value = "spreads its counter whenever a client reads it", fails = "quiet", hints = {
+            "All servers know everything, and one still sends an update. What happened at that server just before?",
+            "A Read changes nothing, so there is nothing to spread."})
+    static final class SpreadsWhenRead extends Base {
+        @Override protected void hear(NodeId from, Object msg) {
+            super.hear(from, msg);
+            if (msg instanceof Read) spread(new Totals(totals));
+        }
+    }
+
+    @Right("keeps every addition under an id of its own, and spreads and exchanges these")
+    static final class KeepsOperations extends Base {
+        @Override String key(int delta) {
+            return super.key(delta) + "/" + totals.keySet().stream().filter(key -> key.startsWith(id().name() + "/", 1)).count();
+        }
+    }
+
+    @Right("sends each new total straight to all others, once it is on the disk")
+    static final class TellsAll extends Base {
+        @Override void add(int delta) {
+            Totals news = totalWith(delta);
+            super.add(delta);
+            for (NodeId other : group()) if (!other.equals(id())) send(other, news);
+        }
+
+        @Override void tell(Totals news) { }
     }
 }

@@ -180,4 +180,26 @@ final class TallyMutants {
             return news;
         }
     }
+
+    @Mutant(value = "has room for 64 servers", fails = "nothingLost", hints = {
+            "There are many servers in this run. Does each of them have a total of its own in your copy?",
+            "Do not assume how many servers there are. Keep the totals in a map, with the whole NodeId as the key."})
+    static final class SixtyFourServers extends Base {
+        SixtyFourServers(NodeId me) {
+            super(NodeId.of(me.index() % 64));
+        }
+    }
+
+    @Mutant(value = "rounds very large sums down, as a float does", fails = "nothingLost", hints = {
+            "The sum is very large here, and yours is close to it. Which type does your code calculate in?",
+            "Keep the totals and their sum in ints: a float has only seven digits."})
+    static final class SumsInFloat extends Base {
+        SumsInFloat(NodeId me) {
+            super(me);
+        }
+
+        @Override public int value() {
+            return super.value() < 1 << 30 ? super.value() : super.value() / 128 * 128;
+        }
+    }
 }

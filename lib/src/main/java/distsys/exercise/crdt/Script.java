@@ -1,0 +1,162 @@
+package distsys.exercise.crdt;
+
+import static distsys.judge.grade.Violation.broken;
+
+import distsys.algo.crdt.Asked.Add;
+import distsys.algo.crdt.Asked.AddOk;
+import distsys.algo.crdt.Asked.Read;
+import distsys.algo.crdt.Asked.ReadOk;
+import distsys.exercise.Interview;
+import distsys.exercise.Interview.Answer;
+import distsys.exercise.Interview.Question;
+import distsys.judge.grade.Trial;
+import distsys.model.Node;
+import distsys.run.Distribution;
+import distsys.run.Fault;
+import distsys.run.Settings;
+import distsys.trace.Times;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Additions, reads and faults in a fixed order. Every message takes equally long, so that a crash can be aimed at one request. */
+final class Script {
+
+    private static final Duration LATENCY = Duration.ofMillis(10);
+    /** A quick restart is over long before a message from another server can arrive. */
+    private static final Duration DOWN = Duration.ofMillis(2);
+    private static final int EVENTS = 60_000;
+
+    /** The reads with the numbers from {@code first} on, one per server, must show all additions before them. */
+    private record Look(int first, String story) {}
+
+    private final int size;
+    /** The number of a request is its place here, from 1. */
+    private final List<Question> questions = new ArrayList<>();
+    private final List<Look> looks = new ArrayList<>();
+    private final List<Fault> faults = new ArrayList<>();
+    /** The additions during which their server may crash. */
+    private final Set<Integer> interrupted = new HashSet<>();
+    private final Map<Integer, Answer> answers = new HashMap<>();
+    private Duration time = Duration.ofMillis(500);
+    private Interview run;
+
+    Script(int size) {
+        this.size = size;
+    }
+
+    Script add(int server, int delta) {
+        questions.add(new Question(time, server, new Add(questions.size() + 1, delta)));
+        return this;
+    }
+
+    /** The server crashes after so many sends and syncs for this addition, if it makes more, and restarts immediately. */
+    Script addAndCrash(int server, int delta, int effects) {
+        Duration arrives = time.plus(LATENCY);
+        faults.add(new Fault.CrashInside(arrives.minusNanos(1), arrives.plus(DOWN), server, effects));
+        add(server, delta);
+        interrupted.add(questions.size());
+        return pause(DOWN.multipliedBy(2));
+    }
+
+    /** The server crashes just after the last request has reached it, and restarts before the next one does. */
+    Script restart(int server) {
+        return crash(server, DOWN).pause(DOWN.multipliedBy(3));
+    }
+
+    /** The same with a longer outage, during which the script goes on. */
+    Script crash(int server, Duration length) {
+        Duration at = time.plus(LATENCY).plusMillis(1);
+        faults.add(new Fault.Crash(at, at.plus(length), server));
+        return this;
+    }
+
+    Script cut(int server, Duration length) {
+        faults.add(new Fault.Cut(time, time.plus(length), List.of(server), Interview.others(size, server), false));
+        return this;
+    }
+
+    Script pause(Duration length) {
+        time = time.plus(length);
+        return this;
+    }
+
+    /** Asks every server, and accepts any value. */
+    Script read() {
+        for (int server = 0; server < size; server++) questions.add(new Question(time, server, new Read(questions.size() + 1)));
+        return pause(LATENCY);
+    }
+
+    /** After so long, every server must show the sum. @param story what has happened, in sentences for the report */
+    Script expect(Duration after, String story) {
+        pause(after);
+        looks.add(new Look(questions.size() + 1, story));
+        return read();
+    }
+
+    /** How far the script has come. */
+    Duration time() {
+        return time;
+    }
+
+    /** Runs the script, and ends the trial if an addition is not answered in time or a server shows a wrong sum. */
+    Interview judge(Trial<Node<?>> trial) {
+        // Without the nodes' fields: the client's would be read again after each of its many requests.
+        var settings = trial.settings().withKeep(Settings.KEEP, false).withEvents(EVENTS).withFaults(faults)
+                .withLatency(Distribution.constant(LATENCY)).withUntil(time.plusMillis(200));
+        run = new Interview(trial, size, settings, questions);
+        if (run.isEndless()) return run;                                    // a right server may repeat news as often as it likes
+        for (Answer a : run.answers()) {
+            if (a.said() instanceof AddOk(int number)) answers.putIfAbsent(number, a);
+            if (a.said() instanceof ReadOk(int number, _)) answers.putIfAbsent(number, a);
+        }
+        for (Question asked : questions) {
+            if (!(asked.said() instanceof Add(int number, int delta)) || interrupted.contains(number)) continue;
+            if (answers.containsKey(number) && answers.get(number).heard().time() <= asked.at().plus(Counted.AT_ONCE).toNanos()) continue;
+            throw broken("An addition is not answered immediately.", "A client asked n" + asked.node() + " at " + Times.text(asked.at())
+                    + " to add " + delta + ", and heard no AddOk within " + Times.text(Counted.AT_ONCE) + ".").in(run.trace());
+        }
+        looks.forEach(this::judge);
+        return run;
+    }
+
+    private void judge(Look look) {
+        TreeSet<Long> sums = sums(look.first());
+        // Gossip may miss a few servers of many by chance.
+        int unlucky = size / 10;
+        for (int server = 0; server < size; server++) {
+            Answer a = answers.get(look.first() + server);
+            String at = look.story() + " At " + Times.text(questions.get(look.first() - 1).at()) + " n" + server;
+            if (a == null || !(a.said() instanceof ReadOk(_, long value))) {
+                throw broken("A read is not answered.", at + " was asked for the value, and sent no ReadOk.").in(run.trace());
+            }
+            if (sums.contains(value)) continue;
+            unlucky--;
+            if (unlucky >= 0) continue;
+            long sum = acknowledged(look.first());
+            throw broken("The sum is wrong.", at + " shows " + value + "; the acknowledged additions come to " + sum + "."
+                    + (sums.size() == 1 ? "" : " No choice among the unanswered additions explains the difference."))
+                    .expected(sum, value).upTo(run.trace(), a.heard());
+        }
+    }
+
+    private long acknowledged(int before) {
+        return questions.subList(0, before - 1).stream()
+                .mapToLong(asked -> asked.said() instanceof Add(int number, int delta) && answers.containsKey(number) ? delta : 0).sum();
+    }
+
+    /** An addition that was never answered counts in full or not at all. */
+    private TreeSet<Long> sums(int before) {
+        var sums = new TreeSet<>(List.of(acknowledged(before)));
+        for (Question asked : questions.subList(0, before - 1)) {
+            if (!(asked.said() instanceof Add(int number, int delta)) || answers.containsKey(number)) continue;
+            sums.addAll(sums.stream().map(sum -> sum + delta).toList());
+        }
+        return sums;
+    }
+}
