@@ -33,13 +33,19 @@ public final class AntiEntropyExercise implements Exercise {
                     mutant = "KnownOnly"),
             @Rule(value = "Ask in wanted for the keys that are newer on the other side", mutant = "NeverAsks"),
             @Rule(value = "Also ask for an item that is newer only by its writer", mutant = "WantsByNumber"),
+            @Rule(value = "Versions are ordered as Version.compareTo says, even with more than ten nodes", mutant = "WritersAsText"),
             @Rule(value = "Do not take an item that is older only by its writer", mutant = "TakesByNumber"),
             @Rule(value = "Send the items that the other node wants", mutant = "NeverSendsBack"),
+            @Rule(value = "An answer is complete, however many keys there are", mutant = "WantsAThousand"),
+            @Rule(value = "A request is answered each time that it comes", mutant = "SendsOnce"),
             @Rule(value = "Send a death certificate like any other item", mutant = "HidesDeaths"),
             @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")})
     @DisplayName("When two nodes have talked, both have the newest item of every key")
     void bothWays(Trials<Node<?>> trials) {
-        trials.andOnce(Drill::compares).each(trial -> {
+        trials.andOnce(trial -> {
+            Drill.compares(trial);
+            Endurance.manyKeys(trial);
+        }).each(trial -> {
             var met = Encounter.of(trial);
             if (!met.happened()) {
                 throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
@@ -96,10 +102,11 @@ public final class AntiEntropyExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "A deleted key keeps an item: a death certificate with the value null", mutant = "Removes")})
+            @Rule(value = "A deleted key keeps an item: a death certificate with the value null", mutant = "Removes"),
+            @Rule(value = "A death certificate is kept for good", mutant = "BuriesDeaths")})
     @DisplayName("What was deleted stays deleted")
     void deleted(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Endurance::keepsDeaths).each(trial -> {
             var town = Town.of(trial);
             for (Story story : town.stories()) {
                 if (story.fate() != Fate.DELETED) continue;
@@ -163,11 +170,16 @@ public final class AntiEntropyExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Each node calls a random node, not the one that all the others call", mutant = "SameOrder"),
             @Rule(value = "Any other node may be the one that is called", mutant = "NeverTheLast"),
+            @Rule(value = "This holds for any number of nodes", mutant = "FirstPeers"),
+            @Rule(value = "The node is chosen at random, not in turn", mutant = "RoundRobin"),
             @Rule(value = "A node calls one other node per round", mutant = "CallsAll"),
             @Rule(value = "A node calls a different node from round to round", mutant = "Neighbour")})
     @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all the others or is called by all")
     void mixes(Trials<Node<?>> trials) {
-        trials.andOnce(Drill::callsEach).each(trial -> {
+        trials.andOnce(trial -> {
+            Drill.callsEach(trial);
+            Endurance.manyPeers(trial);
+        }).each(trial -> {
             var crowd = Crowd.of(trial);
             var criers = crowd.criers();
             if (!criers.isEmpty()) {

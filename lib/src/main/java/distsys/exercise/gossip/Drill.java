@@ -27,6 +27,12 @@ final class Drill {
     private static final Version MINE = version(NUMBER, 2);
     private static final List<Version> THEIRS = List.of(version(NUMBER - 1, 3), version(NUMBER, 1), MINE, version(NUMBER, 3),
             version(NUMBER + 1, 1));
+    /** Pairs of an older and a newer version whose order is lost as text, in a narrower type, or when packed into one number. */
+    private static final List<List<Version>> EXTREMES = List.of(List.of(version(7, 2), version(7, 10)),
+            List.of(version(7, 200), version(8, 1)), List.of(version(7, 1), version(7, 257)),
+            List.of(version(32_767, 2), version(32_768, 1)), List.of(version(9, 2), version(65_536, 1)),
+            List.of(version(1 << 24, 2), version((1 << 24) + 1, 1)),
+            List.of(version(1, 2), version(1 << 30, 1)), List.of(version(1, 2), version(2_000_000_000, 1)));
     /** So many nodes call each other for so many rounds: by chance one is left out less than once in a billion runs. */
     private static final int FEW = 4, ROUNDS = 62;
 
@@ -77,6 +83,13 @@ final class Drill {
                 }
             }
         }
+        for (List<Version> pair : EXTREMES) {
+            for (List<Version> order : List.of(pair, pair.reversed())) {
+                String key = "k" + mine.size();
+                mine.put(key, item("", order.getFirst()));
+                theirs.put(key, item("b", order.getLast()));
+            }
+        }
         var digest = new TreeMap<String, Version>();
         theirs.forEach((key, item) -> digest.put(key, item.version()));
         Heard run = tell(trial, List.of(new Sync.Items(mine, List.of()), new Sync.Digest(digest), new Sync.Items(theirs, List.of())));
@@ -110,9 +123,12 @@ final class Drill {
         var had = new TreeMap<String, Item>();
         had.put("same", item("a", MINE));
         had.put("gone", item(null, MINE));
-        var writes = List.of(new Sync.Write("same", "a"), new Sync.Write("gone", null), new Sync.Write("unknown", null));
+        had.put("busy", item("a", version(2_000_000_000, 2)));
+        var writes = List.of(new Sync.Write("same", "a"), new Sync.Write("gone", null), new Sync.Write("unknown", null),
+                new Sync.Write("busy", "b"), new Sync.Write("", ""));
         var said = new ArrayList<Sync>(List.of(new Sync.Items(had, List.of())));
         said.addAll(writes);
+        said.add(new Sync.Digest(new TreeMap<>()));
         Heard run = tell(trial, said);
         SortedMap<String, Version> kept = run.digest();
         if (kept == null) return;
@@ -123,6 +139,15 @@ final class Drill {
             throw broken("A write has no version of its own.", "Of the key “" + write.key() + "” n0 had " + (old == null ? "no item"
                     : words(old)) + ". A client " + (write.value() == null ? "deleted it" : "set it to " + write.value())
                     + ", and then n0 sent its digest.").expected("a new version by n0", words(now)).in(run.trace());
+        }
+        for (Sync.Items answer : run.answers()) {
+            for (Sync.Write write : writes) {
+                Item sent = answer.items().get(write.key());
+                if (sent == null || Objects.equals(sent.value(), write.value())) continue;
+                throw broken("An item does not hold what was written.", "A client wrote the key “" + write.key() + "” at n0, which then "
+                        + "sent its item to another node.").expected(words(item(write.value(), sent.version())), words(sent))
+                        .in(run.trace());
+            }
         }
     }
 

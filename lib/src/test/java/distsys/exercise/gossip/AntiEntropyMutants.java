@@ -5,10 +5,13 @@ import distsys.algo.gossip.Item.Version;
 import distsys.algo.gossip.Sync;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -310,6 +313,82 @@ final class AntiEntropyMutants {
                 if (item.value() != null) versions.put(key, item.version());
             });
             send(other, new Sync.Digest(versions));
+        }
+    }
+
+    @Mutant(value = "compares writers by their names, so that n10 comes before n2", fails = "bothWays", hints = {
+            "The two items have the same number. Which writer is the later one, n2 or n10?",
+            "Use Version.compareTo or Item.isNewerThan, which compare writers by index, not as text."})
+    static final class WritersAsText extends Base {
+        @Override int order(Version mine, Version theirs) {
+            return mine.number() != theirs.number() ? mine.compareTo(theirs) : mine.by().toString().compareTo(theirs.by().toString());
+        }
+    }
+
+    @Mutant(value = "asks for at most 1,000 keys", fails = "bothWays", hints = {
+            "The digest names very many keys that your node lacks. How many of them does it ask for?",
+            "Put every key that is newer on the other side in wanted, without a limit."})
+    static final class WantsAThousand extends Base {
+        @Override List<String> wanted(List<String> lacking) {
+            return lacking.stream().limit(1_000).toList();
+        }
+    }
+
+    @Mutant(value = "sends a wanted item to each node only once", fails = "bothWays", hints = {
+            "The other node asked for the same item twice. What may have happened to your first answer?",
+            "Do not remember what you have sent: messages get lost. Answer each request in full."})
+    static final class SendsOnce extends Base {
+        private final Set<List<Object>> sent = new HashSet<>();
+
+        @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+            super.take(from, theirs, wanted.stream().filter(key -> sent.add(List.of(from, key, items.get(key)))).toList());
+        }
+    }
+
+    @Mutant(value = "drops its death certificates once an hour", fails = "deleted", hints = {
+            "A node that was cut off for a long time still has the old value. What would stop it from coming back?",
+            "Never remove a death certificate: no length of time guarantees that every node has seen it."})
+    static final class BuriesDeaths extends Base {
+        private int rounds;
+
+        @Override void call(NodeId other) {
+            rounds++;
+            if (rounds % 3_600 == 0) items.values().removeIf(item -> item.value() == null);
+            super.call(other);
+        }
+    }
+
+    @Mutant(value = "draws among its first 64 peers", fails = "mixes", hints = {
+            "The cluster is large. Can your call() choose each of its nodes?",
+            "Draw among all the other nodes, with anyPeer()."})
+    static final class FirstPeers extends Base {
+        @Override NodeId partner() {
+            return peers().get(random().nextInt(Math.min(64, peers().size())));
+        }
+    }
+
+    @Mutant(value = "calls the others in turn, beginning with its neighbour", fails = "mixes", hints = {
+            "Look at the order of the calls. Is any of them left to chance?",
+            "Choose a new partner with anyPeer() in each round."})
+    static final class RoundRobin extends Base {
+        private int rounds;
+
+        @Override NodeId partner() {
+            return peers().get((id().index() + rounds++) % peers().size());
+        }
+    }
+
+    @Right("calls its peers in a new random order each time round, and numbers its writes like a Lamport clock")
+    static final class Shuffles extends Base {
+        private final List<NodeId> toCall = new ArrayList<>();
+
+        @Override NodeId partner() {
+            if (toCall.isEmpty()) toCall.addAll(random().shuffled(peers()));
+            return toCall.removeLast();
+        }
+
+        @Override int number(Item old) {
+            return 1 + items.values().stream().mapToInt(Item::number).max().orElse(0);
         }
     }
 }
