@@ -21,6 +21,11 @@ final class Story {
     /** What was said, and what is known of it. */
     private record News(int from, List<Version> versions, BitSet writes) {}
 
+    /** A server that is not one of the copies, so that its writes can have large numbers without each of them being made. */
+    private static final String FAR = "far";
+    /** A report lists no more versions than this. */
+    private static final int MOST = 30;
+
     private final List<Versions> copies = new ArrayList<>();
     /** By copy the writes of which it has heard; by customer those that it has seen; by write those that its customer had seen. */
     private final List<BitSet> known = new ArrayList<>(), seen = new ArrayList<>(), before = new ArrayList<>();
@@ -33,10 +38,16 @@ final class Story {
     private final boolean alike;
     private final List<News> news = new ArrayList<>();
     private final StringBuilder told = new StringBuilder();
-    private boolean siblings, repeated;
+    private final BitSet far = new BitSet();
+    private boolean siblings, repeated, quiet;
 
     Story(Trial<Versions> trial, int servers) {
-        alike = trial.draws(5).chance(0.2);
+        this(trial, servers, trial.draws(5).chance(0.2));
+    }
+
+    /** @param alike whether all writes have the same value */
+    Story(Trial<Versions> trial, int servers, boolean alike) {
+        this.alike = alike;
         taken = new int[servers];
         for (int i = 0; i < servers; i++) {
             copies.add(trial.make("n" + i));
@@ -86,6 +97,39 @@ final class Story {
         compare(copy);
     }
 
+    /** A customer writes again and again without reading, told in one line. */
+    void pile(int customer, int copy, int times) {
+        tell("c" + customer + " writes to n" + copy + " " + times + " times, having seen " + names(latest(seen.get(customer))));
+        for (int i = 0; i < times; i++) put(customer, copy, "v" + (values.size() + 1));
+        compare(copy);
+    }
+
+    /** Many steps, told in one line. */
+    void inShort(String line, Runnable steps) {
+        tell(line);
+        quiet = true;
+        steps.run();
+        quiet = false;
+    }
+
+    /** A server outside the story sends its only version, which has replaced all of its earlier ones; then it sends it again. */
+    void hearFromFar(int number, int to) {
+        String value = "v" + (values.size() + 1);
+        before.add((BitSet) far.clone());
+        far.set(values.size());
+        values.add(value);
+        origins.add(origin(value, FAR, number));
+        tell("on the server “" + FAR + "”, write " + number + " is " + value + ", and its writer had seen all earlier writes there");
+        news.add(new News(-1, List.of(new Version(value, FAR, number, Seen.NONE.with(FAR, number - 1))), (BitSet) far.clone()));
+        hear(news.getLast(), to, "");
+        hear(news.getLast(), to, "old news: ");
+    }
+
+    /** Everything that was said before comes once more. */
+    void tellAllAgain(int to) {
+        for (News old : news) if (old.from() != to) hear(old, to, "old news: ");
+    }
+
     private void put(int customer, int copy, String value) {
         int write = values.size();
         values.add(value);
@@ -114,7 +158,8 @@ final class Story {
 
     private void hear(News what, int to, String how) {
         if (!what.writes().isEmpty() || !known.get(to).isEmpty()) {
-            tell("n" + to + " hears from n" + what.from() + " of " + how + names(latest(what.writes())));
+            tell("n" + to + " hears from " + (what.from() < 0 ? FAR : "n" + what.from()) + " of " + how
+                    + names(latest(what.writes())));
         }
         known.get(to).or(what.writes());
         List<Version> theirs = what.versions().stream().map(Story::travelled).toList();
@@ -130,7 +175,7 @@ final class Story {
     }
 
     private void tell(String line) {
-        told.append(told.isEmpty() ? "" : "\n").append(line);
+        if (!quiet) told.append(told.isEmpty() ? "" : "\n").append(line);
     }
 
     private void compare(int copy) {
@@ -148,8 +193,17 @@ final class Story {
         var missing = new ArrayList<>(expected);
         got.forEach(missing::remove);
         boolean twice = !alike && got.stream().distinct().count() < got.size();
-        throw broken(!missing.isEmpty() ? "A version was lost." : twice ? "A version is there twice." : "There is a version too many.",
-                told + "\nThen versions() on n" + copy + " returned the wrong ones.").expected(expected, got);
+        String headline = !missing.isEmpty() ? "A version was lost." : twice ? "A version is there twice." : "There is a version too many.";
+        throw broken(headline, told + "\nThen versions() on n" + copy + " returned the wrong ones.")
+                .expected(listed(expected, got), listed(got, expected));
+    }
+
+    /** A long list is shortened to the first of its elements that the other list lacks. */
+    private static String listed(List<String> these, List<String> others) {
+        if (these.size() <= MOST) return these.toString();
+        var more = new ArrayList<>(these);
+        others.forEach(more::remove);
+        return these.size() + " versions" + (more.isEmpty() ? "" : ", including " + more.getFirst());
     }
 
     /** A wrong number does harm only after a rare sequence of steps, so it is reported as soon as it appears. */
@@ -158,7 +212,8 @@ final class Story {
         List<String> got = versions.stream().map(v -> origin(v.value(), v.server(), v.number())).sorted().toList();
         if (got.equals(expected)) return;
         throw broken("A version has the wrong server or number.", told + "\nThen versions() on n" + copy
-                + " returned the right values, but not with the server and number of their writes.").expected(expected, got);
+                + " returned the right values, but not with the server and number of their writes.")
+                .expected(listed(expected, got), listed(got, expected));
     }
 
     private static String origin(Object value, String server, int number) {
@@ -167,13 +222,13 @@ final class Story {
 
     /** Of these writes those that none of the others had seen. */
     private TreeSet<Integer> latest(BitSet writes) {
-        var latest = new TreeSet<Integer>();
-        writes.stream().forEach(latest::add);
-        writes.stream().forEach(write -> before.get(write).stream().forEach(latest::remove));
-        return latest;
+        var latest = (BitSet) writes.clone();
+        writes.stream().forEach(write -> latest.andNot(before.get(write)));
+        return new TreeSet<>(latest.stream().boxed().toList());
     }
 
     private String names(TreeSet<Integer> writes) {
+        if (writes.size() > MOST) return writes.size() + " versions";
         return writes.isEmpty() ? "nothing" : String.join(", ", writes.stream().map(values::get).toList());
     }
 }

@@ -10,6 +10,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
@@ -24,6 +25,14 @@ import org.junit.jupiter.api.Order;
                 + "each write has a server, and a number of its own on that server.",
         visible = @Runs(seeds = 200, length = 12, nodes = 1), submission = @Runs(seeds = 1_500, length = 24, nodes = 1))
 public final class VersionsExercise implements Exercise {
+
+    /** Beyond any round limit that a store might set itself, and beyond 127, up to which equal Integers are the same object. */
+    private static final int SIBLINGS = 140, SERVERS = 70, EDITS = 270;
+
+    /** Enough for an answer that keeps every version, and works out on each read which ones were replaced. */
+    @Override public long steps(Scope scope) {
+        return 100_000_000L + 200_000L * scope.runs();
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules =
@@ -44,10 +53,11 @@ public final class VersionsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A version that no other writer had seen stays", mutant = "LastWins"),
             @Rule(value = "The number says which write of this key it was on this server", mutant = "CountsFromSeen"),
-            @Rule(value = "Two versions may have the same value", mutant = "OneOfEach")})
+            @Rule(value = "Two versions may have the same value", mutant = "OneOfEach"),
+            @Rule(value = "There can be any number of versions", mutant = "KeepsAHundred")})
     @DisplayName("What the writer had not seen stays")
     void concurrent(Trials<Versions> trials) {
-        trials.each(trial -> {
+        trials.andOnce(VersionsExercise::manySiblings).each(trial -> {
             var story = new Story(trial, 1);
             Keyed draws = trial.draws(2);
             for (int i = 0; i < trial.length(); i++) {
@@ -65,10 +75,12 @@ public final class VersionsExercise implements Exercise {
             @Rule(value = "Another server may send its versions in any order", mutant = "SkipsEarlier"),
             @Rule(value = "The number counts only the writes on this server", mutant = "CountsAllServers"),
             @Rule(value = "It counts those that were replaced elsewhere, too", mutant = "CountsSurvivors"),
-            @Rule(value = "A version keeps everything that its writer had seen", mutant = "ShortClocks")})
+            @Rule(value = "A version keeps everything that its writer had seen", mutant = "ShortClocks"),
+            @Rule(value = "That holds for any number of servers", mutant = "PrunesClocks"),
+            @Rule(value = "Write 11 on n1 is not write 1 on n11", mutant = "JoinsNameAndNumber")})
     @DisplayName("Servers that hear from each other keep what no other version has replaced")
     void meet(Trials<Versions> trials) {
-        trials.each(trial -> {
+        trials.andOnce(VersionsExercise::manyServers).each(trial -> {
             if (played(trial, false).siblings()) trial.saw("two versions on servers that meet");
         });
     }
@@ -77,12 +89,61 @@ public final class VersionsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Each version is there exactly once", mutant = "Twice"),
             @Rule(value = "What another server sends may be old news: a version that was replaced here does not come back",
-                    mutant = "TakesBack")})
+                    mutant = "TakesBack"),
+            @Rule(value = "That holds however long ago it was replaced", mutant = "ForgetsTheReplaced"),
+            @Rule(value = "The number of a version can be large", mutant = "ShortNumbers")})
     @DisplayName("Late and repeated news does no harm")
     void late(Trials<Versions> trials) {
-        trials.each(trial -> {
+        trials.andOnce(VersionsExercise::longAgo).each(trial -> {
             if (played(trial, true).repeated()) trial.saw("news that came again");
         });
+    }
+
+    private static void manySiblings(Trial<Versions> trial) {
+        var story = new Story(trial, 1, false);
+        story.pile(0, 0, SIBLINGS);
+        story.read(1, 0);
+        story.write(0, 0);
+        story.write(1, 0);
+    }
+
+    /** One merge brings many versions of many servers, and one write replaces them all. */
+    private static void manyServers(Trial<Versions> trial) {
+        var story = new Story(trial, SERVERS, false);
+        story.inShort("c0 writes once to each of n2 to n" + (SERVERS - 1) + ", having seen nothing, and n0 hears from each", () -> {
+            for (int copy = 2; copy < SERVERS; copy++) {
+                story.write(0, copy);
+                story.tell(copy, 0);
+            }
+        });
+        story.pile(0, 1, SIBLINGS - SERVERS);
+        story.tell(1, 0);
+        story.tell(0, 2);
+        story.read(1, 2);
+        story.write(1, 3);
+        story.tell(3, 0);
+        story.tell(2, 3);
+        story.inShort("n3 hears all the old news again", () -> story.tellAllAgain(3));
+    }
+
+    /** News comes again after hundreds of writes, and versions have large numbers. */
+    private static void longAgo(Trial<Versions> trial) {
+        var story = new Story(trial, 3, false);
+        for (int copy = 0; copy < 3; copy++) {
+            story.write(0, copy);
+            story.tell(copy, (copy + 1) % 3);
+        }
+        story.edit(1, 0, EDITS);
+        story.write(0, 0);
+        for (int time = 0; time < 2; time++) story.tell(0, 1);
+        story.read(2, 1);
+        story.write(2, 1);
+        story.tell(1, 0);
+        for (int copy = 0; copy < 2; copy++) story.tellAllAgain(copy);
+        for (int number : List.of(1_000, 40_000, 70_000, 1_000_000, 1_000_001)) story.hearFromFar(number, 2);
+        story.read(2, 2);
+        story.write(2, 2);
+        story.tellAllAgain(2);
     }
 
     private static Story played(Trial<Versions> trial, boolean late) {

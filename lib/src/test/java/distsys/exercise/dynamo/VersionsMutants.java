@@ -5,8 +5,11 @@ import distsys.algo.dynamo.Version;
 import distsys.algo.dynamo.Versions;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Wrong answers to 56-versions. */
 @Mutants(value = "56-versions", shows = {"two versions", "two versions on servers that meet", "news that came again"})
@@ -249,6 +252,83 @@ final class VersionsMutants {
 
         @Override int number(Seen seen) {
             return versions.stream().filter(v -> v.server().equals(server)).mapToInt(Version::number).max().orElse(0) + 1;
+        }
+    }
+
+    @Mutant(value = "keeps at most a hundred versions", fails = "concurrent", hints = {
+            "How many versions should there be? Had any writer seen the one that is missing?",
+            "There is no limit to the number of versions. Remove one only if another version's writer had seen it."})
+    static final class KeepsAHundred extends Base {
+        KeepsAHundred(String server) { super(server); }
+
+        @Override public void write(Object value, Seen seen) {
+            super.write(value, seen);
+            if (versions.size() > 100) versions.removeFirst();
+        }
+    }
+
+    @Mutant(value = "keeps at most ten servers in a clock, as Dynamo does", fails = "meet", hints = {
+            "What had the writer of this version seen, and what does the version say about it?",
+            "Keep seen as it came. An entry that is left out makes a replaced version look new."})
+    static final class PrunesClocks extends Base {
+        PrunesClocks(String server) { super(server); }
+
+        @Override public void write(Object value, Seen seen) {
+            var shorter = new TreeMap<>(seen.last());
+            while (shorter.size() > 10) shorter.pollLastEntry();
+            super.write(value, new Seen(shorter));
+        }
+    }
+
+    @Mutant(value = "tells versions apart by server + number, as one text", fails = "meet", hints = {
+            "Look at the server and number of the missing version. Could your code take another version for the same one?",
+            "Write 11 on n1 and write 1 on n11 both give \"n111\". Compare the server and the number separately."})
+    static final class JoinsNameAndNumber extends Base {
+        JoinsNameAndNumber(String server) { super(server); }
+
+        @Override public void merge(List<Version> theirs) {
+            super.merge(theirs);
+            var ids = new HashSet<String>();
+            versions.removeIf(v -> !ids.add(v.server() + v.number()));
+        }
+    }
+
+    @Mutant(value = "recognizes only the last 200 writes of a server as replaced", fails = "late", hints = {
+            "The version that came back was replaced long ago. How does your code know which versions were replaced?",
+            "You need no list of them. Leave out a version if some b is here with b.seen().of(version.server()) >= version.number()."})
+    static final class ForgetsTheReplaced extends Base {
+        ForgetsTheReplaced(String server) { super(server); }
+
+        @Override boolean has(Seen seen, Version version) {
+            return super.has(seen, version) && seen.of(version.server()) - version.number() < 200;
+        }
+    }
+
+    @Mutant(value = "keeps what was seen in 16 bits", fails = "late", hints = {
+            "Look at the numbers of the last writes in this run. What does your code assume about them?",
+            "The number of a write can be large. Compare the numbers as int values."})
+    static final class ShortNumbers extends Base {
+        ShortNumbers(String server) { super(server); }
+
+        @Override boolean has(Seen seen, Version version) {
+            return (short) seen.of(version.server()) >= version.number();
+        }
+    }
+
+    @Right("keeps every version, and works out on each read which ones were replaced")
+    static final class KeepsHistory extends Base {
+        KeepsHistory(String server) { super(server); }
+
+        @Override public void write(Object value, Seen seen) {
+            versions.add(new Version(value, server, number(seen), seen));
+        }
+
+        @Override public void merge(List<Version> theirs) {
+            for (Version v : theirs) if (!versions.contains(v)) versions.add(v);
+        }
+
+        @Override public List<Version> versions() {
+            return versions.stream().filter(v -> versions.stream().noneMatch(w -> has(w.seen(), v))).toList();
         }
     }
 }
