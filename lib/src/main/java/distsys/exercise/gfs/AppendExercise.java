@@ -3,7 +3,6 @@ package distsys.exercise.gfs;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.gfs.Chunk;
-import distsys.algo.gfs.Data;
 import distsys.algo.gfs.Primary;
 import distsys.algo.gfs.Primary.Done;
 import distsys.algo.gfs.Primary.Failed;
@@ -47,13 +46,19 @@ public final class AppendExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Each append gets exactly one answer", mutant = "Twice"),
             @Rule(value = "Done(data, offset) when all three have the record, whatever else is being written", mutant = "OneByOne"),
+            @Rule(value = "This holds however many appends are in progress", mutant = "Bounded"),
+            @Rule(value = "It holds for a record of an earlier lease, too", mutant = "NoVersion"),
             @Rule(value = "The lease decides when the request arrives, not when the others answer", mutant = "LeaseAgain"),
             @Rule(value = "A second attempt is answered even if the first is still in progress", mutant = "IgnoresRepeat"),
             @Rule(value = "There is one answer even if both other disks refuse", mutant = "FailsTwice"),
             @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")})
     @DisplayName("Each append gets one answer: Done if the record fits and all disks write")
     void answers(Trials<Primary> trials) {
-        trials.andOnce(trial -> answered(trial, Appends.overlapping(trial))).each(trial -> answered(trial, Appends.of(trial)));
+        trials.andOnce(trial -> {
+            answered(trial, Appends.overlapping(trial));
+            Drill.renewal(trial);
+            Drill.backlog(trial);
+        }).each(trial -> answered(trial, Appends.of(trial)));
     }
 
     private static void answered(Trial<Primary> trial, Appends run) {
@@ -68,10 +73,10 @@ public final class AppendExercise implements Exercise {
                         .toNanos()));
             }
             Answer answer = a.answers().getFirst();
-            if (!a.data().equals(named(answer.message()))) {
+            if (!a.data().equals(Appends.named(answer.message()))) {
                 throw broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                         + " to append " + a.data().name() + ", and got " + answer.message() + ".")
-                        .expected(a.data(), named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+                        .expected(a.data(), Appends.named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
             }
             if (!(answer.message() instanceof Failed)) continue;
             boolean led = run.leads(a.primary(), run.came(a));
@@ -84,23 +89,14 @@ public final class AppendExercise implements Exercise {
         }
     }
 
-    /** The record that an answer is about; null if it says none. */
-    private static Data named(Object answer) {
-        return switch (answer) {
-            case Done(var data, _) -> data;
-            case Failed(var data) -> data;
-            case NextChunk(var data) -> data;
-            default -> null;
-        };
-    }
-
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The record goes to the same place on the two others, and the answer waits for both", mutant = "Majority"),
+            @Rule(value = "The answer waits however long a secondary takes", mutant = "StopsWaiting"),
             @Rule(value = "An answer to one attempt says nothing about another attempt", mutant = "Mixed")})
     @DisplayName("Done means: all three replicas have the record at that offset, and keep it")
     void everywhere(Trials<Primary> trials) {
-        trials.ifNever("did your primary say Done").each(trial -> {
+        trials.ifNever("did your primary say Done").andOnce(Drill::slowSecondary).each(trial -> {
             var run = Appends.of(trial);
             for (Attempt a : run.attempts) {
                 for (Answer answer : a.answers()) {
@@ -158,12 +154,14 @@ public final class AppendExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "NextChunk(data) is only for a record that does not fit", mutant = "OffByOne"),
+            @Rule(value = "A record fits if there is room for it, however large it is", mutant = "OnlySmall"),
+            @Rule(value = "The rest of the chunk holds padding, not a part of the record", mutant = "Truncates"),
             @Rule(value = "The rest of the chunk is padded on all three replicas", mutant = "PadsAlone"),
             @Rule(value = "The answer is NextChunk(data) even if a disk refuses the padding", mutant = "PaddingFails"),
             @Rule(value = "NextChunk(data) does not wait for the others", mutant = "WaitsForPadding")})
     @DisplayName("NextChunk is the immediate answer if a record does not fit, and all three replicas are padded to the end")
     void fills(Trials<Primary> trials) {
-        trials.ifNever("did your primary say NextChunk").each(trial -> {
+        trials.ifNever("did your primary say NextChunk").andOnce(Drill::sizes).each(trial -> {
             var run = Appends.of(trial);
             for (Attempt a : run.attempts) {
                 if (!a.answers().isEmpty() && a.answers().getFirst().message() instanceof Failed) hadRoom(run, a);
@@ -207,10 +205,11 @@ public final class AppendExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "If the lease has expired, nothing is written", mutant = "ForEver"),
+            @Rule(value = "Nor are the secondaries told to write", mutant = "ForwardsAnyway"),
             @Rule(value = "If the lease has expired, the answer is Failed(data), even if the chunk is full", mutant = "RoomFirst")})
     @DisplayName("Without a lease nothing is written, and the answer is Failed")
     void lease(Trials<Primary> trials) {
-        trials.ifNever(WROTE).each(trial -> {
+        trials.ifNever(WROTE).andOnce(Drill::expiry).each(trial -> {
             var run = Appends.of(trial);
             for (Wrote w : run.writes) {
                 if (!w.orders()) continue;

@@ -160,7 +160,7 @@ final class Appends {
 
     final Trace trace;
     final List<Attempt> attempts = new ArrayList<>();
-    final List<Wrote> writes = new ArrayList<>();
+    final List<Wrote> writes;
     /** When the first primary's lease runs out at the latest, and when the second may begin. */
     final Duration changes;
     private final List<Fault.DiskFull> full = new ArrayList<>();
@@ -180,7 +180,7 @@ final class Appends {
         // The third chunkserver is always a secondary, so now and then both secondaries refuse the same record.
         if (disk.node() != 3 && draws.chance(0.5)) full.add(new Fault.DiskFull(disk.at(), disk.until(), 3));
         trace = run(trial, Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3)), nodes);
-        read();
+        writes = writes(trace);
     }
 
     /** One client, and nothing goes wrong. */
@@ -189,7 +189,7 @@ final class Appends {
         var nodes = servers(trial, 0);
         nodes.add(client);
         trace = run(trial, Distribution.constant(Duration.ofMillis(1)), nodes);
-        read();
+        writes = writes(trace);
     }
 
     private List<Supplier<? extends Node<?>>> servers(Trial<Primary> trial, int first) {
@@ -218,7 +218,8 @@ final class Appends {
     }
 
     /** What chunkservers say of their disks: a learner's node may live in another process, and cannot be asked. */
-    private void read() {
+    static List<Wrote> writes(Trace trace) {
+        var writes = new ArrayList<Wrote>();
         var lengths = new HashMap<String, Integer>();
         var handles = new HashMap<NodeId, String>();
         for (Event e : trace.events()) {
@@ -233,6 +234,17 @@ final class Appends {
             writes.add(new Wrote(e, e.node(), chunk, new Data(wrote.group(2), blocks), offset, length, orders));
             lengths.put(replica, Math.max(length, offset + blocks));
         }
+        return writes;
+    }
+
+    /** The record that an answer is about; null if it says none. */
+    static Data named(Object answer) {
+        return switch (answer) {
+            case Done(var data, _) -> data;
+            case Failed(var data) -> data;
+            case NextChunk(var data) -> data;
+            default -> null;
+        };
     }
 
     /** This replica as it was at a time. */

@@ -5,7 +5,9 @@ import distsys.algo.gfs.Data;
 import distsys.algo.gfs.Primary;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -357,6 +359,98 @@ final class AppendMutants {
             boolean ok = left == 0 || put(chunk, offset, Data.padding(left));
             if (ok && left > 0) forward(chunk, offset, Data.padding(left));
             send(client, ok ? new NextChunk(data) : new Failed(data));
+        }
+    }
+
+    @Mutant(value = "has room for 1,024 appends in progress", fails = "answers", hints = {
+            "A secondary was slow, and very many appends were in progress. What happened to this one?",
+            "Keep each Open until its secondaries have answered, however many there are and however long they take."})
+    static final class Bounded extends Base {
+        @Override boolean may(int chunk) {
+            return super.may(chunk) && open.size() < 1_024;
+        }
+    }
+
+    @Mutant(value = "tells mutations apart by chunk and serial, which begins at 1 with each lease", fails = "answers", hints = {
+            "Two records of the same chunk were in progress, under two leases. How do their mutations differ?",
+            "Use the whole Mutation as the key of your map, including its version."})
+    static final class NoVersion extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            super.write(client, chunk, data, offset);
+            for (Mutation mutation : List.copyOf(open.keySet())) if (mutation.version() > 0) open.put(key(mutation), open.remove(mutation));
+        }
+
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            super.stored(key(mutation), ok);
+        }
+
+        private static Mutation key(Mutation mutation) {
+            return new Mutation(mutation.chunk(), 0, mutation.serial());
+        }
+    }
+
+    @Mutant(value = "says Done when a secondary has been silent for a minute", fails = "everywhere", hints = {
+            "A secondary had not answered for a long time. What did your primary know about its replica?",
+            "Use no timeout: say Done only when both secondaries have answered with ok."})
+    static final class StopsWaiting extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            super.write(client, chunk, data, offset);
+            open.forEach((mutation, known) -> {
+                if (known.data.equals(data)) after(Duration.ofMinutes(1), mutation);
+            });
+        }
+
+        @Override protected void hear(NodeId from, Object timer) {
+            if (open.containsKey(timer)) answer(open.remove(timer));
+        }
+    }
+
+    @Mutant(value = "takes no record of more than a quarter of a chunk", fails = "fills", hints = {
+            "The chunk had room for this record. Why was it turned away?",
+            "Only the remaining space decides: a record may fill a whole chunk."})
+    static final class OnlySmall extends Base {
+        @Override boolean fits(int chunk, Data data) {
+            return super.fits(chunk, data) && data.blocks() <= Chunk.BLOCKS / 4;
+        }
+    }
+
+    @Mutant(value = "fills the chunk with the beginning of the record", fails = "fills", hints = {
+            "The record did not fit. What did your primary write in its place?",
+            "Fill the remaining space with Data.padding(left), not with a part of the record."})
+    static final class Truncates extends Base {
+        @Override void fill(NodeId client, int chunk, Data data) {
+            int offset = length(chunk), left = Chunk.BLOCKS - offset;
+            if (left > 0 && put(chunk, offset, new Data(data.name(), left))) forward(chunk, offset, new Data(data.name(), left));
+            send(client, new NextChunk(data));
+        }
+    }
+
+    @Mutant(value = "has the secondaries pad a chunk whose lease has expired", fails = "lease", hints = {
+            "The lease had expired, and a secondary wrote something. Who told it to?",
+            "Without a lease, call neither put(…) nor forward(…)."})
+    static final class ForwardsAnyway extends Base {
+        @Override protected void append(NodeId client, int chunk, Data data) {
+            int left = Chunk.BLOCKS - length(chunk);
+            if (!leads(chunk) && left > 0 && !fits(chunk, data)) forward(chunk, length(chunk), Data.padding(left));
+            super.append(client, chunk, data);
+        }
+    }
+
+    @Right("says Failed at the first refusal, and forwards no padding that its own disk refused")
+    static final class Brief extends Base {
+        @Override void fill(NodeId client, int chunk, Data data) {
+            int offset = length(chunk), left = Chunk.BLOCKS - offset;
+            if (left > 0 && put(chunk, offset, Data.padding(left))) forward(chunk, offset, Data.padding(left));
+            send(client, new NextChunk(data));
+        }
+
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            if (ok || !open.containsKey(mutation)) {
+                super.stored(mutation, ok);
+                return;
+            }
+            Open known = open.remove(mutation);
+            send(known.client, new Failed(known.data));
         }
     }
 }
