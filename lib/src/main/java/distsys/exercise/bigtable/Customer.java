@@ -13,7 +13,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
-import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -45,7 +45,8 @@ final class Customer {
 
     /** From one request to the next. An answer, a crash and a restart take a few milliseconds. */
     private static final Duration STEP = Duration.ofSeconds(1);
-    private static final int TABLET = 0, CLIENT = 1, NEVER = -1;
+    private static final int TABLET = 0, CLIENT = 1;
+    static final int NEVER = -1;
     /** A compaction of three keys in a few files takes about so many. */
     private static final int OPERATIONS = 14;
 
@@ -75,14 +76,16 @@ final class Customer {
         private record Next(int step) {}
 
         private final transient List<Step> steps;
+        private final transient Duration pace;
         private int step;
 
-        Client(List<Step> steps) {
+        Client(List<Step> steps, Duration pace) {
+            this.pace = pace;
             this.steps = steps;
         }
 
         @Override protected void start() {
-            after(STEP, new Next(0));
+            after(pace, new Next(0));
         }
 
         @Override protected void receive(NodeId from, Object message) {
@@ -94,7 +97,7 @@ final class Customer {
             Step now = steps.get(step);
             if (now.crashes()) send(members().getFirst(), new PowerFails(now.power));
             send(members().getFirst(), now.request);
-            if (step + 1 < steps.size()) after(STEP, new Next(step + 1));
+            if (step + 1 < steps.size()) after(pace, new Next(step + 1));
         }
     }
 
@@ -115,10 +118,26 @@ final class Customer {
             }
         }
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(2));
-        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Client(steps));
-        Outcome<Node<?>> outcome = trial.run(1, trial.settings().withLatency(near).withFifo(true).withFaults(faults), nodes);
-        trace = outcome.trace();
+        trace = run(trial, trial.settings().withLatency(near).withFaults(faults), STEP);
         read();
+    }
+
+    Customer(Trial<Tablet> trial, Script script) {
+        steps.addAll(script.steps);
+        var faults = new ArrayList<Fault>();
+        for (int i = 0; i < steps.size(); i++) {
+            Duration begins = script.pace.multipliedBy(i + 1L);
+            if (steps.get(i).crashes()) faults.add(new Fault.Crash(begins.plusMillis(6), begins.plusMillis(7), TABLET));
+        }
+        // Reading the fields after each event would take time in proportion to the number of keys.
+        trace = run(trial, trial.settings().withLatency(Distribution.constant(Duration.ofNanos(1_000))).withFaults(faults)
+                .withKeep(Settings.KEEP, false), script.pace);
+        read();
+    }
+
+    private Trace run(Trial<Tablet> trial, Settings settings, Duration pace) {
+        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Client(steps, pace));
+        return trial.<Node<?>>run(1, settings.withFifo(true), nodes).trace();
     }
 
     static Customer of(Trial<Tablet> trial, World world) {

@@ -47,44 +47,61 @@ public final class TabletExercise implements Exercise {
     private static final Pattern COMPACTED = Pattern.compile("(?:minor|major) compaction: versions on disk: (\\d{1,9}), files: (\\d{1,9})");
 
     @Order(1)
-    @Property(kind = Kind.SAFETY, points = 1, rules =
-            @Rule(value = "read returns the newest version of the key, or null if there is none", mutant = "First"))
+    @Property(kind = Kind.SAFETY, points = 1, rules = {
+            @Rule(value = "read returns the newest version of the key, or null if there is none", mutant = "First"),
+            @Rule(value = "Only null is a deletion: an empty text is a value", mutant = "EmptyDeletes")})
     @DisplayName("A read returns what was written last, and nothing after a deletion")
     void newest(Trials<Tablet> trials) {
-        trials.ifNever(NO_READ).each(trial -> reads(trial, World.CALM));
+        trials.ifNever(NO_READ).andOnce(trial -> reads(trial, Script.unusual(false))).each(trial -> reads(trial, World.CALM));
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A minor compaction puts everything that is in memory into a file, even deletions", mutant = "NoTombstones"),
-            @Rule(value = "A major compaction keeps the newest version of each key that has a value", mutant = "OldestWins")})
+            @Rule(value = "A major compaction keeps the newest version of each key that has a value", mutant = "OldestWins"),
+            @Rule(value = "This holds however many files there are", mutant = "NewestFiles"),
+            @Rule(value = "It holds however soon one write follows another", mutant = "Milliseconds")})
     @DisplayName("Compactions do not change what a read returns")
     void compacted(Trials<Tablet> trials) {
-        trials.ifNever(NO_READ).each(trial -> reads(trial, World.COMPACTIONS));
+        trials.ifNever(NO_READ).andOnce(trial -> {
+            reads(trial, Script.unusual(true));
+            reads(trial, Script.manyFiles());
+        }).each(trial -> reads(trial, World.COMPACTIONS));
     }
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "When write returns, the version is safe", mutant = "NeverSyncs"),
+            @Rule(value = "It is safe however long the log is", mutant = "EndOfLog"),
             @Rule(value = "What was not synced may be there, record by record", mutant = "NoHoles"),
             @Rule(value = "The power may fail even while the server recovers", mutant = "RewritesLog")})
     @DisplayName("A write that was acknowledged survives a crash")
     void survives(Trials<Tablet> trials) {
-        trials.ifNever(NO_READ).each(trial -> reads(trial, World.CRASHES));
+        trials.ifNever(NO_READ).andOnce(trial -> reads(trial, Script.longLog())).each(trial -> reads(trial, World.CRASHES));
     }
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The power may fail in the middle of a minor compaction", mutant = "EmptiesFirst"),
-            @Rule(value = "The power may fail in the middle of a major compaction", mutant = "NewestGoesFirst")})
+            @Rule(value = "The power may fail in the middle of a major compaction", mutant = "NewestGoesFirst"),
+            @Rule(value = "This holds with more than nine files, too", mutant = "DeletesByName")})
     @DisplayName("A crash in the middle of a compaction does not change what a read returns")
     void halfway(Trials<Tablet> trials) {
-        trials.ifNever(NO_READ).each(trial -> reads(trial, World.ALL));
+        trials.ifNever(NO_READ).andOnce(trial -> {
+            for (int power : new int[] {7, 11, 15, 23}) reads(trial, Script.chain(power));
+        }).each(trial -> reads(trial, World.ALL));
+    }
+
+    private static void reads(Trial<Tablet> trial, World world) {
+        reads(trial, Customer.of(trial, world));
+    }
+
+    private static void reads(Trial<Tablet> trial, Script script) {
+        reads(trial, new Customer(trial, script));
     }
 
     /** Goes through the run with all that each key may have now: several values only after a write without an answer. */
-    private static void reads(Trial<Tablet> trial, World world) {
-        var run = Customer.of(trial, world);
+    private static void reads(Trial<Tablet> trial, Customer run) {
         var possible = new TreeMap<String, Set<String>>();
         var last = new TreeMap<String, Event>();
         for (Step step : run.steps) {
@@ -103,9 +120,9 @@ public final class TabletExercise implements Exercise {
                     if (!before(possible, key).contains(found)) {
                         Event[] marked = last.containsKey(key) ? new Event[] {last.get(key), step.heard} : new Event[] {step.heard};
                         throw broken(found == null ? "A value is gone." : before(possible, key).contains(null) ? "What was deleted is back."
-                                : "An old value is read.", "The client reads " + key + " at " + Times.text(step.sent.time()) + " and gets "
-                                + text(found) + ". " + history(run, key, step)).expected(expected(before(possible, key)), text(found))
-                                .upTo(run.trace, marked);
+                                : "An old value is read.", "The client reads " + text(key) + " at " + Times.text(step.sent.time())
+                                + " and gets " + text(found) + ". " + history(run, key, step))
+                                .expected(expected(before(possible, key)), text(found)).upTo(run.trace, marked);
                     }
                     possible.put(key, new LinkedHashSet<>(Arrays.asList(found)));
                 }
@@ -119,7 +136,7 @@ public final class TabletExercise implements Exercise {
     }
 
     private static String text(String value) {
-        return value == null ? "nothing" : value;
+        return value == null ? "nothing" : value.isEmpty() ? "“”" : value;
     }
 
     private static String expected(Set<String> values) {
@@ -132,7 +149,7 @@ public final class TabletExercise implements Exercise {
         for (Step step : run.steps) {
             if (step == read) break;
             if (step.request instanceof Write(String written, String value) && written.equals(key)) {
-                text = (value == null ? "It was deleted" : value + " was written") + " at " + Times.text(step.sent.time())
+                text = (value == null ? "It was deleted" : text(value) + " was written") + " at " + Times.text(step.sent.time())
                         + (Customer.done(step) ? ", and this was acknowledged." : ", and this was not acknowledged.");
                 crash = "";
             }
@@ -151,48 +168,53 @@ public final class TabletExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "After a minor compaction the log is empty", mutant = "KeepsLog"),
             @Rule(value = "Older files stay as they are", mutant = "AlwaysMajor"),
-            @Rule(value = "A major compaction leaves one file, without deletions", mutant = "KeepsTombstones")})
+            @Rule(value = "A major compaction leaves one file, without deletions", mutant = "KeepsTombstones"),
+            @Rule(value = "No other file is left, not even one from before a crash", mutant = "KeepsUnfinished")})
     @DisplayName("A minor compaction adds a file and empties the log; a major one leaves one file, and only what can be read")
     void small(Trials<Tablet> trials) {
-        trials.ifNever("was anything compacted").each(trial -> {
-            var run = Customer.of(trial, World.COMPACTIONS);
-            var live = new TreeSet<String>();
-            int writes = 0, stored = 0, files = 0;                          // since the last compaction, and right after it
-            for (Step step : run.steps) {
-                if (step.request instanceof Write(String key, String value)) {
-                    writes++;
-                    if (value == null) live.remove(key);
-                    else live.add(key);
-                }
-                if (!(step.request instanceof Compact(boolean all))) continue;
-                Event line = said(run, step);
-                Matcher said = COMPACTED.matcher(line == null ? "" : LogLine.of(line).text());
-                if (!said.matches()) continue;
-                trial.acted();
-                int now = Integer.parseInt(said.group(1)), filesNow = Integer.parseInt(said.group(2));
-                String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " the disk held "
-                        + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + ". ";
-                if (all && (now > live.size() || filesNow > 1)) {
-                    throw broken("A major compaction leaves too much.", when + Plural.of(live.size(), "key") + " had a value.")
-                            .expected("at most " + Plural.of(live.size(), "version") + " in one file", now + " in " + filesNow)
-                            .upTo(run.trace, line);
-                }
-                if (!all && now > stored + writes) {
-                    throw broken("A minor compaction leaves too much.", when + "After the compaction before it there had been " + stored
-                            + ", and " + Plural.of(writes, "write") + " followed. Either the log is not empty, or the new file repeats "
-                            + "older versions.")
-                            .expected("at most " + (stored + writes), now).upTo(run.trace, line);
-                }
-                if (!all && writes > 0 && filesNow <= files) {
-                    throw broken("A minor compaction adds no file.", when + "After the compaction before it there had been "
-                            + Plural.of(files, "file") + ", and " + Plural.of(writes, "write") + " followed.")
-                            .expected("at least " + Plural.of(files + 1, "file"), filesNow).upTo(run.trace, line);
-                }
-                stored = now;
-                files = filesNow;
-                writes = 0;
+        trials.ifNever("was anything compacted").andOnce(trial -> {
+            small(trial, new Customer(trial, Script.leftovers()));
+            small(trial, new Customer(trial, Script.manyFiles()));
+        }).each(trial -> small(trial, Customer.of(trial, World.COMPACTIONS)));
+    }
+
+    private static void small(Trial<Tablet> trial, Customer run) {
+        var live = new TreeSet<String>();
+        int writes = 0, stored = 0, files = 0;                          // since the last compaction, and right after it
+        for (Step step : run.steps) {
+            if (step.request instanceof Write(String key, String value)) {
+                writes++;
+                if (value == null) live.remove(key);
+                else live.add(key);
             }
-        });
+            if (!(step.request instanceof Compact(boolean all)) || step.crashes()) continue;
+            Event line = said(run, step);
+            Matcher said = COMPACTED.matcher(line == null ? "" : LogLine.of(line).text());
+            if (!said.matches()) continue;
+            trial.acted();
+            int now = Integer.parseInt(said.group(1)), filesNow = Integer.parseInt(said.group(2));
+            String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " the disk held "
+                    + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + ". ";
+            if (all && (now > live.size() || filesNow > 1)) {
+                throw broken("A major compaction leaves too much.", when + Plural.of(live.size(), "key") + " had a value.")
+                        .expected("at most " + Plural.of(live.size(), "version") + " in one file", now + " in " + filesNow)
+                        .upTo(run.trace, line);
+            }
+            if (!all && now > stored + writes) {
+                throw broken("A minor compaction leaves too much.", when + "After the compaction before it there had been " + stored
+                        + ", and " + Plural.of(writes, "write") + " followed. Either the log is not empty, or the new file repeats "
+                        + "older versions.")
+                        .expected("at most " + (stored + writes), now).upTo(run.trace, line);
+            }
+            if (!all && writes > 0 && filesNow <= files) {
+                throw broken("A minor compaction adds no file.", when + "After the compaction before it there had been "
+                        + Plural.of(files, "file") + ", and " + Plural.of(writes, "write") + " followed.")
+                        .expected("at least " + Plural.of(files + 1, "file"), filesNow).upTo(run.trace, line);
+            }
+            stored = now;
+            files = filesNow;
+            writes = 0;
+        }
     }
 
     /** What the tablet said of this compaction. */

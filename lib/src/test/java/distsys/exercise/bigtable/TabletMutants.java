@@ -372,4 +372,63 @@ final class TabletMutants {
             files().sync();
         }
     }
+
+    @Mutant(value = "takes an empty value for a deletion", fails = "newest", hints = {
+            "The value that was written is the empty text. Is that a deletion?",
+            "Only a version whose value is null deletes: ask version.deletes()."})
+    static final class EmptyDeletes extends Base {
+        @Override protected void write(Version version) {
+            super.write("".equals(version.value()) ? new Version(version.key(), version.time(), null) : version);
+        }
+    }
+
+    @Mutant(value = "looks at the newest 64 files only", fails = "compacted", hints = {
+            "There are very many files, and the value is in the oldest one. Did your read get that far?",
+            "Look at every file that files().names() returns."})
+    static final class NewestFiles extends Base {
+        @Override List<String> tables() {
+            return super.tables().reversed().stream().limit(64).toList().reversed();
+        }
+    }
+
+    @Mutant(value = "compares times in whole milliseconds", fails = "compacted", hints = {
+            "Two versions were written within the same millisecond. Can your server tell which one is newer?",
+            "Compare time() as it is, and make file names from now().toNanos(), without rounding."})
+    static final class Milliseconds extends Base {
+        @Override protected void write(Version version) {
+            super.write(new Version(version.key(), version.time() / 1_000_000, version.value()));
+        }
+    }
+
+    @Mutant(value = "recovers the last 256 records of the log", fails = "survives", hints = {
+            "The log was long, and the lost write was at its beginning. How much of the log does recover() read?",
+            "Read the whole log: its oldest record may be the only version of a key."})
+    static final class EndOfLog extends Base {
+        @Override protected void recover() {
+            List<Version> log = versions("log");
+            for (Version version : log.subList(Math.max(0, log.size() - 256), log.size())) memory.put(version.key(), version);
+        }
+    }
+
+    @Mutant(value = "numbers its files without leading zeros, and deletes file 10 before file 9", fails = "halfway", hints = {
+            "The power failed while more than nine files were being deleted. In which order did they go?",
+            "Names are sorted as text, so 10 comes before 9. Give all numbers the same length."})
+    static final class DeletesByName extends Base {
+        @Override String name() {
+            return "table " + (1 + tables().stream().mapToInt(name -> Integer.parseInt(name.substring(6))).max().orElse(0));
+        }
+    }
+
+    @Mutant(value = "writes under a temporary name, and never deletes what a crash left there", fails = "small", hints = {
+            "The power failed during an earlier compaction. Which file did that leave behind?",
+            "A major compaction deletes every other file in files().names(), including unfinished ones."})
+    static final class KeepsUnfinished extends Base {
+        @Override void store(Collection<Version> versions) {
+            String unfinished = "new " + name();
+            for (Version version : versions) files().append(unfinished, version);
+            files().sync();
+            if (!versions.isEmpty()) files().rename(unfinished, name());
+            files().sync();
+        }
+    }
 }
