@@ -64,17 +64,25 @@ public final class SnapshotExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Money that arrives after a branch's marker is not in the snapshot", mutant = "NeverCloses"),
-            @Rule(value = "It is one snapshot, even if several branches are asked for it, or one is asked twice", mutant = "BeginsAgain")})
+            @Rule(value = "It is one snapshot, even if several branches are asked for it, or one is asked twice", mutant = "BeginsAgain"),
+            @Rule(value = "A channel is recorded for as long as its marker takes", mutant = "StopsListening")})
     @DisplayName("For each channel, exactly what was in flight is recorded")
     void exact(Trials<Branch> trials) {
-        trials.ifNever(RECORDED).each(trial -> {
+        trials.ifNever(RECORDED).andOnce(trial -> {
+            Hard.small(trial, SnapshotExercise::channels);
+            Hard.large(trial, Integer.SIZE + 2, SnapshotExercise::channels);
+        }).each(trial -> {
             Picture picture = of(trial);
             if (picture.isBegun()) trial.acted();
-            if (!picture.isComplete()) return;
-            for (NodeId from : picture.nodes()) {
-                for (NodeId to : picture.nodes()) if (!from.equals(to)) channel(picture, from, to);
-            }
+            channels(picture);
         });
+    }
+
+    private static void channels(Picture picture) {
+        if (!picture.isComplete()) return;
+        for (NodeId from : picture.nodes()) {
+            for (NodeId to : picture.nodes()) if (!from.equals(to)) channel(picture, from, to);
+        }
     }
 
     private static void channel(Picture picture, NodeId sender, NodeId receiver) {
@@ -100,36 +108,47 @@ public final class SnapshotExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Every branch calls finish() once", mutant = "NeverReady"),
-            @Rule(value = "It does so when a marker has arrived from every other branch", mutant = "ReadyEarly")})
+            @Rule(value = "It does so when a marker has arrived from every other branch", mutant = "ReadyEarly"),
+            @Rule(value = "That also holds among more than 64 branches", mutant = "Bits"),
+            @Rule(value = "A request after the snapshot is complete belongs to it, too", mutant = "StartsOver")})
     @DisplayName("Every branch calls finish() once, when its part is complete")
     void ends(Trials<Branch> trials) {
-        trials.each(trial -> {
-            Picture picture = of(trial);
-            for (NodeId branch : picture.nodes()) {
-                int times = picture.finished(branch);
-                if (times != 1) {
-                    throw broken(times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
-                            + branch + (times == 0 ? " has not called finish()." : " has called finish() " + times + " times."))
-                            .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
-                }
-                if (picture.missing(branch).isEmpty()) continue;
-                throw broken("A branch finishes too early.", "When " + branch + " called finish(), no marker had arrived from "
-                        + picture.missing(branch).getFirst() + ": more money could still have been in flight.").in(picture.trace());
+        trials.andOnce(trial -> {
+            Hard.small(trial, SnapshotExercise::finishes);
+            Hard.large(trial, Long.SIZE + 2, SnapshotExercise::finishes);
+        }).each(trial -> finishes(of(trial)));
+    }
+
+    private static void finishes(Picture picture) {
+        for (NodeId branch : picture.nodes()) {
+            int times = picture.finished(branch);
+            if (times != 1) {
+                throw broken(times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
+                        + branch + (times == 0 ? " has not called finish()." : " has called finish() " + times + " times."))
+                        .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
             }
-        });
+            if (picture.missing(branch).isEmpty()) continue;
+            throw broken("A branch finishes too early.", "When " + branch + " called finish(), no marker had arrived from "
+                    + picture.missing(branch).getFirst() + ": more money could still have been in flight.").in(picture.trace());
+        }
     }
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "One marker goes over each channel", mutant = "AnswersAll"))
     @DisplayName("One marker goes over each channel")
     void markers(Trials<Branch> trials) {
-        trials.ifNever("did your branches send any markers").each(trial -> {
-            Picture picture = of(trial);
-            int n = picture.nodes().size(), sent = picture.markers();
-            if (sent > 0) trial.acted();
-            if (sent <= n * (n - 1)) return;
-            throw broken("There are too many markers.", "Between " + n + " branches there are " + n * (n - 1) + " channels, one each way.")
-                    .expected(n * (n - 1) + " markers", sent).in(picture.trace());
-        });
+        trials.ifNever("did your branches send any markers").andOnce(trial -> Hard.small(trial, SnapshotExercise::fewMarkers))
+                .each(trial -> {
+                    Picture picture = of(trial);
+                    if (picture.markers() > 0) trial.acted();
+                    fewMarkers(picture);
+                });
+    }
+
+    private static void fewMarkers(Picture picture) {
+        int n = picture.nodes().size(), sent = picture.markers();
+        if (sent <= n * (n - 1)) return;
+        throw broken("There are too many markers.", "Between " + n + " branches there are " + n * (n - 1) + " channels, one each way.")
+                .expected(n * (n - 1) + " markers", sent).in(picture.trace());
     }
 }

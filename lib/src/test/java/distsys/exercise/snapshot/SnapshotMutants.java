@@ -160,4 +160,31 @@ final class SnapshotMutants {
             if (sent++ < 5) sendMarkers();
         }
     }
+
+    @Mutant(value = "records no money after the first minute", fails = "exact", hints = {
+            "Look at when the missing money arrived. Was its channel still open?",
+            "A channel can be slow for any length of time. Record its money until its marker arrives."})
+    static final class StopsListening extends Base {
+        @Override protected void money(NodeId from, int crowns) {
+            if (now().toMinutes() < 1) super.money(from, crowns);
+        }
+    }
+
+    @Mutant(value = "keeps the open channels in the bits of a long", fails = "ends", hints = {
+            "How many branches are there? Whose marker had not arrived?",
+            "There can be more branches than a long has bits. Keep the open channels in a set."})
+    static final class Bits extends Base {
+        @Override void close(NodeId from) {
+            if (open.removeIf(id -> id.index() % Long.SIZE == from.index() % Long.SIZE) && open.isEmpty()) finish();
+        }
+    }
+
+    @Mutant(value = "takes a late request for a new snapshot", fails = "ends", hints = {
+            "The branch was asked again after it had finished. What did it do then?",
+            "All requests belong to the same snapshot. A branch that has recorded its balance ignores them, even after finish()."})
+    static final class StartsOver extends Base {
+        @Override protected void begin() {
+            if (!recorded || open.isEmpty() && now().toSeconds() > 0) record();
+        }
+    }
 }
