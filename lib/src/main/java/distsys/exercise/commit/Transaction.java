@@ -7,6 +7,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
 /** One transaction on nodes of the learner's class, and what became of it: read off the trace, for a learner's node cannot be asked. */
 final class Transaction {
 
-    /** What happens to the nodes. */
+    /** What happens to the nodes. From {@link #ECHO} on, every part is possible. */
     enum Weather {
         /** Nothing, but messages may arrive twice. */ CALM,
         /** Nodes crash and come back, and messages are lost or late. */ ROUGH,
@@ -37,9 +38,13 @@ final class Transaction {
         /** Only one participant hears the decision, and is out of reach while it restarts. The coordinator crashes for good. */ RELAY,
         /** Most messages arrive twice, some of them when the transaction is over. */ ECHO,
         /** One participant votes, and is then cut off for so long that an answer with a limit to its patience gives up. */ OUTAGE,
-        /** The coordinator crashes after the first thing that it does about the votes, whatever it did before. */ MIDWAY;
+        /** The coordinator crashes after the first thing that it does about the votes, whatever it did before. */ MIDWAY,
+        /** A node that may still abort crashes when it has said so, and is back in time for a late Prepare or for late votes. */ RELAPSE,
+        /** The vote of the last participant arrives after all others. */ STRAGGLER,
+        /** An {@link #OUTAGE} of minutes. */ EXILE,
+        /** Like {@link #CALM}, but the outcome is certain to be commit. */ WILLING;
 
-        /** The one of the last five that this trial has. They are so narrow that a few runs of each are enough. */
+        /** The one from {@link #BLOCKED} to {@link #MIDWAY} that this trial has. They are so narrow that a few runs of each are enough. */
         static Weather extra(Trial<Party> trial) {
             int turn = Math.floorMod(trial.seed(), 10);
             return turn == 0 ? OUTAGE : turn < 3 ? BLOCKED : turn < 5 ? MIDWAY : turn < 7 ? RELAY : ECHO;
@@ -49,6 +54,12 @@ final class Transaction {
     private static final Duration END = Duration.ofSeconds(4);
     /** So long an {@link Weather#OUTAGE} lasts. */
     private static final Duration AGES = Duration.ofSeconds(11);
+    /** So long an {@link Weather#EXILE} lasts: thousands of an answer's timeouts. */
+    private static final Duration MINUTES = Duration.ofSeconds(130);
+    /** The text's three seconds, and a little more for the messages of the last exchange. */
+    private static final Duration IN_TIME = Duration.ofMillis(3_100);
+    /** More participants than a long has bits. */
+    static final int CROWD = 70;
     /** The draws of crashes inside a handler stand apart from the others. */
     private static final int INSIDE = 100;
     /** So do those of a crash while a message is late. */
@@ -83,33 +94,47 @@ final class Transaction {
     final int machines;
     /** When the run ends. */
     final Duration end;
-    /** From then on all nodes are up, and no message is lost. */
+    /** Whether the simulation ran out of events before {@link #end}. */
+    final boolean cutShort;
+    /** From then on all nodes that ever come back are up, and no message is lost or late. */
     private Duration whole = Duration.ZERO;
 
-    private Transaction(Trial<Party> trial, Weather weather) {
+    private Transaction(Trial<Party> trial, Weather weather, int participants) {
         Keyed draws = trial.draws(weather.ordinal());
-        machines = trial.size() + 1;
-        end = weather == Weather.OUTAGE ? AGES.plus(END) : END;
-        // These three are about a commit. In an echo, too, the news that a part is impossible could arrive after the vote.
-        boolean possible = weather == Weather.ECHO || weather == Weather.OUTAGE || weather == Weather.MIDWAY;
-        if (!possible && draws.nextInt(3) == 0) impossible.add(1 + draws.nextInt(trial.size()));
+        machines = participants + 1;
+        end = outage(weather).plus(END);
+        // These are about a commit. In an echo, too, the news that a part is impossible could arrive after the vote.
+        boolean possible = weather.compareTo(Weather.ECHO) >= 0;
+        if (!possible && draws.nextInt(3) == 0) impossible.add(1 + draws.nextInt(participants));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < machines; i++) nodes.add(trial.nodes());
         nodes.add(() -> new Client(impossible));
         Settings settings = trial.settings().withUntil(end).withLatency(Distribution.uniform(ms(1), ms(5)));
-        trace = trial.run(machines, faults(trial, settings, weather, draws), nodes).trace();
+        // In runs of this size, recording the nodes' fields would take most of the time.
+        if (weather == Weather.EXILE || participants == CROWD) settings = settings.withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
+        Outcome<Node<?>> outcome = trial.run(machines, faults(trial, settings, weather, draws), nodes);
+        trace = outcome.trace();
+        cutShort = outcome.ending() == Outcome.Ending.BUDGET;
         read();
     }
 
     static Transaction of(Trial<Party> trial, Weather weather) {
-        return trial.once(weather, () -> new Transaction(trial, weather));
+        return of(trial, weather, trial.size());
+    }
+
+    static Transaction of(Trial<Party> trial, Weather weather, int participants) {
+        return trial.once(List.of(weather, participants), () -> new Transaction(trial, weather, participants));
+    }
+
+    private static Duration outage(Weather weather) {
+        return weather == Weather.OUTAGE ? AGES : weather == Weather.EXILE ? MINUTES : Duration.ZERO;
     }
 
     private Settings faults(Trial<Party> trial, Settings settings, Weather weather, Keyed draws) {
         var faults = new ArrayList<Fault>();
         int chosen = 1 + draws.nextInt(machines - 1);
         switch (weather) {
-            case CALM -> {
+            case CALM, WILLING -> {
                 return settings.withDuplication(0.3);
             }
             case ROUGH -> {
@@ -133,6 +158,8 @@ final class Transaction {
                 Duration at = ms(9 + draws.nextInt(16));
                 faults.add(new Fault.Cut(at, END.plusSeconds(1), List.of(0), List.of(chosen), false));
                 faults.add(new Fault.Crash(at.plusMillis(5 + draws.nextInt(10)), null, 0));
+                whole = faults.getLast().at();
+                return settings.withFaults(faults);
             }
             case LATE -> {
                 boolean toCoordinator = draws.chance(0.2);
@@ -149,12 +176,17 @@ final class Transaction {
             case ECHO -> {
                 return settings.withDuplication(0.9).withLatency(Distribution.exponential(ms(1), ms(10)));
             }
-            case OUTAGE -> {
-                faults.add(new Fault.Cut(ms(15), AGES, others(0, chosen), List.of(chosen), true));
-                faults.add(new Fault.Partition(ms(21), AGES, List.of(chosen)));
+            case OUTAGE, EXILE -> {
+                faults.add(new Fault.Cut(ms(15), outage(weather), others(0, chosen), List.of(chosen), true));
+                faults.add(new Fault.Partition(ms(21), outage(weather), List.of(chosen)));
             }
+            case RELAPSE -> faults.addAll(relapse(draws, chosen));
+            case STRAGGLER -> faults.add(new Fault.Lag(ms(0), ms(11), List.of(0), List.of(machines - 1), ms(10)));
         }
-        for (Fault fault : faults) if (fault.until() != null && fault.until().compareTo(whole) > 0) whole = fault.until();
+        for (Fault fault : faults) {
+            Duration over = fault instanceof Fault.Lag lag ? lag.until().plus(lag.by()) : fault.until();
+            if (over != null && over.compareTo(whole) > 0) whole = over;
+        }
         return settings.withFaults(faults);
     }
 
@@ -186,7 +218,24 @@ final class Transaction {
             int at = 30 + draws.nextInt(400);
             faults.add(new Fault.Crash(ms(at), ms(at + 10), node));
         }
+        // A second restart shows whether the first one has spoilt the disk.
+        for (int node = 0; node < machines; node++) {
+            int at = 450 + draws.nextInt(400);
+            if (draws.chance(0.5)) faults.add(new Fault.Crash(ms(at), ms(at + 10), node));
+        }
         return faults;
+    }
+
+    /** The crash comes after one effect: an abort that was sent before it was on the disk is forgotten, and the node goes on to commit. */
+    private List<Fault> relapse(Keyed draws, int chosen) {
+        if (draws.chance(0.2)) {
+            return List.of(new Fault.Lag(ms(0), ms(16), others(0, 0), List.of(0), ms(LONGEST - 20)),
+                    new Fault.CrashInside(ms(11), ms(LONGEST - 20), 0, 1));
+        }
+        // Another participant restarts, so that it asks before the coordinator times out. Some answers wait a while before they ask.
+        int lag = draws.chance(0.6) ? 16 : 32 << draws.nextInt(5);
+        return List.of(new Fault.Lag(ms(0), ms(11), List.of(0), List.of(chosen), ms(lag)),
+                new Fault.Crash(ms(16), ms(17), 1 + chosen % (machines - 1)), new Fault.CrashInside(ms(9), ms(10 + lag), chosen, 1));
     }
 
     /** The others learn the outcome only if they keep asking {@code chosen}, and if it answers from its disk. */
@@ -223,6 +272,11 @@ final class Transaction {
     /** From when on all nodes were up, for a sentence. */
     String whole() {
         return Times.text(whole.toNanos());
+    }
+
+    /** Whether this node took more than the three seconds that the text allows, from the time when nothing failed any more. */
+    boolean isOverdue(Finish finish) {
+        return finish.event().time() > whole.plus(IN_TIME).toNanos();
     }
 
     /** A sentence about this node's last crash; empty if it had none. */

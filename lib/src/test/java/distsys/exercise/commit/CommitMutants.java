@@ -3,6 +3,7 @@ package distsys.exercise.commit;
 import distsys.algo.commit.Party;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.util.Set;
 import java.util.TreeSet;
@@ -495,6 +496,88 @@ final class CommitMutants {
         @Override void decide(boolean commit) {
             tell(new Decision(commit));
             finish(commit);
+        }
+    }
+
+    @Mutant(value = "says abort when it is asked before it has voted, and then writes that to disk", fails = "agree", hints = {
+            "A participant said abort, and crashed in the middle of that method. What was on its disk when Prepare arrived?",
+            "Call finish(false) before you send Decision(false), in question(…), too."})
+    static final class SaysAbortThenWrites extends Patient {
+        @Override protected void question(NodeId from) {
+            if (finished() == null && !coordinates() && !prepared()) {
+                send(from, new Decision(false));
+                finish(false);
+            } else {
+                super.question(from);
+            }
+        }
+    }
+
+    @Mutant(value = "does not count the first vote until a second one arrives", fails = "works", hints = {
+            "How many participants does this run have? Go through vote(…) by hand with that number.",
+            "Commit as soon as every node in participants() has voted yes, however few or many there are."})
+    static final class NeedsTwo extends Base {
+        @Override void decide(boolean commit) {
+            if (!commit || yes.size() > 1) super.decide(commit);
+        }
+    }
+
+    @Mutant(value = "keeps the votes in the bits of a long", fails = "veto", hints = {
+            "How many participants does this run have? Can your coordinator tell all of them apart?",
+            "Keep the participants that have voted yes in a set, and compare its size with that of participants()."})
+    static final class VotesInBits extends Base {
+        @Override void count(NodeId from, boolean vote) {
+            if (vote) participants().stream().filter(node -> 1L << node.index() == 1L << from.index()).forEach(yes::add);
+            super.count(from, vote);
+        }
+    }
+
+    @Mutant(value = "stops asking after a minute", fails = "ends", hints = {
+            "The participant asked for the outcome. What if its question or the answer was lost?",
+            "Call patience(…) again in late(), and ask each time until there is an answer."})
+    static final class AsksForAMinute extends Base {
+        @Override void ask() {
+            if (now().compareTo(seconds(60)) < 0) super.ask();
+        }
+    }
+
+    @Mutant(value = "asks again after its first restart, but not after its second", fails = "ends", hints = {
+            "The participant that waits has crashed twice. What did the first recover() change on its disk?",
+            "A participant that is prepared and has not finished asks for the outcome after every restart."})
+    static final class RecoversOnce extends Base {
+        @Override void wake() {
+            if (disk().read("recovered", false)) return;
+            note("recovered", true);
+            super.wake();
+        }
+    }
+
+    @Mutant(value = "waits three and a half seconds between its questions", fails = "ends", hints = {
+            "How much time passes between two questions of the participant that waits?",
+            "A node that can finish must do so within three seconds. Keep every patience(…) well below that."})
+    static final class AsksTooSeldom extends Base {
+        @Override protected void late() {
+            super.late();
+            if (finished() == null) patience(ms(3_500));
+        }
+    }
+
+    @Right("asks only every two and a half seconds, and passes each decision on to all participants")
+    static final class Leisurely extends Base {
+        @Override protected void late() {
+            super.late();
+            if (finished() == null) patience(ms(2_500));
+        }
+
+        @Override protected void decision(boolean commit) {
+            if (finished() == null) decide(commit);
+        }
+    }
+
+    @Right("as the coordinator, asks for the votes again when it comes back without a decision")
+    static final class PreparesAgain extends Base {
+        @Override void resume() {
+            begin();
         }
     }
 }
