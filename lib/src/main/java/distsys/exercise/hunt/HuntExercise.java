@@ -19,6 +19,7 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.run.Fault;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +69,8 @@ public final class HuntExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "No two clients ever have the lock at the same time", mutant = "LooksAway"),
             @Rule(value = "Not even for a moment", mutant = "SeesNestedOnly"),
+            @Rule(value = "Not even for a microsecond", mutant = "Tolerant"),
+            @Rule(value = "The promises hold for every stay of a long run", mutant = "FirstTwenty"),
             @Rule(value = "Tokens grow", mutant = "NoTokens"),
             @Rule(value = "A token is greater than all before, not equal to one", mutant = "AllowsEqual"),
             @Rule(value = "That includes the tokens of other clients", mutant = "OwnTokens"),
@@ -193,11 +196,17 @@ public final class HuntExercise implements Exercise {
             Stay later = stays.get(i);
             for (Stay before : stays.subList(0, i)) {
                 String both = before + "; " + later + ".";
-                if (before.to() > later.from()) return new Breach("An overlap goes unnoticed.", "Two stays overlap: " + both);
+                if (before.to() > later.from()) return new Breach("An overlap goes unnoticed.", overlap(before, later) + both);
                 if (before.token() >= later.token()) return new Breach("A stale token goes unnoticed.", "A token did not grow: " + both);
             }
         }
         if (waiting.isEmpty()) return null;
         return new Breach("A waiting client goes unnoticed.", "Still waiting at the end: " + String.join(", ", waiting) + ".");
+    }
+
+    /** A stay is printed in tenths of a millisecond, which can hide an overlap. */
+    private static String overlap(Stay before, Stay later) {
+        long nanos = Math.round((before.to() - later.from()) * 1e6);
+        return "Two stays overlap" + (nanos < 100_000 ? " by " + Times.text(nanos) : "") + ": ";
     }
 }

@@ -177,4 +177,23 @@ final class HuntMutants {
             return super.keeps(stays.isEmpty() ? stays : stays.subList(0, stays.size() - 1), waiting);
         }
     }
+
+    @Mutant(value = "tolerates an overlap of a hundredth of a millisecond", fails = "notices", hints = {
+            MISSED,
+            APART})
+    static final class Tolerant extends Base {
+        @Override boolean areApart(List<Stay> stays) {
+            for (int i = 1; i < stays.size(); i++) if (stays.get(i).from() + 0.01 < stays.get(i - 1).to()) return false;
+            return true;
+        }
+    }
+
+    @Mutant(value = "looks at the first twenty stays only", fails = "notices", hints = {
+            MISSED,
+            APART})
+    static final class FirstTwenty extends Base {
+        @Override public boolean keeps(List<Stay> stays, List<String> waiting) {
+            return super.keeps(stays.subList(0, Math.min(20, stays.size())), waiting);
+        }
+    }
 }
