@@ -75,8 +75,8 @@ final class Claims {
                 Told read = told.get(n - 1);
                 String wanted = Customer.valueAfter(told.subList(0, n));
                 if (!(read.answer() instanceof Value(String value)) || value.equals(wanted)) continue;
-                throw broken(headline(wanted, value), story(i, told.subList(0, n))).expected(Canon.text(wanted), Canon.text(value))
-                        .upTo(run.trace(), run.heard(customer, read));
+                throw broken(headline(wanted, value), story(run, told.subList(0, n)))
+                        .expected(Canon.text(wanted), Canon.text(value)).upTo(run.trace(), run.heard(customer, read));
             }
             if (customer.isServed()) agreed(run, i);
         }
@@ -88,20 +88,22 @@ final class Claims {
         Answer first = told.getLast().answer();
         for (Heard heard : run.customers().get(customer).heard()) {
             if (!(heard.message() instanceof ClientReply reply) || reply.number() != told.size() || first.equals(reply.answer())) continue;
-            throw broken("The servers disagree.", story(customer, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
+            throw broken("The servers disagree.", story(run, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
                     + " gave a different reply to the last request.").expected(Canon.text(first), Canon.text(reply.answer()))
                     .upTo(run.trace(), run.heard(customer, heard.at().toNanos()));
         }
     }
 
-    private static String story(int customer, List<Told> told) {
-        return "Only one client uses the key “" + Serving.key(customer) + "”. These are its requests, with the times of the replies:"
+    private static String story(Serving run, List<Told> told) {
+        return run.setting() + "Only one client uses the key “" + Customer.key(told.getLast().what())
+                + "”. These are its requests, with the times of the replies:"
                 + lines(told.stream().map(Claims::line).toList());
     }
 
     private static String headline(String wanted, String value) {
         List<String> texts = TEXT.matcher(value).results().map(MatchResult::group).toList();
-        if (texts.stream().distinct().count() < texts.size() || value.endsWith("...")) return "A request was executed twice.";
+        if (texts.stream().distinct().count() < texts.size() || value.endsWith("...")
+                || !wanted.isEmpty() && value.equals(wanted + wanted)) return "A request was executed twice.";
         return value.length() < wanted.length() ? "An acknowledged write is missing." : "A read returns the wrong value.";
     }
 
@@ -142,8 +144,9 @@ final class Claims {
             if (customer.isServed()) continue;
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
+            String calm = run.setting().isEmpty() ? "All faults were over by " + at(Weather.CALM) : run.setting() + "A majority was up";
             throw broken("A client waits forever.", "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
-                    + ", and kept asking one server after another. All faults were over by " + at(Weather.CALM) + ", but at "
+                    + ", and kept asking one server after another. " + calm + ", but at "
                     + Times.text(run.trace().end()) + " it still had no answer.").in(run.trace());
         }
     }

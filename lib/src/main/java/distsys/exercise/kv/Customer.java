@@ -146,6 +146,14 @@ final class Customer extends Node<Object> {
         };
     }
 
+    static String key(Call what) {
+        return switch (what) {
+            case Put put -> put.key();
+            case Append append -> append.key();
+            case Get get -> get.key();
+        };
+    }
+
     /** As a sentence says it. */
     static String words(Call what) {
         return switch (what) {

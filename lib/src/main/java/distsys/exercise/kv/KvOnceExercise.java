@@ -29,6 +29,8 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "That holds for a Put, too", mutant = "RepeatsPuts"),
             @Rule(value = "A repeated Put does not undo what another client has written since", mutant = "RepeatsTheLastPut"),
             @Rule(value = "That holds however many requests a client has sent", mutant = "ComparesBoxes"),
+            @Rule(value = "It holds however late the copy is", mutant = "ForgetsAfterAMinute"),
+            @Rule(value = "It holds however many clients there are", mutant = "AHundredClients"),
             @Rule(value = "Every server knows which requests were executed", mutant = "ASecretOfTheLeader"),
             @Rule(value = "A request with a new number is new, even if its call is the same", mutant = "ComparesCalls"),
             @Rule(value = "Done() means that the write is committed", mutant = "AnswersAtOnce"),
@@ -36,7 +38,7 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "The value of a key that has none is the empty text", mutant = "AnswersNull")})
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
-        trials.ifNever("did your store answer a client").each(trial -> {
+        trials.ifNever("did your store answer a client").andOnce(trial -> Claims.once(trial, LongRuns.crowd(trial, false))).each(trial -> {
             for (Weather weather : weathers(trial)) Claims.once(trial, Serving.apart(trial, weather, 1 + trial.length()));
             if (isScripted(trial)) {
                 Claims.linearizable(trial, Serving.overtaken(trial));
@@ -54,7 +56,7 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "A server that is not the leader replies NotLeader", mutant = "KeepsQuiet")})
     @DisplayName("While a majority is up, every client gets its reply within 2 s, even after a change of leader")
     void answered(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> Claims.served(trial, LongRuns.crowd(trial, false))).each(trial -> {
             for (Weather weather : weathers(trial)) Claims.served(trial, Serving.apart(trial, weather, 1 + trial.length()));
             if (isScripted(trial)) {
                 Claims.served(trial, Serving.overtaken(trial));

@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import org.junit.jupiter.api.DisplayName;
@@ -24,6 +25,7 @@ public final class KvReadsExercise implements Exercise {
             @Rule(value = "A leader may have been deposed without knowing it", mutant = "ReadsFromMemory"),
             @Rule(value = "That holds for a leader whose log is fully applied, too", mutant = "ReadsWhenIdle"),
             @Rule(value = "Safety does not depend on timing", mutant = "TrustsItsClock"),
+            @Rule(value = "A leader can be cut off for any length of time", mutant = "LosesPatience"),
             @Rule(value = "A follower may be behind", mutant = "ReadsFromFollowers"),
             @Rule(value = "A new leader may not have applied every acknowledged write yet", mutant = "ReadsTooEarly"),
             @Rule(value = "A read that arrives again may not have been committed yet", mutant = "ReadsRepeats"),
@@ -31,7 +33,7 @@ public final class KvReadsExercise implements Exercise {
             @Rule(value = "Another command may be committed at the index of a read", mutant = "ReadsForAnother")})
     @DisplayName("Reads and writes of all clients are linearizable, even while a leader is cut off")
     void linearizable(Trials<Node<?>> trials) {
-        trials.ifNever("did your store answer a client").each(trial -> {
+        trials.ifNever("did your store answer a client").andOnce(KvReadsExercise::longRuns).each(trial -> {
             Claims.linearizable(trial, Serving.deposed(trial));
             for (Weather weather : Weather.values()) Claims.linearizable(trial, Serving.together(trial, weather));
         });
@@ -46,5 +48,10 @@ public final class KvReadsExercise implements Exercise {
         trials.each(trial -> {
             for (Weather weather : Weather.values()) Claims.served(trial, Serving.together(trial, weather));
         });
+    }
+
+    private static void longRuns(Trial<Node<?>> trial) {
+        Claims.linearizable(trial, LongRuns.stranded(trial));
+        Claims.once(trial, LongRuns.crowd(trial, false));
     }
 }

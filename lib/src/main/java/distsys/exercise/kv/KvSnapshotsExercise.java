@@ -9,6 +9,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -35,12 +36,14 @@ public final class KvSnapshotsExercise implements Exercise {
             @Rule(value = "The snapshot says which requests were executed", mutant = "ForgetsWhomItAnswered"),
             @Rule(value = "After restore(…), a repeated Get still gets a value", mutant = "ForgetsTheAnswers"),
             @Rule(value = "A value can be any text", mutant = "JoinsTexts"),
+            @Rule(value = "That includes characters that need more than a byte", mutant = "OneBytePerCharacter"),
+            @Rule(value = "The snapshot holds the last reply of every client, however many there are", mutant = "AHundredReplies"),
             @Rule(value = "A snapshot does not change any more", mutant = "GivesItsOwnMaps"),
             @Rule(value = "A server that has been away takes over the data of the snapshot", mutant = "RestoresOnce"),
             @Rule(value = "It takes over the last replies, too", mutant = "KeepsOlderAnswers")})
     @DisplayName("What was executed before a snapshot is neither lost nor executed again")
     void kept(Trials<Node<?>> trials) {
-        trials.ifNever("did your store answer a client").each(trial -> {
+        trials.ifNever("did your store answer a client").andOnce(KvSnapshotsExercise::crowd).each(trial -> {
             Serving unheard = Snapshots.unheard(trial);
             Claims.once(trial, unheard);
             Claims.served(trial, unheard);
@@ -78,5 +81,11 @@ public final class KvSnapshotsExercise implements Exercise {
                     + size + ".")
                     .expected("at most " + (first + MORE), size).upTo(run.trace(), last);
         });
+    }
+
+    private static void crowd(Trial<Node<?>> trial) {
+        Serving run = LongRuns.crowd(trial, true);
+        Claims.once(trial, run);
+        Claims.served(trial, run);
     }
 }

@@ -39,11 +39,12 @@ final class Serving {
     private static final List<String> SEPARATORS = List.of(",", ";", "=", ":", " ", "/", "\n");
 
     /** By then a leader has been elected and has answered a customer. */
-    private static final Duration QUIET = Duration.ofMillis(700);
+    static final Duration QUIET = Duration.ofMillis(700);
 
     private final Outcome<Node<?>> outcome;
     private final List<Customer> customers = new ArrayList<>();
     private final History history;
+    private String setting = "";
 
     /** Serves these errands, a list for each customer, and leaves time for the last of them. */
     Serving(Trial<? extends Node<?>> trial, int servers, Settings settings, List<List<Errand>> errands) {
@@ -162,7 +163,7 @@ final class Serving {
     }
 
     /** Which server leads at {@link #QUIET} if nothing goes wrong until then. */
-    private static int leader(Trial<Node<?>> trial) {
+    static int leader(Trial<Node<?>> trial) {
         return trial.run(trial.settings().withUntil(QUIET), trial.nodes()).trace().ofKind(Kind.LOG).stream()
                 .filter(e -> LogLine.of(e).text().startsWith("leads term")).map(e -> e.node().index()).reduce(0, (_, later) -> later);
     }
@@ -211,6 +212,17 @@ final class Serving {
     }
 
     // ------------------------------------------------------------------ what came of it
+
+    /** Adds a sentence or two about what is special in this run, for reports. */
+    Serving described(String sentences) {
+        setting = sentences + " ";
+        return this;
+    }
+
+    /** What a report begins with; empty for a usual run. */
+    String setting() {
+        return setting;
+    }
 
     List<Customer> customers() {
         return customers;

@@ -10,7 +10,10 @@ import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Calls.Value;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,6 +26,7 @@ final class KvOnceMutants {
     private static final String TWICE = "Compare the value with the requests. Which one took effect twice, and how could a server tell?";
     private static final String MISSING = "Compare the value with the requests. Which write is missing, and what became of it?";
     private static final String WAITS = "The client keeps sending the same request. What does each server do when it arrives?";
+    private static final String FOREVER = "A copy can arrive at any later time. Keep the last number and reply of every client forever.";
 
     private KvOnceMutants() {}
 
@@ -253,6 +257,38 @@ final class KvOnceMutants {
 
         @Override void answer(Wanted asked, Wanted done) {
             reply(done);
+        }
+    }
+
+    @Mutant(value = "forgets a client that has been silent for a minute", fails = "once", hints = {TWICE, FOREVER})
+    static class ForgetsAfterAMinute extends RightStore {
+        final Map<NodeId, Duration> heard = new TreeMap<>();
+
+        @Override boolean isNew(Wanted wanted) {
+            Duration before = heard.put(wanted.client(), now());
+            return super.isNew(wanted) || before != null && now().minus(before).compareTo(seconds(60)) > 0;
+        }
+    }
+
+    @Mutant(value = "remembers only the last hundred clients", fails = "once", hints = {TWICE, FOREVER})
+    static class AHundredClients extends RightStore {
+        final LinkedHashSet<NodeId> recent = new LinkedHashSet<>();
+
+        @Override boolean isNew(Wanted wanted) {
+            recent.addLast(wanted.client());
+            if (recent.size() > 100) last.remove(recent.removeFirst());
+            return super.isNew(wanted);
+        }
+    }
+
+    @Right("has no snapshots yet, and answers a repeated request without proposing it")
+    static class Plain extends RightStore {
+        @Override void want(Wanted wanted) {
+            if (isNew(wanted)) super.want(wanted); else reply(wanted);
+        }
+
+        @Override protected Object snapshot() {
+            return null;
         }
     }
 }

@@ -177,4 +177,20 @@ final class KvReadsMutants {
             reads.clear();
         }
     }
+
+    @Mutant(value = "reads from memory if a read has waited for a minute", fails = "linearizable", hints = {
+            STALE,
+            "A leader that is cut off does not know that it has been replaced.",
+            LOG})
+    static class LosesPatience extends RightStore {
+        final Map<Wanted, Duration> since = new HashMap<>();
+
+        @Override void want(Wanted wanted) {
+            super.want(wanted);
+            if (!(wanted.what() instanceof Get get) || !waiting.containsValue(wanted)) return;
+            if (now().minus(since.computeIfAbsent(wanted, _ -> now())).compareTo(seconds(60)) > 0) {
+                send(wanted.client(), new ClientReply(wanted.number(), carryOut(get)));
+            }
+        }
+    }
 }

@@ -7,6 +7,7 @@ import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Stores that lose something in a snapshot, or put too much into it. */
 @Mutants(value = "60-kv-snapshots", mechanical = false, seeds = 100)
@@ -164,6 +165,27 @@ final class KvSnapshotsMutants {
         @Override protected void restore(Object snapshot) {
             super.restore(snapshot);
             data.replaceAll((_, value) -> value.split("\0", -1)[0]);
+        }
+    }
+
+    @Mutant(value = "encodes its values in one byte per character", fails = "kept", hints = {
+            DIFFERS,
+            "A value can contain any character. Keep the data as a map, not as one text with separators."})
+    static class OneBytePerCharacter extends RightStore {
+        @Override protected void restore(Object snapshot) {
+            super.restore(snapshot);
+            data.replaceAll((_, value) -> value.replaceAll("[^\\x00-\\xFF]", "?"));
+        }
+    }
+
+    @Mutant(value = "puts the replies of only a hundred clients into its snapshot", fails = "kept", hints = {
+            DIFFERS,
+            "Any client may repeat its last request at any later time. Put the last reply of every client into the snapshot."})
+    static class AHundredReplies extends RightStore {
+        @Override protected Object snapshot() {
+            var some = new TreeMap<>(last);
+            while (some.size() > 100) some.pollFirstEntry();
+            return new All(Map.copyOf(data), Map.copyOf(some));
         }
     }
 }
