@@ -9,9 +9,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
-import distsys.trace.Times;
+import distsys.judge.grade.Violation;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -28,6 +30,7 @@ public final class ClassifierExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "PA if every request that was sent during the cut was answered: one without a response is enough for PC",
                     mutant = "Most"),
+            @Rule(value = "That is so even if it is one in a thousand", mutant = "ThreeNines"),
             @Rule(value = "A request that was sent before the cut, and whose response the cut swallowed, does not count",
                     mutant = "AlwaysCut"),
             @Rule(value = "A request that was sent at the very moment of the cut was sent during it", mutant = "AfterTheCut"),
@@ -35,43 +38,59 @@ public final class ClassifierExercise implements Exercise {
             @Rule(value = "The cut lasts from cut to healed", mutant = "KnowsTheCut")})
     @DisplayName("PA if every request that was sent during the cut was answered, else PC")
     void cut(Trials<Classifier> trials) {
-        trials.andOnce(trial -> Watched.edges().forEach(it -> firstHalf(trial.make(), it))).each(trial -> {
+        trials.andOnce(trial -> edges(trial, ClassifierExercise::firstHalf)).each(trial -> {
             var it = Watched.of(trial, 1);
             trial.saw(it.isAvailable() ? "an available store" : "a store that leaves requests open");
             firstHalf(trial.make(), it);
+            firstHalf(trial.make(), CloseCalls.of(trial, 3));
         });
     }
 
     private static void firstHalf(Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isAvailable() ? "PA" : "PC";
         if (letters.startsWith(expected)) return;
-        throw broken("The first half, PA or PC, is wrong.", "The cable was cut from " + Times.text(it.cut()) + " to "
-                + Times.text(it.healed()) + ". Requests sent during the cut:" + it.lines(true))
+        throw broken("The first half, PA or PC, is wrong.", "The cable was cut from " + it.text(it.cut()) + " to "
+                + it.text(it.healed()) + ". Requests sent during the cut:" + it.lines(true))
                 .expected(expected, letters.substring(0, 2));
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "EL if the responses took less than far on average, however different they are", mutant = "First"),
+            @Rule(value = "Each response counts the same, whichever client got it", mutant = "MeanOfClients"),
+            @Rule(value = "A response counts however long it took", mutant = "DropsSlow"),
             @Rule(value = "Only requests that were sent outside the cut count", mutant = "AllTimes"),
             @Rule(value = "A request without a response has no time to count", mutant = "DividesByAll"),
             @Rule(value = "An average of exactly far is not less than far", mutant = "AtMost")})
     @DisplayName("EL if the responses to all other requests took less than a round trip to another region on average, else EC")
     void calm(Trials<Classifier> trials) {
-        trials.andOnce(trial -> Watched.edges().forEach(it -> secondHalf(trial.make(), it))).each(trial -> {
+        trials.andOnce(trial -> edges(trial, ClassifierExercise::secondHalf)).each(trial -> {
             var it = Watched.of(trial, 2);
             trial.saw(it.isQuick() ? "a quick store" : "a slow store");
             secondHalf(trial.make(), it);
+            secondHalf(trial.make(), CloseCalls.of(trial, 4));
         });
     }
 
     private static void secondHalf(Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isQuick() ? "EL" : "EC";
         if (letters.endsWith(expected)) return;
-        throw broken("The second half, EL or EC, is wrong.", "A round trip to another region takes at least " + Times.text(it.far())
-                + ". The cable was cut from " + Times.text(it.cut()) + " to " + Times.text(it.healed())
-                + ". The responses to other requests took " + Times.text(it.mean()) + " on average:" + it.lines(false))
+        throw broken("The second half, EL or EC, is wrong.", "A round trip to another region takes at least " + it.text(it.far())
+                + ". The cable was cut from " + it.text(it.cut()) + " to " + it.text(it.healed())
+                + ". The responses to other requests took " + it.text(it.mean()) + " on average:" + it.lines(false))
                 .expected(expected, letters.substring(3));
+    }
+
+    private static void edges(Trial<Classifier> trial, BiConsumer<Classifier, Watched> half) {
+        for (Watched it : Watched.edges()) half.accept(trial.make(), it);
+        for (Watched it : CloseCalls.rare(trial)) half.accept(trial.make(), it);
+        Classifier used = trial.make();
+        try {
+            for (Watched it : Watched.edges().reversed()) half.accept(used, it);
+        } catch (Violation wrong) {
+            throw broken("The result depends on an earlier call.", "Your classifier was right about this store when it was new, and "
+                    + "wrong after it had been asked about others. " + wrong.detail()).expected(wrong.expected(), wrong.got());
+        }
     }
 
     private static String letters(Classifier sorter, Watched it) {

@@ -39,6 +39,8 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "Fifteen seconds are enough, even among a hundred servers", mutant = "TellsItsNeighbour"),
             @Rule(value = "They are enough for all of the hundred, not just for most", mutant = "TellsRarely"),
             @Rule(value = "Clocks may be a minute apart", mutant = "WallClock"),
+            @Rule(value = "There may be any number of writes", mutant = "CountsInAByte"),
+            @Rule(value = "There may be a single server", mutant = "NeedsAnother"),
             @Rule(value = "null means that there is no value, and 0 is a value", mutant = "ZeroIsNone"),
             @Rule(value = "A value can be written again after it was removed", mutant = "RemovedForever")})
     @DisplayName("If each write has reached every server before the next one, all show the last one after 15 seconds")
@@ -47,18 +49,21 @@ public final class OneValueExercise implements Exercise {
             var run = Written.of(trial, World.HUNDRED);
             run.mostShowLast();
             if (run.isClose()) Stragglers.areRare(trial);
+            Extremes.turns(trial);
         }).each(trial -> Written.of(trial, World.TURNS).showLast("The last write is not everywhere."));
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "After two writes at the same moment, all servers show the same one of the two", mutant = "KeepsItsOwn"),
+            @Rule(value = "The two may be any ints", mutant = "Subtracts"),
             @Rule(value = "One of the two may be a removal", mutant = "ComparesOnlyValues")})
     @DisplayName("After two writes at the same moment, all servers show the same one of the two")
     void together(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
             Written.of(trial, World.SMALLEST).agree();
             Written.of(trial, World.LARGEST).agree();
+            Extremes.together(trial);
         }).each(trial -> Written.of(trial, World.TOGETHER).agree());
     }
 
@@ -66,12 +71,14 @@ public final class OneValueExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "When a partition has healed, all servers agree again", mutant = "CallsItsFriends"),
             @Rule(value = "They agree even if both sides have made the same number of writes", mutant = "RepairsByGeneration"),
+            @Rule(value = "They agree however many writes one side has made", mutant = "DistrustsJumps"),
             @Rule(value = "A partition may last for minutes", mutant = "FallsSilent")})
     @DisplayName("When a partition has healed, all servers agree on the last value of one side")
     void cut(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
             Written.of(trial, World.EVEN_CUT).agree();
             Written.of(trial, World.LONG_CUT).agree();
+            Extremes.cuts(trial);
         }).each(trial -> Written.of(trial, World.CUT).agree());
     }
 
@@ -79,10 +86,14 @@ public final class OneValueExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A removed value stays removed, even if a server was cut off when it was removed",
                     mutant = "ForgetsThatItIsGone"),
-            @Rule(value = "It stays removed however long that server was cut off", mutant = "RemovalExpires")})
+            @Rule(value = "It stays removed however long that server was cut off", mutant = "RemovalExpires"),
+            @Rule(value = "That may be for more than a quarter of an hour", mutant = "RemovalExpiresLate")})
     @DisplayName("A removed value stays removed, even if a server was cut off in the meantime")
     void removed(Trials<Node<?>> trials) {
-        trials.andOnce(trial -> Written.of(trial, World.LONG_REMOVED).showLast(BACK)).each(trial -> {
+        trials.andOnce(trial -> {
+            Written.of(trial, World.LONG_REMOVED).showLast(BACK);
+            Extremes.removed(trial, BACK);
+        }).each(trial -> {
             var run = Written.of(trial, World.REMOVED);
             if (run.isHealed()) trial.saw("a removal that a server misses");
             run.showLast(BACK);
@@ -92,16 +103,19 @@ public final class OneValueExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "When nothing is new, a server sends at most 8 messages a second", mutant = "PassesOnForEver"),
+            @Rule(value = "That holds beyond a hundred servers", mutant = "TellsAShare"),
             @Rule(value = "That holds for any number of servers", mutant = "TellsAll")})
     @DisplayName("When nothing is new, a server sends at most " + BUDGET + " messages a second, however many servers there are")
     void quiet(Trials<Node<?>> trials) {
         trials.ifNever("did your server send another one anything").andOnce(trial -> {
             keepsBudget(Written.of(trial, World.MANY));
             keepsBudget(Written.of(trial, World.HUNDRED));
+            Extremes.quiet(trial, BUDGET);
         }).each(trial -> {
             var run = Written.of(trial, World.REMOVED);
             if (run.isShared()) trial.acted();
             keepsBudget(run);
+            keepsBudget(Written.of(trial, World.TOGETHER));
         });
     }
 

@@ -4,6 +4,7 @@ import distsys.algo.store.Asked;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.NodeId;
+import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +19,13 @@ final class Watched {
     private static final Duration CUT = micros(400_400), HEALED = micros(900_600), NEAR = micros(100);
     private static final NodeId CLIENT = new NodeId(3, "n3");
 
+    /** A report lists at most this many requests. */
+    private static final int LINES = 40;
+
     private final Duration cut, healed, far;
     private final List<Asked> all = new ArrayList<>();
+    /** Whether single nanoseconds matter, so that a report must show every digit. */
+    private boolean isExact;
 
     private Watched(Draws draws, int length) {
         cut = Duration.ofMillis(1_000 + draws.nextInt(1_000));
@@ -51,6 +57,15 @@ final class Watched {
         all.add(new Asked(CLIENT, true, Duration.ofMillis(100), Duration.ofMillis(40)));
         all.addAll(more);
         all.add(new Asked(CLIENT, false, Duration.ofMillis(950), Duration.ofMillis(30)));
+    }
+
+    /** Exactly these requests, of which at least one outside the cut has a response. */
+    Watched(Duration cut, Duration healed, Duration far, List<Asked> requests) {
+        this.cut = cut;
+        this.healed = healed;
+        this.far = far;
+        all.addAll(requests);
+        isExact = true;
     }
 
     /** No request during the cut, or a single one near an end of it that decides the result. Exactly at healed, either reading is fine. */
@@ -112,8 +127,9 @@ final class Watched {
         return far;
     }
 
+    /** A copy that an answer may sort or filter in place. */
     List<Asked> all() {
-        return List.copyOf(all);
+        return new ArrayList<>(all);
     }
 
     boolean isAvailable() {
@@ -135,12 +151,18 @@ final class Watched {
 
     /** The requests of one part of the run, a line for each. */
     String lines(boolean during) {
+        List<Asked> part = all.stream().filter(a -> during == isIn(a.at())).toList();
         var lines = new StringBuilder();
-        for (Asked a : all) {
-            if (during != isIn(a.at())) continue;
-            lines.append('\n').append(Times.text(a.at())).append(": ")
-                    .append(a.took() == null ? "no response" : "took " + Times.text(a.took()));
+        for (int i = 0; i < part.size(); i++) {
+            Asked a = part.get(i);
+            if (i >= LINES && !(during && a.took() == null)) continue;
+            lines.append('\n').append(text(a.at())).append(": ").append(a.took() == null ? "no response" : "took " + text(a.took()));
         }
+        if (part.size() > LINES) lines.append("\n… ").append(Plural.of(part.size(), "request")).append(" in all");
         return lines.isEmpty() ? "\nnone" : lines.toString();
+    }
+
+    String text(Duration time) {
+        return isExact ? Times.exact(time.toNanos()) : Times.text(time);
     }
 }

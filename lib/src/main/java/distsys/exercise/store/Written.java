@@ -51,19 +51,19 @@ final class Written {
     /** How long news may take; and how long after the last write servers are asked. After a partition they have twice as long. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
     /** So far apart are clocks: a write may be stamped with a time that is over, or far ahead. */
-    private static final Duration SKEW = Duration.ofSeconds(60);
+    static final Duration SKEW = Duration.ofSeconds(60);
     private static final Duration CUT_FROM = Duration.ofSeconds(5), CUT_FOR = Duration.ofSeconds(20);
     /** A server that has called in vain for minutes may call less often, so after a long partition they have more time. */
     private static final Duration LONG = Duration.ofMinutes(5), AFTER_LONG = Duration.ofMinutes(2);
     /** The last part of a run, when nothing is new. */
     private static final Duration LISTEN = Duration.ofSeconds(5);
     /** A message takes up to 20 ms. */
-    private static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
+    static final Duration SLOWEST = Duration.ofMillis(20), AT_ONCE = SLOWEST.multipliedBy(5);
     private static final int MANY = 32, HUNDRED = 100;
     /** Enough for so many servers that all tell each other every second: then the report can say how much they send. */
     private static final int EVENTS_OF_MANY = 40_000;
     /** Enough for a hundred servers that use up their budget, and each tell all the others what is new. */
-    private static final int EVENTS_OF_HUNDRED = 90_000;
+    static final int EVENTS_OF_HUNDRED = 90_000;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINS = 60;
     /** The number of the request to read before anything is written. */
@@ -293,7 +293,7 @@ final class Written {
                 .expected(text(first) + " or " + text(second), text(one.value())).upTo(trace(), one.heard());
     }
 
-    private static String text(Integer value) {
+    static String text(Integer value) {
         return value == null ? "no value" : value.toString();
     }
 }

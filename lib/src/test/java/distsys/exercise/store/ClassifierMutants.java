@@ -4,6 +4,7 @@ import distsys.algo.store.Asked;
 import distsys.algo.store.Classifier;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.time.Duration;
 import java.util.List;
 
@@ -200,6 +201,43 @@ final class ClassifierMutants {
     static final class NeedsARequest extends Base {
         @Override boolean isAvailable(List<Asked> during) {
             return !during.isEmpty() && super.isAvailable(during);
+        }
+    }
+
+    @Mutant(value = "tolerates one unanswered request in a thousand", fails = "cut", hints = {
+            "Most requests were answered during the cut. Is that what PA asks for?",
+            "One request without a response is enough for PC."})
+    static final class ThreeNines extends Base {
+        @Override boolean isAvailable(List<Asked> during) {
+            return during.stream().filter(a -> a.took() == null).count() * 1_000 <= during.size();
+        }
+    }
+
+    @Mutant(value = "averages the averages of the clients", fails = "calm", hints = {
+            "The requests come from several clients. Does each response have the same weight in your average?",
+            "Ignore client(): add up took() of all responses outside the cut, and divide by their number."})
+    static final class MeanOfClients extends Base {
+        @Override double mean(List<Asked> calm, List<Asked> all) {
+            return calm.stream().filter(a -> a.took() != null).map(Asked::client).distinct()
+                    .mapToDouble(client -> super.mean(calm.stream().filter(a -> a.client().equals(client)).toList(), all))
+                    .average().orElse(0);
+        }
+    }
+
+    @Mutant(value = "leaves responses of more than half a minute out of the average", fails = "calm", hints = {
+            "Some responses took very long. Are they in your average, with their full time?",
+            "Only a request whose took() is null has no response. Count every other one, however slow it was."})
+    static final class DropsSlow extends Base {
+        @Override double mean(List<Asked> calm, List<Asked> all) {
+            return super.mean(calm.stream().filter(a -> a.took() != null && a.took().toSeconds() < 30).toList(), all);
+        }
+    }
+
+    @Right("removes the requests that it is done with from the list that it gets")
+    static final class InPlace extends Base {
+        @Override public String letters(List<Asked> all, Duration cut, Duration healed, Duration far) {
+            all.removeIf(a -> a.took() == null && !isIn(a, cut, healed));
+            return super.letters(all, cut, healed, far);
         }
     }
 }

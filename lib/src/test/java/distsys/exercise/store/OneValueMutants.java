@@ -5,11 +5,15 @@ import distsys.algo.store.OneValue.ReadOk;
 import distsys.algo.store.OneValue.Remove;
 import distsys.algo.store.OneValue.Write;
 import distsys.algo.store.OneValue.WriteOk;
+import distsys.algo.swim.Memberlist;
+import distsys.algo.swim.Options;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -293,11 +297,15 @@ final class OneValueMutants {
     }
 
     @Mutant(value = "forgets a removal after two minutes", fails = "removed", hints = {
-            "A server was cut off for five minutes, and still has the old value. What do the others remember of the removal by then?",
+            "A server was cut off for minutes, and still has the old value. What do the others remember of the removal by then?",
             "Keep the version of a removal until a write replaces it: you cannot know how long another server is away."})
-    static final class RemovalExpires extends Base {
+    static class RemovalExpires extends Base {
         private long expired;
         private int age;
+
+        int keptFor() {
+            return 120;
+        }
 
         @Override void hear(NodeId from, Version theirs) {
             if (theirs.value() != null || theirs.generation() > expired) super.hear(from, theirs);
@@ -305,7 +313,7 @@ final class OneValueMutants {
 
         @Override void tell() {
             age = now.value() == null && now.generation() > 0 ? age + 1 : 0;
-            if (age > 120) {
+            if (age > keptFor()) {
                 expired = now.generation();
                 now = new Version(0, null);
             }
@@ -358,6 +366,110 @@ final class OneValueMutants {
 
         @Override void hear(NodeId from, Version theirs) {
             if (theirs.generation() > now.generation()) adopt(theirs);
+        }
+    }
+
+    @Mutant(value = "forgets a removal after a quarter of an hour", fails = "removed", hints = {
+            "A server was cut off for minutes, and still has the old value. What do the others remember of the removal by then?",
+            "Keep the version of a removal until a write replaces it: you cannot know how long another server is away."})
+    static final class RemovalExpiresLate extends RemovalExpires {
+        @Override int keptFor() {
+            return 900;
+        }
+    }
+
+    @Mutant(value = "counts generations in a byte", fails = "turns", hints = {
+            "This write came after many others. Which generation did it get?",
+            "Generations must never wrap around or stop growing. Count them in an int or a long."})
+    static final class CountsInAByte extends Base {
+        @Override long next() {
+            return (byte) super.next();
+        }
+    }
+
+    @Mutant(value = "picks another server even if there is none", fails = "turns", hints = {
+            "How many servers are there in this run? Whom does yours try to tell?",
+            "A server may be the only one. Send nothing if there is no other."})
+    static final class NeedsAnother extends Base {
+        @Override void tell() {
+            for (int i = 0; i < 2; i++) send(random().pick(known()), now);
+        }
+    }
+
+    @Mutant(value = "compares two values by subtracting them", fails = "together", hints = {
+            "Put the two values of the report into your rule, in both orders. Does exactly one of them win?",
+            "The difference of two ints can overflow. Compare them with > or Integer.compare(…)."})
+    static final class Subtracts extends Base {
+        @Override boolean isAfter(Version theirs) {
+            boolean isTie = theirs.generation() == now.generation() && theirs.value() != null && now.value() != null;
+            return isTie ? theirs.value() - now.value() > 0 : super.isAfter(theirs);
+        }
+    }
+
+    @Mutant(value = "ignores a version that is more than a hundred generations ahead", fails = "cut", hints = {
+            "One side of the partition took very many writes. What does the other side do with its version?",
+            "A server may have missed any number of writes. Take over a later version, however far ahead it is."})
+    static final class DistrustsJumps extends Base {
+        @Override boolean isAfter(Version theirs) {
+            return super.isAfter(theirs) && theirs.generation() <= now.generation() + 100;
+        }
+    }
+
+    @Mutant(value = "tells one in twenty servers every second", fails = "quiet", hints = {
+            "How many messages does your server send every second, and how does that grow with the number of servers?",
+            "Tell a fixed number of others, such as two: the news spreads all the same."})
+    static final class TellsAShare extends Base {
+        @Override void tell() {
+            for (int told = 0; told < Math.max(2, group().size() / 20); told += 2) super.tell();
+        }
+    }
+
+    @Right("uses its whole budget, and also tells all others of a write immediately")
+    static final class Eager extends Base {
+        @Override void written(NodeId client, int number) {
+            super.written(client, number);
+            for (NodeId other : known()) send(other, now);
+        }
+
+        @Override void tell() {
+            for (int i = 0; i < 4; i++) super.tell();
+        }
+    }
+
+    @Right("builds on membership: it spreads news immediately, and exchanges states every five seconds")
+    static final class OnMembership extends Memberlist<Object, Version> {
+        private static final Comparator<Version> ORDER = Comparator.comparingLong(Version::generation)
+                .thenComparing(version -> String.valueOf(version.value()));
+
+        private Version now = new Version(0, null);
+
+        OnMembership() {
+            super(Options.MEMBERLIST.withReconnect(seconds(5)).withExchange(seconds(5)));
+        }
+
+        @Override protected void hear(NodeId from, Object msg) {
+            switch (msg) {
+                case Write(int number, int value) -> write(from, number, value);
+                case Remove(int number) -> write(from, number, null);
+                case Read(int number) -> send(from, new ReadOk(number, now.value()));
+                case Version theirs -> merge(theirs, false);
+                default -> { }
+            }
+        }
+
+        private void write(NodeId client, int number, Integer value) {
+            merge(new Version(now.generation() + 1, value), false);
+            send(client, new WriteOk(number));
+        }
+
+        @Override protected Version localState(boolean join) {
+            return now;
+        }
+
+        @Override protected void merge(Version theirs, boolean join) {
+            if (ORDER.compare(theirs, now) <= 0) return;
+            now = theirs;
+            spread(theirs);
         }
     }
 }
