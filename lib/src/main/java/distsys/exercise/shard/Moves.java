@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** A run in which shards move while clients write, each to a key of its own. */
 final class Moves {
 
     private static final Layout LAYOUT = new Layout(3, 1);
+    private static final List<Integer> GROUPS = IntStream.rangeClosed(1, LAYOUT.groups()).boxed().toList();
     private static final int BUYERS = 3;
     private static final Duration END = Duration.ofMillis(4_500);
 
@@ -61,7 +63,7 @@ final class Moves {
             Balance turns = Moves::divide;
             List<Supplier<? extends Node<?>>> nodes = new ArrayList<>();
             nodes.add(() -> new Controller(LAYOUT, turns, changes));
-            IntFunction<Shards> make = group -> new Watched(trial.make(group), LAYOUT.groups(), sent);
+            IntFunction<Shards> make = group -> new Watched(trial.make(group), GROUPS, sent);
             for (int i = 0; i < LAYOUT.groups(); i++) nodes.add(() -> new Solo(LAYOUT, make));
             for (int i = 0; i < BUYERS; i++) {
                 String key = i + "-" + draws.nextInt(1_000);

@@ -13,6 +13,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import org.junit.jupiter.api.DisplayName;
@@ -67,10 +68,13 @@ public final class ShardsExercise implements Exercise {
             @Rule(value = "A Get that is repeated at the new group still gets a value", mutant = "OnlyNumbersInParcel"),
             @Rule(value = "The content of a parcel does not change any more", mutant = "SharesContent"),
             @Rule(value = "A parcel that arrives a second time changes nothing", mutant = "TakesAgain"),
-            @Rule(value = "A parcel of an earlier configuration is not the one that the group waits for", mutant = "TakesOld")})
+            @Rule(value = "A parcel of an earlier configuration is not the one that the group waits for", mutant = "TakesOld"),
+            @Rule(value = "A request may be repeated any number of configurations later", mutant = "ClearsItsTable"),
+            @Rule(value = "There can be any number of clients", mutant = "AThousandClients"),
+            @Rule(value = "The number of a request can be large", mutant = "ShortNumbers")})
     @DisplayName("Each request is carried out once, wherever its shard is")
     void once(Trials<Shards> trials) {
-        trials.ifNever("did your groups answer while shards moved").each(trial -> {
+        trials.ifNever("did your groups answer while shards moved").andOnce(trial -> raise(Journey.of(trial).wrong())).each(trial -> {
             var run = Moves.of(trial);
             if (run.moved()) trial.saw("shards that move");
             if (run.changed() != null) throw broken("A parcel has changed.", run.changed()).in(run.trace());
@@ -89,13 +93,15 @@ public final class ShardsExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "parcels() contains a parcel until the other group has returned true", mutant = "SendsOnce"),
+            @Rule(value = "That holds however often the parcel is lost", mutant = "GivesUp"),
+            @Rule(value = "There can be any number of configurations", mutant = "ComparesBoxes"),
             @Rule(value = "A parcel that is early is not confirmed", mutant = "ConfirmsEarly"),
             @Rule(value = "A parcel is confirmed each time it arrives", mutant = "ConfirmsOnce"),
             @Rule(value = "delivered(…) is about the configuration that it names", mutant = "ForgetsTooMuch"),
             @Rule(value = "A group is ready for the next configuration only when its own shards have arrived", mutant = "Hasty")})
     @DisplayName("Every client gets its answers in the end")
     void arrives(Trials<Shards> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> raise(Journey.of(trial).stuck())).each(trial -> {
             var run = Moves.of(trial);
             for (Buyer buyer : run.buyers()) {
                 if (buyer.read() != null) continue;
@@ -105,5 +111,9 @@ public final class ShardsExercise implements Exercise {
                         + ", and was waiting for the next one.").in(run.trace());
             }
         });
+    }
+
+    private static void raise(Violation found) {
+        if (found != null) throw found;
     }
 }

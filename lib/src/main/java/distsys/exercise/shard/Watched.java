@@ -40,10 +40,10 @@ final class Watched implements Shards {
     }
 
     private final Shards shards;
-    private final int groups;
+    private final List<Integer> groups;
     private final Sent sent;
 
-    Watched(Shards shards, int groups, Sent sent) {
+    Watched(Shards shards, List<Integer> groups, Sent sent) {
         this.shards = shards;
         this.groups = groups;
         this.sent = sent;
@@ -53,10 +53,10 @@ final class Watched implements Shards {
         List<Parcel> all = shards.parcels();
         if (all == null) throw broken("There is no list of parcels.", "parcels() returned null, not an empty list.");
         for (Parcel parcel : all) {
-            if (parcel == null || parcel.to() < 1 || parcel.to() > groups || parcel.from() < 1 || parcel.from() > groups) {
+            if (parcel == null || !groups.contains(parcel.to()) || !groups.contains(parcel.from())) {
                 throw broken("A parcel has a wrong address.", "parcels() returned " + (parcel == null ? "null in its list"
                         : "one from group "
-                        + parcel.from() + " to group " + parcel.to()) + ". The groups are 1 to " + groups + ".");
+                        + parcel.from() + " to group " + parcel.to()) + ". The groups are " + groups + ".");
             }
             sent.look(parcel);
         }

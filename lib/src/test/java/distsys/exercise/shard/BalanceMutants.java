@@ -3,6 +3,7 @@ package distsys.exercise.shard;
 import distsys.algo.shard.Balance;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,6 +16,9 @@ import java.util.TreeSet;
 @Mutants(value = "61-balance", shows = {"another order", "a group that left"})
 final class BalanceMutants {
 
+    private static final String LARGE = "Look at the numbers of the groups in this run. How does your program find the shards of a group?";
+    private static final String BOXES = "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…).";
+
     private BalanceMutants() {}
 
     /** Right, in steps of which each mutant takes one wrongly. */
@@ -23,12 +27,12 @@ final class BalanceMutants {
             var next = new ArrayList<>(owner);
             if (groups.isEmpty()) return Collections.nCopies(owner.size(), 0);
             next.replaceAll(group -> groups.contains(group) ? group : 0);
-            while (true) {
+            for (int moves = 0; ; moves++) {
                 var counts = counts(sorted(groups));
                 for (int group : next) if (group > 0) counts.merge(group, 1, Integer::sum);
                 int poor = extreme(counts, -1), rich = extreme(counts, 1);
                 int from = next.contains(0) ? 0 : rich;
-                if (from > 0 && counts.get(rich) - counts.get(poor) <= most()) return next;
+                if (from > 0 && (counts.get(rich) - counts.get(poor) <= most() || isDone(next, rich, moves))) return next;
                 next.set(next.indexOf(from), poor);
             }
         }
@@ -45,6 +49,11 @@ final class BalanceMutants {
 
         int most() {
             return 1;
+        }
+
+        /** Whether to stop although the groups are not balanced yet. */
+        boolean isDone(List<Integer> next, Integer rich, int moves) {
+            return false;
         }
 
         static int extreme(Map<Integer, Integer> counts, int sign) {
@@ -94,9 +103,7 @@ final class BalanceMutants {
         }
     }
 
-    @Mutant(value = "compares the numbers of groups as objects", fails = "even", hints = {
-            "Look at the numbers of the groups in this run. How does your program find the shards of a group?",
-            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    @Mutant(value = "compares the numbers of groups as objects", fails = "even", hints = {LARGE, BOXES})
     static final class ComparesBoxes extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             if (groups.isEmpty()) return super.assign(owner, groups);
@@ -220,6 +227,78 @@ final class BalanceMutants {
     static final class SameGroups extends Base {
         @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
             return new TreeSet<>(owner).equals(groups) ? owner : super.assign(owner, groups);
+        }
+    }
+
+    @Mutant(value = "looks for a shard's group with ==, and so takes it for gone", fails = "few", hints = {LARGE, BOXES})
+    static final class MissesItsGroup extends Base {
+        @SuppressWarnings("NumberEquality")
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            return super.assign(owner.stream().map(one -> groups.stream().anyMatch(group -> group == one) ? one : 0).toList(), groups);
+        }
+    }
+
+    @Mutant(value = "looks for the shards of a group that is gone with ==", fails = "covers", hints = {LARGE, BOXES})
+    static final class MissesTheGone extends Base {
+        @SuppressWarnings("NumberEquality")
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            var next = new ArrayList<>(super.assign(owner, groups));
+            for (int shard = 0; shard < next.size(); shard++) {
+                Integer gone = owner.get(shard).intValue();
+                if (!groups.isEmpty() && !groups.contains(gone) && gone != owner.get(shard)) next.set(shard, gone);
+            }
+            return next;
+        }
+    }
+
+    @Mutant(value = "looks for a shard of the largest group with ==, and finds none", fails = "even", hints = {LARGE, BOXES})
+    static final class MissesTheLargest extends Base {
+        @SuppressWarnings("NumberEquality")
+        @Override boolean isDone(List<Integer> next, Integer rich, int moves) {
+            return next.stream().noneMatch(group -> group == rich);
+        }
+    }
+
+    @Mutant(value = "has room for 64 groups", fails = "even", hints = {
+            "How many groups are there in this run? Which of them got no shard?",
+            "There can be any number of groups. Count the shards of all of them, for example in a TreeMap."})
+    static final class SixtyFourGroups extends Base {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            return super.assign(owner, new TreeSet<>(sorted(groups).stream().limit(64).toList()));
+        }
+    }
+
+    @Mutant(value = "stops after a hundred moves", fails = "even", hints = {
+            "How many shards had to move in this run, and how many did your code move?",
+            "There can be any number of shards. Go on until the groups differ by at most 1, and compare the counts as int values."})
+    static final class HundredMoves extends Base {
+        @Override boolean isDone(List<Integer> next, Integer rich, int moves) {
+            return moves >= 100;
+        }
+    }
+
+    @Right("counts every group's shards again after each move, in loops of its own")
+    static final class CountsAgain implements Balance {
+        @Override public List<Integer> assign(List<Integer> owner, Set<Integer> groups) {
+            var next = new ArrayList<>(owner);
+            next.replaceAll(group -> groups.contains(group) ? group : 0);
+            var sorted = new TreeSet<>(groups).reversed();
+            while (!groups.isEmpty()) {
+                int poor = sorted.first(), rich = poor;
+                for (int group : sorted) {
+                    if (count(next, group) < count(next, poor)) poor = group;
+                    if (count(next, group) > count(next, rich)) rich = group;
+                }
+                if (!next.contains(0) && count(next, rich) - count(next, poor) <= 1) break;
+                next.set(next.lastIndexOf(next.contains(0) ? 0 : rich), poor);
+            }
+            return next;
+        }
+
+        private static int count(List<Integer> owner, int group) {
+            int count = 0;
+            for (int one : owner) if (one == group) count++;
+            return count;
         }
     }
 }

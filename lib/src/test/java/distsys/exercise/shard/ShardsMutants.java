@@ -13,7 +13,9 @@ import distsys.algo.shard.Parcel;
 import distsys.algo.shard.Shards;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +25,9 @@ import java.util.TreeSet;
 /** Wrong answers to 61-shards. */
 @Mutants(value = "61-shards", shows = {"a request that came twice", "shards that move"}, mechanical = false, seeds = 400)
 final class ShardsMutants {
+
+    private static final String REPEATED = "A request arrived again much later. Did your group still know that it had been carried out?";
+    private static final String FOREVER = "Keep the last number and answer of every client, however many there are and however old it is.";
 
     private ShardsMutants() {}
 
@@ -356,6 +361,92 @@ final class ShardsMutants {
         @Override void open(int shard, Content content) {
             super.open(shard, content);
             last.get(shard).replaceAll((_, reply) -> new ClientReply(reply.number(), new Done()));
+        }
+    }
+
+    @Mutant(value = "clears its table of answers after a hundred configurations", fails = "once", hints = {REPEATED, FOREVER})
+    static final class ClearsItsTable extends Base {
+        ClearsItsTable(int me) { super(me); }
+
+        @Override void open(int shard, Content content) {
+            super.open(shard, config.number() == 102 ? new Content(content.data(), Map.of()) : content);
+        }
+    }
+
+    @Mutant(value = "keeps the last answers of only a thousand clients", fails = "once", hints = {REPEATED, FOREVER})
+    static final class AThousandClients extends Base {
+        AThousandClients(int me) { super(me); }
+
+        @Override void open(int shard, Content content) {
+            var table = new TreeMap<>(content.last());
+            while (table.size() > 1_000) table.pollLastEntry();
+            super.open(shard, new Content(content.data(), table));
+        }
+    }
+
+    @Mutant(value = "keeps the number of a request in 16 bits", fails = "once", hints = {
+            "Look at the numbers of the requests in this run. What does your code assume about them?",
+            "The number of a request can be large. Keep it as an int, and compare int values."})
+    static final class ShortNumbers extends Base {
+        ShortNumbers(int me) { super(me); }
+
+        @Override public Answer request(NodeId client, int number, Call what) {
+            return super.request(client, (short) number, what);
+        }
+    }
+
+    @Mutant(value = "gives a parcel up after a thousand tries", fails = "arrives", hints = {
+            "The parcel was lost. Which group still has the shard?",
+            "Keep each parcel in parcels() until delivered(…) is called for it."})
+    static final class GivesUp extends Base {
+        private int tries;
+
+        GivesUp(int me) { super(me); }
+
+        @Override public List<Parcel> parcels() {
+            tries = leaving.isEmpty() ? 0 : tries + 1;
+            if (tries > 1_000) leaving.clear();
+            return super.parcels();
+        }
+    }
+
+    @Mutant(value = "compares the numbers of configurations as objects", fails = "arrives", hints = {
+            "Look at the numbers of the configuration and of the groups. How does your code compare them?",
+            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    static final class ComparesBoxes extends Base {
+        ComparesBoxes(int me) { super(me); }
+
+        @SuppressWarnings("NumberEquality")
+        @Override public void delivered(int number, int shard) {
+            Integer theirs = number, mine = config.number();
+            if (theirs == mine) leaving.remove(shard);
+        }
+    }
+
+    @Right("keeps early parcels, and goes on to the next configuration while its own parcels are still on their way")
+    static final class GoesAhead extends Base {
+        private final List<Parcel> early = new ArrayList<>(), sent = new ArrayList<>();
+
+        GoesAhead(int me) { super(me); }
+
+        @Override public void configure(Config next) {
+            super.configure(next);
+            sent.addAll(leaving.values());
+            leaving.clear();
+            early.removeIf(super::receive);
+        }
+
+        @Override public List<Parcel> parcels() {
+            return List.copyOf(sent);
+        }
+
+        @Override public boolean receive(Parcel parcel) {
+            if (!super.receive(parcel)) early.add(parcel);
+            return true;
+        }
+
+        @Override public void delivered(int number, int shard) {
+            sent.removeIf(parcel -> parcel.config() == number && parcel.shard() == shard);
         }
     }
 }
