@@ -22,12 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A run of some clients that want a lock, of which some may crash: who was inside when, and who was woken. */
 final class Door {
 
-    static final Duration END = Duration.ofSeconds(9);
+    private static final Duration END = Duration.ofSeconds(9);
+    /** At this pace the {@link Keeper} stays inside for over a minute. The clients behind it have time to spare afterwards. */
+    private static final Duration PACE = Duration.ofMillis(450), LONG_END = Duration.ofSeconds(85);
 
     /** A client came in while another one was there. */
     record Crowd(NodeId inside, NodeId comes, Event event) {}
@@ -36,15 +39,19 @@ final class Door {
     record Herd(String entry, Set<NodeId> woken, Event event) {}
 
     /**
-     * How often a client has asked for all names, and its reasons to: it wanted the lock, or an entry was gone. An entry counts once,
-     * because a client can be told about it again as often as it likes.
+     * How often a client has asked for all names or set a watch, and its reasons to: it wanted the lock, or an entry was gone. An entry
+     * counts once, because a client can be told about it again as often as it likes.
      */
     static final class Questions {
-        int asked, wanted;
+        int asked, watched, wanted;
         final Set<String> gone = new HashSet<>();
     }
 
     final Trace trace;
+    /** When the run ended. */
+    final Duration end;
+    /** The {@link Keeper}; null if the run has none. */
+    final NodeId keeper;
     /** Clients that have crashed. */
     final Set<NodeId> crashed = new TreeSet<>();
     /** When each client began to wait that waits still. */
@@ -61,8 +68,10 @@ final class Door {
     private final Set<NodeId> woken = new TreeSet<>();
     private NodeId inside;
 
-    private Door(Outcome<Node<?>> outcome) {
+    private Door(Outcome<Node<?>> outcome, boolean hasKeeper) {
         trace = outcome.trace();
+        end = hasKeeper ? LONG_END : END;
+        keeper = hasKeeper ? trace.nodes().get(trace.nodes().size() - 2) : null;
         endless = outcome.ending() == Outcome.Ending.BUDGET;
         NodeId registry = trace.nodes().getLast();
         for (Event e : trace.events()) {
@@ -87,7 +96,7 @@ final class Door {
                 questions.computeIfAbsent(e.node(), _ -> new Questions()).wanted++;
             }
             case Locker.HAS -> {
-                entered++;
+                if (!e.node().equals(keeper)) entered++;
                 waiting.remove(e.node());
                 if (inside != null && crowd == null) crowd = new Crowd(inside, e.node(), e);
                 inside = e.node();
@@ -108,6 +117,7 @@ final class Door {
         if (e.type().equals("Created")) entries.add(e.message().text("name"));
         // A watch that comes too late is answered in the same way, and wakes nobody who was not awake.
         if (!e.type().equals("Gone") || handled.type().equals("Watch") || crashed.contains(e.to())) return;
+        if (e.to().equals(handled.from())) return;                          // a client may watch its own entry: it is not waiting
         wakes++;
         if (handled.kind() == Kind.FIRE) return;                            // several sessions may end at the same time
         woken.add(e.to());
@@ -117,15 +127,29 @@ final class Door {
     private void client(Event e) {
         Questions client = questions.computeIfAbsent(e.node(), _ -> new Questions());
         if (e.kind() == Kind.SEND && e.type().equals("Names")) client.asked++;
+        if (e.kind() == Kind.SEND && e.type().equals("Watch")) client.watched++;
         if (e.kind() != Kind.DELIVER || !e.type().equals("Gone")) return;
         if (entries.contains(e.message().text("name"))) client.gone.add(e.message().text("name"));
     }
 
-    static Door of(Trial<Locker> trial) {
+    /** Judges the usual run, and for one seed in twenty a long line as well. */
+    static void each(Trial<Locker> trial, Consumer<Door> judge) {
+        judge.accept(usual(trial));
+        if (trial.ranges().volume("line", 0, Keeper.ENTRIES) > 0) judge.accept(trial.once("long line", () -> longLine(trial)));
+    }
+
+    /** Two clients wait behind a {@link Keeper}, so each may be woken over a hundred times before it is its turn. */
+    private static Door longLine(Trial<Locker> trial) {
+        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), trial.nodes(), Keeper::new, Registry::new);
+        Fault pace = new Fault.Lag(Duration.ZERO, null, List.of(3), List.of(2), PACE);
+        return new Door(trial.run(trial.settings().withUntil(LONG_END).withEvents(60_000).withFaults(List.of(pace)), nodes), true);
+    }
+
+    private static Door usual(Trial<Locker> trial) {
         return trial.once("door", () -> {
-            Door calm = new Door(run(trial, List.of()));
+            Door calm = new Door(run(trial, List.of()), false);
             List<Fault> crashes = trial.size() > 2 ? calm.crashes(trial.draws(1)) : List.of();
-            return crashes.isEmpty() ? calm : new Door(run(trial, crashes));
+            return crashes.isEmpty() ? calm : new Door(run(trial, crashes), false);
         });
     }
 

@@ -29,66 +29,74 @@ public final class LockRecipeExercise implements Exercise {
             @Rule(value = "A client goes in only if no entry is older than its own", mutant = "GoesIn"),
             @Rule(value = "The entry stays until the client is done", mutant = "RemovesTooEarly"),
             @Rule(value = "The names arrive in no particular order", mutant = "FirstName"),
-            @Rule(value = "If the client before you is gone, another one may still be inside", mutant = "NoLook")})
+            @Rule(value = "If the client before you is gone, another one may still be inside", mutant = "NoLook"),
+            @Rule(value = "That holds however often a client has been woken", mutant = "LosesPatience"),
+            @Rule(value = "It holds however long a client has waited", mutant = "WaitsAMinute")})
     @DisplayName("Two clients are never inside at the same time")
     void one(Trials<Locker> trials) {
-        trials.ifNever(ENTERED).each(trial -> {
-            Door door = Door.of(trial);
+        trials.ifNever(ENTERED).each(trial -> Door.each(trial, door -> {
             if (door.entered > 0) trial.acted();
             if (!door.crashed.isEmpty()) trial.saw("a client that crashes");
             if (door.crowd == null) return;
             throw broken("Two are inside.", door.crowd.comes() + " got the lock at " + at(door.crowd.event()) + ", and "
-                    + door.crowd.inside() + " still had it." + crashes(door)).upTo(door.trace, door.crowd.event());
-        });
+                    + door.crowd.inside() + " still had it." + setting(door)).upTo(door.trace, door.crowd.event());
+        }));
     }
 
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A client that is done removes its entry", mutant = "Leaves"),
             @Rule(value = "A client waits for an entry that is older than its own", mutant = "WatchesItself"),
-            @Rule(value = "A client wants the lock more than once", mutant = "OnlyOnce")})
+            @Rule(value = "A client wants the lock more than once", mutant = "OnlyOnce"),
+            @Rule(value = "The number in a name can be large", mutant = "ComparesBoxes")})
     @DisplayName("Every client that waits gets in, even if others crash")
     void all(Trials<Locker> trials) {
-        trials.each(trial -> {
-            Door door = Door.of(trial);
+        trials.each(trial -> Door.each(trial, door -> {
             if (door.endless) throw broken("The clients talk without end.", "This is how the run begins.").beginning(door.trace, 60);
             door.waiting.forEach((client, since) -> {
                 throw broken("A client waits forever.", client + " wanted the lock at " + at(since) + ", and when the run ended, after "
-                        + Times.text(Door.END) + ", it was still waiting." + crashes(door)).in(door.trace, since);
+                        + Times.text(door.end) + ", it was still waiting." + setting(door)).in(door.trace, since);
             });
-        });
+        }));
     }
 
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "A client that leaves wakes only one of those that wait", mutant = "Herd"),
             @Rule(value = "A client that waits does not keep asking", mutant = "Impatient"),
-            @Rule(value = "That holds even if the client before it has crashed", mutant = "NumberBefore")})
+            @Rule(value = "That holds even if the client before it has crashed", mutant = "NumberBefore"),
+            @Rule(value = "Setting one watch after another is polling, too", mutant = "PollsByWatching"),
+            @Rule(value = "The line can be long", mutant = "HerdInLongLine")})
     @DisplayName("A client that leaves wakes only one, and no client keeps asking")
     void few(Trials<Locker> trials) {
-        trials.ifNever(ENTERED).each(trial -> {
-            Door door = Door.of(trial);
+        trials.ifNever(ENTERED).each(trial -> Door.each(trial, door -> {
             if (door.entered > 0) trial.acted();
             if (door.wakes > 0) trial.saw("a client that is woken");
             if (door.herd != null) {
                 throw broken("A herd.", "At " + at(door.herd.event()) + " the entry " + door.herd.entry() + " was removed, and "
                         + String.join(" and ", door.herd.woken().stream().map(Object::toString).sorted().toList())
-                        + " were both woken.").upTo(door.trace, door.herd.event());
+                        + " were both woken." + (door.keeper == null ? "" : setting(door))).upTo(door.trace, door.herd.event());
             }
             door.questions.forEach((client, all) -> {
-                if (all.asked <= 2 * (all.wanted + all.gone.size()) + 2) return;
-                throw broken("A client keeps asking.", client + " asked for all names " + all.asked + " times. Its calls of lock(): "
-                        + all.wanted + ". Different entries that it was told are gone: " + all.gone.size() + "." + crashes(door))
+                int most = 2 * (all.wanted + all.gone.size()) + 2;
+                if (all.asked <= most && all.watched <= 2 * most) return;
+                String what = all.asked > most ? " asked for all names " + all.asked : " called watch(…) " + all.watched;
+                throw broken("A client keeps asking.", client + what + " times. Its calls of lock(): "
+                        + all.wanted + ". Different entries that it was told are gone: " + all.gone.size() + "." + setting(door))
                         .in(door.trace);
             });
-        });
+        }));
     }
 
     private static String at(Event event) {
         return Times.text(event.time());
     }
 
-    private static String crashes(Door door) {
+    private static String setting(Door door) {
+        if (door.keeper != null) {
+            return " In this run, " + door.keeper + " belongs to the check. Its " + Keeper.ENTRIES + " entries stand for a long line of "
+                    + "clients: the first stays inside for a minute, while the others drop out one by one.";
+        }
         return door.crashed.isEmpty() ? "" : " Crashed in this run: "
                 + String.join(", ", door.crashed.stream().map(Object::toString).toList()) + ".";
     }

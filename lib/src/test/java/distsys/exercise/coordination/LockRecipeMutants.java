@@ -3,12 +3,19 @@ package distsys.exercise.coordination;
 import distsys.algo.coordination.Locker;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Wrong answers to 49-lock. */
 @Mutants(value = "49-lock", shows = {"a client that crashes", "a client that is woken"})
 final class LockRecipeMutants {
+
+    private static final String LONG_WAIT = "Your client had been waiting for a long time. Was an older entry still there when it went in?";
+    private static final String NO_LIMIT = "Go in only if no entry is older than yours, however long that takes.";
 
     private LockRecipeMutants() {}
 
@@ -180,6 +187,106 @@ final class LockRecipeMutants {
     static final class NumberBefore extends Base {
         @Override String watched(List<String> before) {
             return String.format(Locale.ROOT, "lock-%06d", Integer.parseInt(mine.substring("lock-".length())) - 1);
+        }
+    }
+
+    @Mutant(value = "goes in when it has been woken a hundred times", fails = "one", hints = {LONG_WAIT, NO_LIMIT})
+    static final class LosesPatience extends Base {
+        private int wakes;
+
+        @Override protected void gone(String name) {
+            wakes++;
+            if (wakes == 100) enter(); else list();
+        }
+    }
+
+    @Mutant(value = "goes in when it has waited for a minute", fails = "one", hints = {LONG_WAIT, NO_LIMIT})
+    static final class WaitsAMinute extends Base {
+        private Duration since = Duration.ZERO;
+
+        @Override protected void lock() {
+            since = now();
+            create();
+        }
+
+        @Override List<String> before(List<String> names) {
+            return now().minus(since).compareTo(seconds(60)) > 0 ? List.of() : super.before(names);
+        }
+    }
+
+    @Mutant(value = "compares the numbers in the names as objects", fails = "all", hints = {
+            "Look at the number in your client's name. Which entry does the client watch?",
+            "== between two Integer objects is reliable only up to 127. Compare the names themselves, with compareTo(…)."})
+    static final class ComparesBoxes extends Base {
+        @SuppressWarnings("NumberEquality")
+        @Override List<String> before(List<String> names) {
+            return names.stream().filter(name -> name.compareTo(mine) <= 0 && number(name) != number(mine)).sorted().toList();
+        }
+
+        private static Integer number(String name) {
+            return Integer.valueOf(name.substring("lock-".length()));
+        }
+    }
+
+    @Mutant(value = "looks only at the hundred oldest entries", fails = "few", hints = {
+            "Which entry did both clients watch, and how long was the line?",
+            "The line can have any length. Look at all the names, and watch the entry just before yours."})
+    static final class HerdInLongLine extends Base {
+        @Override List<String> before(List<String> names) {
+            return super.before(names).stream().limit(100).toList();
+        }
+    }
+
+    @Mutant(value = "keeps watching an entry that does not exist while it waits", fails = "few", hints = {
+            "Which entry does your client watch again and again? Does that entry exist?",
+            "For an entry that is already gone, gone(…) is called immediately. Watch only the entry just before yours."})
+    static final class PollsByWatching extends Base {
+        private boolean waits;
+
+        @Override protected void listed(List<String> names) {
+            super.listed(names);
+            boolean waited = waits;
+            waits = mine != null && !before(names).isEmpty();
+            if (waits && !waited) watch("none");
+        }
+
+        @Override protected void gone(String name) {
+            if (!name.equals("none")) list();
+            else if (waits) watch(name);
+        }
+    }
+
+    @Right("watches its own entry, too, as it would to notice that its session has ended")
+    static final class WatchesOwnToo extends Base {
+        private final Set<String> own = new TreeSet<>();
+
+        @Override protected void created(String name) {
+            own.add(name);
+            watch(name);
+            super.created(name);
+        }
+
+        @Override protected void gone(String name) {
+            if (!own.contains(name)) list();
+        }
+
+        @Override String watched(List<String> before) {
+            own.remove(before.getLast());                   // its previous entry may still be there, and then it has to wait for that
+            return before.getLast();
+        }
+    }
+
+    @Right("lists the names once, and then watches each older entry in turn")
+    static final class ListsOnce extends Base {
+        private List<String> ahead = List.of();
+
+        @Override String watched(List<String> before) {
+            ahead = before.subList(0, before.size() - 1);
+            return before.getLast();
+        }
+
+        @Override protected void gone(String name) {
+            listed(ahead);
         }
     }
 }
