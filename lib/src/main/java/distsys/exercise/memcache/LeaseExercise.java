@@ -10,12 +10,16 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -44,19 +48,26 @@ public final class LeaseExercise implements Exercise {
             return last.other().equals(server);
         }
 
-        /** Whether it may be over. */
+        /** Whether it may be over. The text leaves open whether a lease is valid at the very instant of its end. */
         boolean canBeOver(Event now) {
-            return isOver(first, now);
+            return age(first, now) >= Cache.LEASE.toNanos();
         }
 
         /** Whether it is over for certain. */
         boolean isOver(Event now) {
-            return isOver(last, now);
+            return age(last, now) > Cache.LEASE.toNanos();
         }
+    }
 
-        private static boolean isOver(Said miss, Event now) {
-            return now.time() - miss.event().time() >= Cache.LEASE.toNanos();
-        }
+    private static long age(Said said, Event now) {
+        return now.time() - said.event().time();
+    }
+
+    private static void onEachRun(Trials<Cache> trials, BiConsumer<Trial<Cache>, Traffic> property) {
+        trials.andOnce(trial -> property.accept(trial, Traffic.crowded(trial))).each(trial -> {
+            property.accept(trial, Traffic.of(trial));
+            property.accept(trial, Traffic.scripted(trial));
+        });
     }
 
     @Order(1)
@@ -66,10 +77,10 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A value is accepted if its token is that of a lease that is still valid", mutant = "LastOnly")})
     @DisplayName("Each get has exactly one answer, and a value that came with a valid token is there until the key is deleted")
     void serves(Trials<Cache> trials) {
-        trials.each(trial -> {
-            var run = Traffic.of(trial);
+        onEachRun(trials, (trial, run) -> {
             var leases = new HashMap<Integer, Lease>();
             var values = new HashMap<Integer, Said>();
+            var puts = new HashSet<Map.Entry<Integer, Long>>();
             Said question = null;
             for (Said said : run.all) {
                 if (question != null && !isAnswer(said)) throw unanswered(run, question);
@@ -84,15 +95,17 @@ public final class LeaseExercise implements Exercise {
                         question = null;
                         Said set = values.get(said.key());
                         if (said.type().equals("Miss")) leases.put(said.key(), Lease.after(leases.get(said.key()), said));
-                        if (set == null) continue;
+                        // The text does not promise that a cache keeps a value for hours.
+                        if (set == null || age(set, said.event()) > Traffic.END.toNanos()) continue;
                         trial.saw("a hit");
-                        if (said.type().equals("Hit") && said.value() >= set.value()) continue;
+                        if (said.type().equals("Hit") && said.value() >= set.value() && puts.contains(said.entry())) continue;
                         throw broken("A value is not there.", set.other() + " put " + set.value() + " under key " + said.key() + " at "
                                 + Times.text(set.event().time()) + ", with the token that it had got. At " + Times.text(said.event().time())
                                 + " your cache sent " + said.event().payload() + " to " + said.other() + ".")
                                 .upTo(run.trace, set.event(), said.event());
                     }
                     case "Put" -> {
+                        puts.add(said.entry());
                         Lease lease = leases.get(said.key());
                         Said set = values.get(said.key());
                         boolean valid = uses(said, lease) && !lease.canBeOver(said.event());
@@ -126,12 +139,13 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A value is accepted only with a token", mutant = "TakesAll"),
             @Rule(value = "It has to be the token of the lease that is out now", mutant = "AnyToken"),
             @Rule(value = "A deletion ends the lease, too", mutant = "KeepsLease"),
+            @Rule(value = "A value from before a deletion is refused, however late it arrives", mutant = "ForgetsDeletion"),
+            @Rule(value = "Tokens do not repeat, however many leases there have been", mutant = "TokenInAByte"),
             @Rule(value = "No two leases of a key have the same token", mutant = "SameToken"),
             @Rule(value = "After a deletion no server gets an older value", mutant = "Stale")})
     @DisplayName("After a deletion no server gets a value from before it")
     void fresh(Trials<Cache> trials) {
-        trials.ifNever("did your cache send a Hit").each(trial -> {
-            var run = Traffic.of(trial);
+        onEachRun(trials.ifNever("did your cache send a Hit"), (trial, run) -> {
             var deletions = new HashMap<Integer, Said>();
             var fetching = new ArrayList<Said>();                           // every Miss whose value has not come yet
             for (Said said : run.all) {
@@ -173,11 +187,12 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "Only one server at a time has the lease of a key", mutant = "EachServer"),
             @Rule(value = "If its holder asks again, it waits or gets the same token again", mutant = "NewTokenForHolder"),
             @Rule(value = "A value that is refused does not end the lease", mutant = "RefusalEndsLease"),
-            @Rule(value = "The lease lasts for LEASE", mutant = "ShortLease")})
+            @Rule(value = "That is so for any number of leases at a time", mutant = "RoomForAThousand"),
+            @Rule(value = "The lease lasts for LEASE", mutant = "ShortLease"),
+            @Rule(value = "It lasts to its last microsecond", mutant = "EndsJustBefore")})
     @DisplayName("While one server has the lease of a key, no other gets one")
     void alone(Trials<Cache> trials) {
-        trials.ifNever("did your cache send a Miss").each(trial -> {
-            var run = Traffic.of(trial);
+        onEachRun(trials.ifNever("did your cache send a Miss"), (trial, run) -> {
             var leases = new HashMap<Integer, Lease>();
             for (Said said : run.all) {
                 Lease lease = leases.get(said.key());
@@ -196,7 +211,8 @@ public final class LeaseExercise implements Exercise {
                 }
                 throw broken("Two servers fetch the same value.", lease.last().other() + " got the lease of key " + said.key() + " at "
                         + Times.text(lease.last().event().time()) + ", and " + said.other() + " got one at "
-                        + Times.text(said.event().time()) + ". A lease lasts for " + Times.text(Cache.LEASE) + ".")
+                        + Times.text(said.event().time()) + ", " + Times.text(age(lease.last(), said.event()))
+                        + " later. A lease lasts for " + Times.text(Cache.LEASE) + ".")
                         .upTo(run.trace, lease.last().event(), said.event());
             }
         });
@@ -205,12 +221,12 @@ public final class LeaseExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A lease expires after LEASE, because its holder may have crashed", mutant = "ForEver"),
+            @Rule(value = "It stays expired, however long no server asks", mutant = "AgeInAnInt"),
             @Rule(value = "Each key has a lease of its own", mutant = "OneForAll"),
             @Rule(value = "Servers wait only while a lease is out, and a deletion ends it", mutant = "WaitsOn")})
     @DisplayName("A server is told to wait only while the lease of that key is out, and no longer than Cache.LEASE")
     void replaced(Trials<Cache> trials) {
-        trials.ifNever("did your cache answer").each(trial -> {
-            var run = Traffic.of(trial);
+        onEachRun(trials.ifNever("did your cache answer"), (trial, run) -> {
             var leases = new HashMap<Integer, Lease>();
             var deletions = new HashMap<Integer, Said>();                   // those that ended a lease
             for (Said said : run.all) {
@@ -225,7 +241,7 @@ public final class LeaseExercise implements Exercise {
                 if (uses(said, lease)) leases.remove(said.key());
                 if (!said.type().equals("Wait") || lease != null && !lease.isOver(said.event())) continue;
                 throw broken("A server waits for nothing.", "At " + Times.text(said.event().time()) + " " + said.other()
-                        + " was told to wait for key " + said.key() + ". " + why(lease, deletions.get(said.key())))
+                        + " was told to wait for key " + said.key() + ". " + why(lease, deletions.get(said.key()), said.event()))
                         .upTo(run.trace, said.event());
             }
         });
@@ -236,10 +252,10 @@ public final class LeaseExercise implements Exercise {
     }
 
     /** Why no server had to wait: the lease is over, was ended by this deletion, or there was none. */
-    private static String why(Lease lease, Said deletion) {
+    private static String why(Lease lease, Said deletion, Event now) {
         if (lease != null) {
-            return lease.last().other() + " had got its lease at " + Times.text(lease.last().event().time()) + ", more than "
-                    + Times.text(Cache.LEASE) + " before.";
+            return lease.last().other() + " had got its lease at " + Times.text(lease.last().event().time()) + ", "
+                    + Times.text(age(lease.last(), now)) + " before. A lease lasts for " + Times.text(Cache.LEASE) + ".";
         }
         return deletion == null ? "No lease of this key was out."
                 : "The key's last lease had ended at " + Times.text(deletion.event().time()) + ", when the key was deleted.";

@@ -9,14 +9,19 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Web servers read and change a few keys through one cache of the learner's class. Everything is read off the trace, in the order in which
@@ -24,10 +29,15 @@ import java.util.function.Supplier;
  */
 final class Traffic {
 
-    private static final Duration END = Duration.ofSeconds(3);
+    /** So long an ordinary run lasts. */
+    static final Duration END = Duration.ofSeconds(3);
 
     /** A message that the cache got or sent, and the web server at the other end. What it has no number for is 0. */
-    record Said(Event event, String type, NodeId other, int key, long value, long token) {}
+    record Said(Event event, String type, NodeId other, int key, long value, long token) {
+        Map.Entry<Integer, Long> entry() {
+            return Map.entry(key, value);
+        }
+    }
 
     private record Next() {}
 
@@ -63,6 +73,14 @@ final class Traffic {
     /** What the cache got and sent, in order. */
     final List<Said> all = new ArrayList<>();
 
+    private Traffic(Trial<Cache> trial, Script script, Settings settings) {
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes()));
+        IntStream.range(0, Script.SERVERS).forEach(server -> nodes.add(() -> script.actor(server)));
+        trace = trial.run(settings.withUntil(script.end()).withLatency(Distribution.constant(Script.LINK)), nodes).trace();
+        var deletions = new HashMap<Long, Long>();
+        read(trace.nodes().getFirst(), deletion -> Script.FIRST + deletions.merge(deletion.message().number("key"), 1L, Long::sum));
+    }
+
     private Traffic(Trial<Cache> trial) {
         Keyed draws = trial.draws(1);
         int keys = 1 + draws.nextInt(2), webs = 2 + draws.nextInt(3);
@@ -80,21 +98,30 @@ final class Traffic {
         }
         var latency = Distribution.exponential(Duration.ofMillis(1).dividedBy(pace), Duration.ofMillis(8).dividedBy(pace));
         trace = trial.run(trial.settings().withUntil(END).withFaults(faults).withLatency(latency), nodes).trace();
-        read();
+        read(trace.nodes().get(1), this::written);
     }
 
     static Traffic of(Trial<Cache> trial) {
         return trial.once("traffic", () -> new Traffic(trial));
     }
 
-    private void read() {
-        NodeId cache = trace.nodes().get(1);
+    static Traffic scripted(Trial<Cache> trial) {
+        return trial.once("scripted", () -> new Traffic(trial, Script.drawn(trial), trial.settings()));
+    }
+
+    static Traffic crowded(Trial<Cache> trial) {
+        // With a thousand leases, recording the cache's fields would take most of the time.
+        return new Traffic(trial, Script.crowded(), trial.settings().withEvents(Settings.KEEP).withKeep(Settings.KEEP, false));
+    }
+
+    /** @param written the value whose writing led to a deletion; it is asked once for each, in order */
+    private void read(NodeId cache, ToLongFunction<Event> written) {
         for (Event e : trace.events()) {
             boolean got = e.kind() == Kind.DELIVER && cache.equals(e.to()), sent = e.kind() == Kind.SEND && cache.equals(e.from());
             if (!got && !sent) continue;
             MessageText message = e.message();
             if (!message.has("key")) continue;
-            long value = e.type().equals("Delete") ? written(e) : number(message, "value");
+            long value = e.type().equals("Delete") ? written.applyAsLong(e) : number(message, "value");
             all.add(new Said(e, e.type(), got ? e.from() : e.to(), (int) message.number("key"), value, number(message, "token")));
         }
     }

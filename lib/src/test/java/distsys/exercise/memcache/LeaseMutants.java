@@ -3,8 +3,10 @@ package distsys.exercise.memcache;
 import distsys.algo.memcache.Cache;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -229,6 +231,97 @@ final class LeaseMutants {
         @Override protected void put(int key, long value, long token) {
             super.put(key, value, token);
             tokens.remove(key);
+        }
+    }
+
+    @Mutant(value = "remembers a deletion for a minute, and after that takes any value if no lease is out", fails = "fresh", hints = {
+            "The old value arrived long after the deletion. What did your cache still know about this key by then?",
+            "A value can be late by any amount. Store it only if its token is that of the lease that you have for this key."})
+    static final class ForgetsDeletion extends Base {
+        private final Map<Integer, Duration> deleted = new TreeMap<>();
+
+        @Override boolean valid(int key, long token) {
+            if (tokens.containsKey(key) || values.containsKey(key)) return super.valid(key, token);
+            return now().minus(deleted.getOrDefault(key, Duration.ZERO)).toMinutes() > 0;
+        }
+
+        @Override protected void delete(int key) {
+            deleted.put(key, now());
+            super.delete(key);
+        }
+    }
+
+    @Mutant(value = "has only 256 different tokens", fails = "fresh", hints = {
+            "Two leases of one key had the same token. How many leases were given between them?",
+            "Count the leases in a long, which never runs out: ++last."})
+    static final class TokenInAByte extends Base {
+        @Override long next() {
+            return super.next() % 256;
+        }
+    }
+
+    @Mutant(value = "forgets the oldest lease when a thousand are out", fails = "alone", hints = {
+            "Many keys were leased at the same time. Which of these leases did your cache still know?",
+            "Keep each lease until it is used or has expired, or until its key is deleted."})
+    static final class RoomForAThousand extends Base {
+        @Override long lease(int key) {
+            if (tokens.size() == 1_000) tokens.values().remove(Collections.min(tokens.values()));
+            return super.lease(key);
+        }
+    }
+
+    @Mutant(value = "ends a lease ten microseconds early", fails = "alone", hints = {
+            "The first lease had almost expired, but not quite. Do you round times?",
+            "Compare now() with the end of the lease as Durations, without converting them to milliseconds."})
+    static final class EndsJustBefore extends Base {
+        @Override boolean leased(NodeId from, int key) {
+            return super.leased(from, key) && now().plusNanos(10_000).compareTo(until.get(key)) < 0;
+        }
+    }
+
+    @Mutant(value = "takes an int for the milliseconds since a lease ended", fails = "replaced", hints = {
+            "This lease had expired weeks before. What does your calculation make of so long a time?",
+            "Compare now() with the end of the lease as Durations, without converting them to milliseconds."})
+    static final class AgeInAnInt extends Base {
+        @Override boolean leased(NodeId from, int key) {
+            return super.leased(from, key) || tokens.containsKey(key) && (int) now().minus(until.get(key)).toMillis() < 0;
+        }
+    }
+
+    @Right("a lease is valid at the instant of its end, its holder may renew it, and a value that arrives later is refused")
+    static final class Renews extends Base {
+        private final Map<Integer, NodeId> holders = new TreeMap<>();
+
+        @Override protected void get(NodeId from, int key) {
+            if (!leased(from, key)) holders.put(key, from);
+            if (leased(from, key) && from.equals(holders.get(key))) {
+                until.put(key, now().plus(LEASE));
+                send(from, new Miss(key, tokens.get(key)));
+            } else {
+                super.get(from, key);
+            }
+        }
+
+        @Override boolean leased(NodeId from, int key) {
+            return tokens.containsKey(key) && now().compareTo(until.get(key)) <= 0;
+        }
+
+        @Override boolean valid(int key, long token) {
+            return super.valid(key, token) && leased(id(), key);
+        }
+    }
+
+    @Right("accepts every token that was issued since the key's last deletion")
+    static final class SinceDeletion extends Base {
+        private final Map<Integer, Long> voided = new TreeMap<>();
+
+        @Override boolean valid(int key, long token) {
+            return token > voided.getOrDefault(key, 0L);
+        }
+
+        @Override protected void delete(int key) {
+            voided.put(key, last);
+            super.delete(key);
         }
     }
 }
