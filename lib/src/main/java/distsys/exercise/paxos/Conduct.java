@@ -19,8 +19,16 @@ import java.util.TreeSet;
  */
 final class Conduct {
 
+    private static final String SAME_ROUND = "Two ballots of the same round are confused.";
+    private static final String ORDER = " Of two ballots with the same round, the one of the later server is the higher.";
+
     /** The first rule that was broken, and the events that show it. */
-    record Breach(String headline, String told, List<Event> events) {}
+    record Breach(String headline, String told, List<Event> events) {
+        /** Whether it is about the order of two ballots that differ only in their server. */
+        boolean isTie() {
+            return headline.equals(SAME_ROUND);
+        }
+    }
 
     private record Attempt(long round, String by) implements Comparable<Attempt> {
         @Override public int compareTo(Attempt other) {
@@ -73,7 +81,11 @@ final class Conduct {
         if (entries(votes, e.node()).putIfAbsent(ballot, vote) != null) return null;    // to repeat an old vote does no harm
         entries(bound, e.node()).putIfAbsent(ballot, vote);
         var higher = entries(bound, e.node()).higherEntry(ballot);
-        return higher == null ? null : breach("An acceptor accepts a ballot that it had to ignore.", higher.getValue(), vote, "");
+        if (higher == null) return null;
+        if (entries(bound, e.node()).lastKey().round() == ballot.round()) {
+            return breach(SAME_ROUND, higher.getValue(), vote, ORDER + " So this acceptor had to ignore " + ballot + ".");
+        }
+        return breach("An acceptor accepts a ballot that it had to ignore.", higher.getValue(), vote, "");
     }
 
     private Breach ask(Event e, Attempt ballot, String value) {
@@ -91,13 +103,20 @@ final class Conduct {
         for (var earlier : asked.headMap(ballot).entrySet()) if (earlier.getValue().equals(value)) last = earlier.getKey();
         Deed passed = null;
         int clear = 0;
+        boolean tie = last != null;
         for (NodeId server : quorum) {
             var vote = entries(votes, server).lowerEntry(ballot);
-            if (vote == null || last != null && vote.getKey().compareTo(last) <= 0) clear++;
-            else if (passed == null || !server.equals(e.node())) passed = vote.getValue();
+            if (vote == null || last != null && vote.getKey().compareTo(last) <= 0) {
+                clear++;
+                continue;
+            }
+            tie = tie && vote.getKey().round() == last.round();
+            if (passed == null || !server.equals(e.node())) passed = vote.getValue();
         }
-        return clear >= majority ? null : breach("A vote is passed over.", passed, request,
-                " No majority of its promises allowed that: the value of this vote might have been chosen.");
+        if (clear >= majority) return null;
+        String why = " No majority of its promises allowed that: the value of this vote might have been chosen.";
+        return tie ? breach(SAME_ROUND, passed, request, why + " The value asked for is that of ballot " + last + "." + ORDER)
+                : breach("A vote is passed over.", passed, request, why);
     }
 
     private static Breach breach(String headline, Deed first, Deed second, String more) {

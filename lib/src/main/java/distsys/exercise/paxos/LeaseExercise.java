@@ -10,8 +10,10 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Times;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -27,23 +29,27 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A promise counts from the moment at which the master asked for it", mutant = "FromAnswer"),
             @Rule(value = "An answer counts for the question that it names", mutant = "Mixes"),
             @Rule(value = "The replica's clock may be 1% fast, and the master's 1% slow", mutant = "OneClock"),
+            @Rule(value = "The lease is not even a fraction of a millisecond too long", mutant = "AddsTheDrifts"),
             @Rule(value = "A replica that answers twice has promised once", mutant = "CountsTwice"),
             @Rule(value = "Before a majority has promised, there is no lease", mutant = "HoldsAtTheStart"),
             @Rule(value = "A majority of all replicas must be bound, and half of them are no majority", mutant = "HalfIsEnough")})
     @DisplayName("The lease holds only while a majority is guaranteed to be bound by its promise")
     void safe(Trials<Lease> trials) {
-        trials.ifNever("did your lease hold").each(trial -> {
-            for (Moment moment : Promises.of(trial)) {
-                if (moment.holds()) trial.acted();
-                if (isMajority(moment.bound(), trial.size())) continue;
-                trial.saw("a lease that may be over");
-                if (!moment.holds()) continue;
-                throw broken("The lease may be over.", moment.told() + "\n" + moment.now() + ": holds() returns true, but only "
-                        + moment.bound() + " of " + trial.size() + " replicas " + (moment.bound() == 1 ? "is" : "are")
-                        + " guaranteed to be bound, the master included.")
-                        .expected(false, true);
-            }
-        });
+        trials.ifNever("did your lease hold").andOnce(trial -> safe(trial, Promises.many(trial)))
+                .each(trial -> safe(trial, Promises.of(trial)));
+    }
+
+    private static void safe(Trial<Lease> trial, List<Moment> moments) {
+        for (Moment moment : moments) {
+            if (moment.holds()) trial.acted();
+            if (isMajority(moment.bound(), moment.replicas())) continue;
+            trial.saw("a lease that may be over");
+            if (!moment.holds()) continue;
+            throw broken("The lease may be over.", moment.told().get() + "\n" + moment.now() + ": holds() returns true, but only "
+                    + moment.bound() + " of " + moment.replicas() + " replicas " + (moment.bound() == 1 ? "is" : "are")
+                    + " guaranteed to be bound, the master included.")
+                    .expected(false, true);
+        }
     }
 
     @Order(2)
@@ -51,20 +57,25 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A new question does not end the lease that the last one gave", mutant = "GivesUp"),
             @Rule(value = "A late answer to an older question counts, too", mutant = "ForgetsOlder"),
             @Rule(value = "A late answer to an older question does not shorten the lease", mutant = "OlderAnswerCounts"),
+            @Rule(value = "It counts even if several questions have been asked since", mutant = "KeepsThree"),
+            @Rule(value = "There may be any number of questions within a term", mutant = "KeepsAThousand"),
+            @Rule(value = "There may be any number of replicas", mutant = "ReplicasInBits"),
             @Rule(value = "A majority is enough", mutant = "WantsAll"),
             @Rule(value = "The lease ends at most 0.1 s earlier than it must", mutant = "TooCareful")})
     @DisplayName("The lease holds until 0.1 s before its guaranteed end, or longer")
     void useful(Trials<Lease> trials) {
-        trials.each(trial -> {
-            for (Moment moment : Promises.of(trial)) {
-                if (moment.latest().compareTo(Promises.CAREFUL) < 0) continue;
-                trial.saw("a lease that certainly holds");
-                if (moment.holds()) continue;
-                throw broken("The lease is not used.", moment.told() + "\n" + moment.now() + ": holds() returns false, but a majority has "
-                        + "answered one question, and is guaranteed to be bound for another "
-                        + Times.text(moment.latest().toMillis() * 1_000_000) + ".").expected(true, false);
-            }
-        });
+        trials.andOnce(trial -> useful(trial, Promises.many(trial))).each(trial -> useful(trial, Promises.of(trial)));
+    }
+
+    private static void useful(Trial<Lease> trial, List<Moment> moments) {
+        for (Moment moment : moments) {
+            if (moment.latest().compareTo(Promises.CAREFUL) <= 0) continue;
+            trial.saw("a lease that certainly holds");
+            if (moment.holds()) continue;
+            throw broken("The lease is not used.", moment.told().get() + "\n" + moment.now() + ": holds() returns false, but a majority "
+                    + "has answered one question, and is guaranteed to be bound for another "
+                    + Times.text(moment.latest().toMillis() * 1_000_000) + ".").expected(true, false);
+        }
     }
 
     private static boolean isMajority(int bound, int replicas) {

@@ -11,10 +11,13 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -51,6 +54,10 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "A server that promises counts once, even if its message arrives twice", mutant = "CountsPromisesTwice"),
             @Rule(value = "Only promises for the current ballot count", mutant = "OldPromises"),
             @Rule(value = "An acceptor ignores every ballot that is lower than one that it has promised", mutant = "Heedless"),
+            @Rule(value = "Ballots of the same round are ordered by their servers", mutant = "RoundAlone"),
+            @Rule(value = "That is so for the ballots of votes, too", mutant = "LatestRound"),
+            @Rule(value = "Rounds are ordered as numbers", mutant = "OrdersAsText"),
+            @Rule(value = "A promise never expires", mutant = "PromiseExpires"),
             @Rule(value = "To accept a ballot is to promise it", mutant = "TakesItsLastVote"),
             @Rule(value = "A promise survives a crash", mutant = "ForgetsPromise"),
             @Rule(value = "A vote survives a crash", mutant = "ForgetsVote"),
@@ -62,17 +69,32 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "No two attempts share a ballot, even if the server crashes in between", mutant = "CountsInAField")})
     @DisplayName("No two values are chosen, and the servers keep the rules that prevent it")
     void one(Trials<Member> trials) {
-        trials.ifNever(SAID).each(trial -> {
-            var synod = Synod.of(trial, true);
-            if (!synod.claims.isEmpty()) trial.acted();
+        onEachSynod(trials, (trial, synod) -> {
             if (synod.claims.stream().map(c -> c.deed().event().node()).distinct().count() > 1) trial.saw("two servers that know a choice");
+            Conduct.Breach breach = Conduct.of(synod.trace);
+            // Two chosen values would not tell the learner that the order of ballots is to blame.
+            if (breach != null && breach.isTie()) throw violation(breach, synod);
             agree("Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
             agree("Two values are chosen, but no server knows of both.", synod.choices, synod);
             agree("One ballot has two values.", synod.clash, synod);
             agree("One ballot has two attempts.", synod.reuse, synod);
-            Conduct.Breach breach = Conduct.of(synod.trace);
-            if (breach != null) throw broken(breach.headline(), breach.told()).upTo(synod.trace, breach.events().toArray(Event[]::new));
+            if (breach != null) throw violation(breach, synod);
         });
+    }
+
+    private static void onEachSynod(Trials<Member> trials, BiConsumer<Trial<Member>, Synod> property) {
+        trials.ifNever(SAID).andOnce(trial -> {
+            for (Ordeal ordeal : Ordeal.values()) property.accept(trial, Synod.of(trial, ordeal));
+        }).each(trial -> {
+            var synod = Synod.of(trial, true);
+            if (!synod.claims.isEmpty()) trial.acted();
+            property.accept(trial, synod);
+            if (trial.draws(6).chance(0.2)) property.accept(trial, Synod.restless(trial));
+        });
+    }
+
+    private static Violation violation(Conduct.Breach breach, Synod synod) {
+        return broken(breach.headline(), breach.told()).upTo(synod.trace, breach.events().toArray(Event[]::new));
     }
 
     private static void agree(String broken, List<Deed> deeds, Synod synod) {
@@ -92,9 +114,7 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "Only a value that a server was to get chosen can be chosen", mutant = "OwnInvention")})
     @DisplayName("What is called chosen was proposed, and a majority has accepted it")
     void backed(Trials<Member> trials) {
-        trials.ifNever(SAID).each(trial -> {
-            var synod = Synod.of(trial, true);
-            if (!synod.claims.isEmpty()) trial.acted();
+        onEachSynod(trials, (_, synod) -> {
             for (Claim claim : synod.claims) {
                 if (claim.backed() && claim.proposed()) continue;
                 String why = claim.proposed() ? "no majority had accepted it in one ballot"
@@ -108,11 +128,13 @@ public final class PaxosExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Each call of propose(…) makes a new attempt", mutant = "TriesOnce"),
+            @Rule(value = "That is so however many attempts have failed", mutant = "GivesUp"),
+            @Rule(value = "There may be any number of servers", mutant = "AcceptsInBits"),
             @Rule(value = "A new attempt has a higher ballot than all that the server knows of", mutant = "SameBallotAgain"),
             @Rule(value = "A majority is enough: the other servers may never come back", mutant = "WaitsForAll")})
     @DisplayName("Once nothing fails any more, a value is chosen, even if a minority of the servers never comes back")
     void recovers(Trials<Member> trials) {
-        trials.each(trial -> {
+        trials.andOnce(PaxosExercise::outlasts).each(trial -> {
             var synod = Synod.of(trial, true);
             if (synod.endless) {
                 throw broken("The servers talk without end.", "This is how the run begins.").beginning(synod.trace, BEGINNING);
@@ -122,5 +144,15 @@ public final class PaxosExercise implements Exercise {
                     + " no message was lost, no server crashed, and a majority of the " + trial.size() + " servers was up.")
                     .expected("a server calls chosen(…)", "nothing").in(synod.trace);
         });
+    }
+
+    private static void outlasts(Trial<Member> trial) {
+        for (Ordeal ordeal : Ordeal.values()) {
+            var synod = Synod.of(trial, ordeal);
+            // A talkative answer may use up the run's events before it has had its chance.
+            if (!synod.claims.isEmpty() || synod.endless && synod.trace.end() < ordeal.over.plus(Synod.END).toNanos()) continue;
+            throw broken("Nothing is chosen.", "From " + Times.text(ordeal.over) + " on no message was lost or late, and a majority of "
+                    + "the " + ordeal.servers + " servers was up.").expected("a server calls chosen(…)", "nothing").in(synod.trace);
+        }
     }
 }

@@ -15,6 +15,7 @@ import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -144,6 +145,18 @@ final class Synod {
 
     private int majority() {
         return trace.nodes().size() / 2 + 1;
+    }
+
+    static Synod of(Trial<Member> trial, Ordeal ordeal) {
+        return trial.once(ordeal,
+                () -> new Synod(trial.run(ordeal.applyTo(trial.settings()), Collections.nCopies(ordeal.servers, trial.nodes()))));
+    }
+
+    /** Of proposers that restart again and again, while replies to their earlier attempts are on their way. */
+    static Synod restless(Trial<Member> trial) {
+        return trial.once("restless", () -> new Synod(trial.run(trial.settings().withUntil(END)
+                .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(8)))
+                .withFaults(Trouble.restless(trial.draws(7))), trial.nodes())));
     }
 
     /** Of members to whom nothing happens, or of such that suffer everything that Paxos has to bear. */

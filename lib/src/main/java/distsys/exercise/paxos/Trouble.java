@@ -33,6 +33,22 @@ final class Trouble {
         return faults;
     }
 
+    /** The proposers restart within milliseconds, also inside a handler. Many messages arrive twice, and one kind is late for a while. */
+    static List<Fault> restless(Draws draws) {
+        Duration until = Duration.ofMillis(RESTARTS);
+        var faults = new ArrayList<Fault>(List.of(new Fault.Weather(Duration.ZERO, until, 0.1, 0.5, Duration.ZERO),
+                new Fault.Late(Duration.ZERO, Duration.ofMillis(100), draws.pick(List.of("Prepare", "Promise", "Accept", "Accepted")),
+                        Duration.ofMillis(10L << draws.nextInt(5)))));
+        for (int node = 0; node < 2; node++) {
+            for (int at = 10 + draws.nextInt(60); at < RESTARTS; at += 20 + draws.nextInt(80)) {
+                Duration from = Duration.ofMillis(at);
+                faults.add(draws.chance(0.5) ? new Fault.Crash(from, from.plusMillis(1), node)
+                        : new Fault.CrashInside(from, from.plusMillis(15), node, 1 + draws.nextInt(3)));
+            }
+        }
+        return faults;
+    }
+
     /**
      * Answers that come at the worst moment. Every message takes {@link #LINK}.
      *

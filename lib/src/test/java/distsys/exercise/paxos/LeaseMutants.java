@@ -3,6 +3,7 @@ package distsys.exercise.paxos;
 import distsys.algo.paxos.Lease;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,11 @@ import java.util.TreeSet;
 /** Wrong answers to 43-lease. */
 @Mutants(value = "43-lease", shows = {"a lease that may be over", "a lease that certainly holds"})
 final class LeaseMutants {
+
+    private static final String BARELY = "Your lease is too long by less than a millisecond. How do you calculate and round its length?";
+    private static final String EXACTLY = "A promise is guaranteed for TERM × (1 − DRIFT) / (1 + DRIFT). Round down, never up.";
+    private static final String LIMIT = "This run has many questions within one term, or many replicas. Do you have room for all of them?";
+    private static final String NO_LIMIT = "Keep each question at least until its term is over, with a set of all replicas that answered.";
 
     private LeaseMutants() {}
 
@@ -202,6 +208,86 @@ final class LeaseMutants {
 
         @Override Duration length() {
             return TERM.multipliedBy(95).dividedBy(100);
+        }
+    }
+
+    @Mutant(value = "divides the term by 1.02, which is a millisecond too long", fails = "safe", hints = {BARELY, EXACTLY})
+    static final class AddsTheDrifts extends Base {
+        AddsTheDrifts(int replicas) { super(replicas); }
+
+        @Override Duration length() {
+            return Duration.ofNanos((long) (TERM.toNanos() / (1 + 2 * DRIFT)));
+        }
+    }
+
+    @Mutant(value = "rounds the length of the lease to the nearest millisecond", fails = "safe", hints = {BARELY, EXACTLY})
+    static final class RoundsUp extends Base {
+        RoundsUp(int replicas) { super(replicas); }
+
+        @Override Duration length() {
+            return Duration.ofMillis(Math.round(super.length().toNanos() / 1e6));
+        }
+    }
+
+    /** Remembers only the latest questions. */
+    abstract static class Window extends Base {
+        private final int size;
+
+        Window(int replicas, int size) {
+            super(replicas);
+            this.size = size;
+        }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            if (number > asked.size() - size) super.granted(number, replica, now);
+        }
+    }
+
+    @Mutant(value = "remembers the last three questions", fails = "useful", hints = {LIMIT, NO_LIMIT})
+    static final class KeepsThree extends Window {
+        KeepsThree(int replicas) { super(replicas, 3); }
+    }
+
+    @Mutant(value = "remembers the last 1,024 questions", fails = "useful", hints = {LIMIT, NO_LIMIT})
+    static final class KeepsAThousand extends Window {
+        KeepsAThousand(int replicas) { super(replicas, 1_024); }
+    }
+
+    @Mutant(value = "keeps the replicas in the bits of a long", fails = "useful", hints = {LIMIT, NO_LIMIT})
+    static final class ReplicasInBits extends Base {
+        ReplicasInBits(int replicas) { super(replicas); }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            super.granted(number, replica % Long.SIZE, now);
+        }
+    }
+
+    @Right("ends the lease exactly 0.1 s early, and forgets questions whose term is over")
+    static final class Earliest extends Base {
+        Earliest(int replicas) { super(replicas); }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            asked.values().removeIf(at -> at.plus(TERM).compareTo(now) < 0);
+            if (asked.containsKey(number)) super.granted(number, replica, now);
+        }
+
+        @Override Duration length() {
+            return super.length().minusMillis(100);
+        }
+    }
+
+    @Right("counts each replica's latest promise, whichever question it answers, and calculates in floating point")
+    static final class ByReplica extends Base {
+        private final Map<Integer, Double> ends = new TreeMap<>();
+
+        ByReplica(int replicas) { super(replicas); }
+
+        @Override public void granted(int number, int replica, Duration now) {
+            ends.merge(replica, asked.get(number).toNanos() / 1e9 + TERM.toSeconds() / (1 + DRIFT) * (1 - DRIFT), Math::max);
+        }
+
+        @Override public boolean holds(Duration now) {
+            return ends.values().stream().filter(end -> now.toNanos() / 1e9 <= end).count() >= enough();
         }
     }
 }

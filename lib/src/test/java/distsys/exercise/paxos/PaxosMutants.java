@@ -5,7 +5,10 @@ import distsys.algo.paxos.Member;
 import distsys.algo.paxos.Vote;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,6 +18,13 @@ import java.util.TreeSet;
 /** Wrong answers to 42-paxos. */
 @Mutants(value = "42-paxos", shows = "two servers that know a choice", mechanical = false)
 final class PaxosMutants {
+
+    private static final String TIE = "Two ballots in this run have the same round. Which is the higher, and does your code agree?";
+    private static final String WHOLE = "Compare whole ballots, with a.isBefore(b). If the rounds are equal, the server decides.";
+    private static final String LONG_RUN = "This run is unusually long. What in your code depends on the time, or on the size of a round?";
+    private static final String FOR_GOOD = "Promises and votes never expire, and a.isBefore(b) orders ballots of any size.";
+    private static final String LIMIT = "This run has very many attempts or servers. Which limit in your code does it exceed?";
+    private static final String NO_LIMIT = "Make a new attempt at each call of propose(…), and keep the servers that reply in a set.";
 
     private PaxosMutants() {}
 
@@ -413,6 +423,92 @@ final class PaxosMutants {
             int round = saved("round", 0) + 1;
             save("round", round);
             return new Ballot(round, id());
+        }
+    }
+
+    @Mutant(value = "compares ballots by their rounds alone", fails = "one", hints = {TIE, WHOLE})
+    static final class RoundAlone extends Base {
+        @Override protected void prepare(NodeId from, Ballot ballot) {
+            if (!heeds(ballot)) return;
+            promise(ballot);
+            send(from, new Promise(ballot, vote()));
+        }
+
+        @Override boolean heeds(Ballot ballot) {
+            return promised() == null || ballot.round() >= promised().round();
+        }
+    }
+
+    @Mutant(value = "compares rounds alone when it is asked to accept", fails = "one", hints = {TIE, WHOLE})
+    static final class AcceptsTheRound extends Base {
+        @Override boolean heeds(Ballot ballot) {
+            return promised() == null || ballot.round() >= promised().round();
+        }
+    }
+
+    @Mutant(value = "compares rounds alone when it is asked to promise", fails = "one", hints = {TIE, WHOLE})
+    static final class PromisesTheRound extends Base {
+        @Override protected void prepare(NodeId from, Ballot ballot) {
+            if (promised() != null && ballot.round() == promised().round()) promise(ballot);
+            super.prepare(from, ballot);
+        }
+    }
+
+    @Mutant(value = "compares the ballots of votes by their rounds alone", fails = "one", hints = {TIE, WHOLE})
+    static final class LatestRound extends Base {
+        @Override String pick(List<Vote> votes) {
+            return votes.stream().max(Comparator.comparing(vote -> vote.ballot().round())).map(Vote::value).orElse(wish);
+        }
+    }
+
+    @Mutant(value = "compares ballots as text, in which 100 comes before 99", fails = "one", hints = {LONG_RUN, FOR_GOOD})
+    static final class OrdersAsText extends Base {
+        @Override boolean heeds(Ballot ballot) {
+            return promised() == null || padded(ballot).compareTo(padded(promised())) >= 0;
+        }
+
+        private static String padded(Ballot ballot) {
+            return (ballot.round() < 10 ? "0" : "") + ballot;
+        }
+    }
+
+    @Mutant(value = "keeps a promise for a minute only", fails = "one", hints = {LONG_RUN, FOR_GOOD})
+    static final class PromiseExpires extends Base {
+        private Duration since = now();
+
+        @Override void promise(Ballot ballot) {
+            since = now();
+            super.promise(ballot);
+        }
+
+        @Override boolean heeds(Ballot ballot) {
+            return super.heeds(ballot) || now().minus(since).toMinutes() > 0;
+        }
+    }
+
+    @Mutant(value = "gives up after a thousand attempts", fails = "recovers", hints = {LIMIT, NO_LIMIT})
+    static final class GivesUp extends Base {
+        @Override protected void propose(String value) {
+            if (next().round() <= 1_000) super.propose(value);
+        }
+    }
+
+    @Mutant(value = "keeps the acceptances in the bits of an int", fails = "recovers", hints = {LIMIT, NO_LIMIT})
+    static final class AcceptsInBits extends Base {
+        @Override protected void accepted(NodeId from, Ballot ballot) {
+            super.accepted(members().get(from.index() % Integer.SIZE), ballot);
+        }
+    }
+
+    @Right("sends Accepted to all servers, and counts rounds by the hundred")
+    static final class TellsAll extends Base {
+        @Override Ballot next() {
+            return new Ballot(super.next().round() + 99, id());
+        }
+
+        @Override protected void accept(NodeId from, Ballot ballot, String value) {
+            super.accept(from, ballot, value);
+            if (heeds(ballot)) members().stream().filter(node -> !node.equals(from)).forEach(node -> send(node, new Accepted(ballot)));
         }
     }
 }
