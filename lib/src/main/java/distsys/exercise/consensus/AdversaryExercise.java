@@ -52,6 +52,8 @@ public final class AdversaryExercise implements Exercise {
     private static final int PROCESSES = 3;
     /** Moves without a choice: enough for one process to fall {@link #PATIENCE} moves behind the others. */
     private static final int FORCED = 35;
+    /** More moves from one configuration than a byte can count; and a path that is long, but still fits on a recursive search's stack. */
+    private static final int WIDE = 140, DEEP = 520;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
@@ -60,10 +62,14 @@ public final class AdversaryExercise implements Exercise {
             @Rule(value = "What is decided in c itself counts, too", mutant = "ForgetsItself"),
             @Rule(value = "Moves may lead back to an earlier configuration", mutant = "GoesRound"),
             @Rule(value = "A protocol may go on after a decision", mutant = "EndsAtDecision"),
+            @Rule(value = "A decision may be hundreds of moves away", mutant = "DepthLimit"),
             @Rule(value = "There are protocols with thousands of configurations", mutant = "CutOffAt2000")})
     @DisplayName("valence(c) is every value that can still be decided from c")
     void valence(Trials<Adversary> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> {
+            Protocol remote = Protocols.remote(WIDE, DEEP);
+            ask(trial.make(remote), 0, Protocols.truth(remote), "in a protocol " + remote(WIDE, DEEP));
+        }).each(trial -> {
             for (int i = 1; i <= PROTOCOLS; i++) {
                 Protocol p = madeUp(trial, i);
                 int[] truth = Protocols.truth(p);
@@ -194,11 +200,18 @@ public final class AdversaryExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Where every move settles the outcome, next(c) is −1", mutant = "NeverSaysSo"),
+            @Rule(value = "The move may be the last of many", mutant = "FirstMovesOnly"),
             @Rule(value = "Where something is decided, but both values are still possible later, there is a move",
                     mutant = "StopsAtDecision")})
     @DisplayName("next(c) is −1 where every move settles the outcome, and elsewhere a move that does not")
     void honest(Trials<Adversary> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> {
+            // Both at once would use up the steps of an answer that goes over the whole protocol for each move.
+            honest(trial, Protocols.remote(WIDE, 2), 1, remote(WIDE, 2));
+            honest(trial, Protocols.remote(2, DEEP), 1, remote(2, DEEP));
+            honest(trial, Protocols.rare(RARE, trial.draws(PROTOCOLS + 2)), 4, "of " + number(RARE)
+                    + " configurations, in one of which 1 is decided and in many others 0.");
+        }).each(trial -> {
             honest(trial, Protocols.waiting(), "that waits for all, in which every configuration is settled.");
             for (int i = 1; i <= PROTOCOLS; i++) honest(trial, madeUp(trial, i), "");
             Protocol onward = Protocols.onward(madeUp(trial, 1), trial.draws(PROTOCOLS + 3 + ASKED));
@@ -207,9 +220,14 @@ public final class AdversaryExercise implements Exercise {
     }
 
     private static void honest(Trial<Adversary> trial, Protocol p, String told) {
+        honest(trial, p, 60, told);
+    }
+
+    /** Asks about the first {@code asked} configurations. */
+    private static void honest(Trial<Adversary> trial, Protocol p, int asked, String told) {
         int[] truth = Protocols.truth(p);
         Adversary adversary = trial.make(p);
-        for (int c = 0; c < Math.min(truth.length, 60); c++) {
+        for (int c = 0; c < Math.min(truth.length, asked); c++) {
             boolean exists = p.at(c).moves().stream().anyMatch(m -> truth[m.to()] == BOTH);
             if (truth[c] == BOTH && !exists) trial.saw("a critical configuration");
             Move move = chosen(p, c, adversary.next(c));
@@ -231,6 +249,10 @@ public final class AdversaryExercise implements Exercise {
         var open = new ArrayList<Integer>();
         for (int c = 0; c < truth.length; c++) if (truth[c] == BOTH) open.add(c);
         return trial.draws(PROTOCOLS + 1).pick(open);
+    }
+
+    private static String remote(int width, int depth) {
+        return "whose start has " + width + " moves. Only the last of them keeps 1 possible, which is decided " + depth + " moves later.";
     }
 
     private static String number(int n) {

@@ -5,7 +5,6 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.consensus.Checkers;
 import distsys.algo.consensus.Logbook;
 import distsys.algo.consensus.Logbook.Decides;
-import distsys.algo.consensus.Logbook.Line;
 import distsys.algo.consensus.Logbook.Proposes;
 import distsys.algo.consensus.Logbook.Stops;
 import distsys.judge.grade.Asks;
@@ -16,8 +15,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
-import distsys.model.Draws;
-import java.util.ArrayList;
+import distsys.trace.Plural;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -40,15 +38,15 @@ import org.junit.jupiter.api.Order;
 public final class CheckersExercise implements Exercise {
 
     private static final int NONE = -1;
-    /** What processes propose in a run: any int. */
-    private static final List<List<Integer>> VALUES = List.of(List.of(0, 1, 2), List.of(1_000, 0, 2_000), List.of(-1, 0, 5),
-            List.of(Integer.MIN_VALUE, Integer.MAX_VALUE, -1));
+    /** Of a longer log, only the lines near its ends are told. */
+    private static final int LINES = 60, ENDS = 6;
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "No two processes decide differently, whether or not one of them stops afterwards", mutant = "ForgetsStopped"),
             @Rule(value = "Only the first decision of a process counts", mutant = "LastCounts"),
             @Rule(value = "A value can be any int", mutant = "ByIdentity"),
+            @Rule(value = "Large values that differ by one are different", mutant = "AsFloats"),
             @Rule(value = "The result is the number of a line, from 0", mutant = "CountsDecisions")})
     @DisplayName("agreement(log) is the first line that is the first decision of its process and differs from another process's")
     void agreement(Trials<Checkers> trials) {
@@ -63,6 +61,7 @@ public final class CheckersExercise implements Exercise {
             @Rule(value = "A value that is decided was proposed by some process, not necessarily by the one that decides",
                     mutant = "OwnInput"),
             @Rule(value = "It was proposed before", mutant = "ProposedLater"),
+            @Rule(value = "It may have been proposed any number of lines before", mutant = "LastThousand"),
             @Rule(value = "Every decision counts, even a second one", mutant = "FirstDecisions")})
     @DisplayName("validity(log) is the first line that decides a value that no process has proposed before")
     void validity(Trials<Checkers> trials) {
@@ -73,6 +72,7 @@ public final class CheckersExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "No process decides a second time; several may decide the same value", mutant = "ByValue"),
+            @Rule(value = "There may be any number of processes", mutant = "ProcessesInBits"),
             @Rule(value = "Not even the same value may be decided again", mutant = "SameAgain")})
     @DisplayName("once(log) is the first line in which a process decides that has decided before")
     void once(Trials<Checkers> trials) {
@@ -83,6 +83,7 @@ public final class CheckersExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Every process owes a decision, not only one of them", mutant = "OneIsEnough"),
+            @Rule(value = "The numbers are in increasing order", mutant = "SortsAsText"),
             @Rule(value = "A process that has stopped owes none", mutant = "WantsAll"),
             @Rule(value = "A process that has not begun has not stopped either", mutant = "ProposersOnly")})
     @DisplayName("termination(log) is every process that has neither stopped nor decided")
@@ -94,16 +95,25 @@ public final class CheckersExercise implements Exercise {
 
     private static <R> void judge(Trials<Checkers> trials, String name, Function<Checkers, Function<Logbook, R>> asked,
             Function<Logbook, R> truth) {
-        trials.each(trial -> {
-            Logbook log = made(trial);
+        trials.andOnce(trial -> {
+            // One object judges all of these logs, so it must remember nothing from one to the next.
+            Function<Logbook, R> checker = asked.apply(trial.make());
+            for (Logbook log : Logbooks.extreme(trial.draws(3))) {
+                compare(name, log, truth.apply(log), checker.apply(log), " The same object had judged other logs before.");
+            }
+        }).each(trial -> {
+            Logbook log = Logbooks.of(trial);
             saw(trial, log);
             R right = truth.apply(log), said = asked.apply(trial.make()).apply(log);
             trial.saw(name + (right.equals(NONE) || right.equals(List.of()) ? " holds" : " is broken"));
-            if (!right.equals(said)) {
-                throw broken(name + "(…) is wrong on this log.", name + "(…) of " + log.processes() + " processes, lines " + told(log))
-                        .expected(right, said);
-            }
+            compare(name, log, right, said, "");
         });
+    }
+
+    private static void compare(String name, Logbook log, Object right, Object said, String more) {
+        if (right.equals(said)) return;
+        throw broken(name + "(…) is wrong on this log.", name + "(…) of " + Plural.of(log.processes(), "process") + ", lines "
+                + told(log) + more).expected(right, said);
     }
 
     private static int first(Logbook log, IntPredicate breaks) {
@@ -119,45 +129,6 @@ public final class CheckersExercise implements Exercise {
         return before(log, line).noneMatch(j -> log.lines().get(j) instanceof Decides(int p, _) && p == log.lines().get(line).process());
     }
 
-    /** A log in which anything can happen, except that a process acts after it has stopped, or decides before it begins. */
-    private static Logbook made(Trial<Checkers> trial) {
-        Draws draws = trial.draws(1);
-        int n = trial.size(), values = 2 + draws.nextInt(2), usual = draws.nextInt(values);
-        var lines = new ArrayList<Line>();
-        var inputs = new ArrayList<Integer>();
-        var input = new Integer[n];
-        var decided = new Integer[n];
-        var stopped = new boolean[n];
-        for (int left = n + trial.length() + draws.nextInt(3); left > 0; left--) {
-            int p = draws.nextInt(n);
-            if (stopped[p]) continue;
-            if (input[p] == null) {
-                input[p] = draws.chance(0.4) ? usual : draws.nextInt(values);
-                inputs.add(input[p]);
-                lines.add(new Proposes(p, input[p]));
-            } else if (draws.chance(decided[p] == null ? 0.15 : 0.5)) {
-                stopped[p] = true;
-                lines.add(new Stops(p));
-            } else if (decided[p] == null || draws.chance(0.4)) {
-                boolean again = decided[p] != null && draws.chance(0.5);
-                decided[p] = again ? decided[p] : draws.chance(0.5) ? Integer.valueOf(usual) : draws.chance(0.6) ? draws.pick(inputs)
-                        : Integer.valueOf(draws.nextInt(values));
-                lines.add(new Decides(p, decided[p]));
-            }
-        }
-        List<Integer> real = trial.draws(2).pick(VALUES);
-        return new Logbook(n, lines.stream().map(line -> valued(line, real)).toList());
-    }
-
-    /** The line with the real value in place of 0, 1 or 2. */
-    private static Line valued(Line line, List<Integer> real) {
-        return switch (line) {
-            case Proposes(int p, int v) -> new Proposes(p, real.get(v));
-            case Decides(int p, int v) -> new Decides(p, real.get(v));
-            case Stops _ -> line;
-        };
-    }
-
     private static void saw(Trial<Checkers> trial, Logbook log) {
         if (IntStream.range(0, log.processes()).anyMatch(p -> log.lines().stream().noneMatch(line -> line.process() == p))) {
             trial.saw("a process that has not begun");
@@ -169,7 +140,12 @@ public final class CheckersExercise implements Exercise {
     }
 
     private static String told(Logbook log) {
-        return log.lines().isEmpty() ? "none." : IntStream.range(0, log.lines().size()).mapToObj(i -> i + ": process " + log.lines().get(i))
-                .collect(Collectors.joining(" · ")) + ".";
+        int size = log.lines().size();
+        if (size > LINES) return told(log, 0, ENDS) + " · … · " + told(log, size - ENDS, size) + ".";
+        return size == 0 ? "none." : told(log, 0, size) + ".";
+    }
+
+    private static String told(Logbook log, int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> i + ": process " + log.lines().get(i)).collect(Collectors.joining(" · "));
     }
 }

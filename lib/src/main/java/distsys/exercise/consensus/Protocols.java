@@ -143,6 +143,21 @@ final class Protocols {
     }
 
     /**
+     * From the start, the last of {@code width} moves leads into a chain of {@code depth} configurations. Only at its end can 1 be decided;
+     * all other moves decide 0.
+     */
+    static Protocol remote(int width, int depth) {
+        int zero = depth + 1, one = depth + 2;
+        var all = new ArrayList<Configuration>();
+        all.add(new Configuration(-1, IntStream.range(0, width).mapToObj(i -> new Move(i % 3, i < width - 1 ? zero : 1)).toList()));
+        for (int c = 1; c < depth; c++) all.add(new Configuration(-1, List.of(new Move(c % 3, c + 1))));
+        all.add(new Configuration(-1, List.of(new Move(0, zero), new Move(1, one))));
+        all.add(new Configuration(0, List.of()));
+        all.add(new Configuration(1, List.of()));
+        return new Protocol(all);
+    }
+
+    /**
      * A chain of {@code length} moves that keep both values possible. In the first {@code forced} there is no choice, and one process has
      * only every fifth; then every process can always move. A network that makes up for the past starves the other two.
      */

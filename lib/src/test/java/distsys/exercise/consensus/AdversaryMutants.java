@@ -8,6 +8,7 @@ import distsys.exercise.Mutants;
 import distsys.model.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
@@ -365,6 +366,40 @@ final class AdversaryMutants {
             for (int p = 0; p < 3; p++) waited[p] = p == turn ? 1 : 0;
             turn = (turn + 1) % 3;
             return super.next(configuration);
+        }
+    }
+
+    @Mutant(value = "looks at most 500 moves ahead", fails = "valence", hints = {
+            "The missing value is decided far away. Where does your search stop?",
+            "Search until no configuration is left that you have not visited, however many moves it takes to get there."})
+    static final class DepthLimit extends Base {
+        DepthLimit(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public List<Integer> valence(int configuration) {
+            var values = new TreeSet<Integer>();
+            var seen = new HashSet<Integer>();
+            List<Integer> level = List.of(configuration);
+            for (int depth = 0; depth <= 500 && !level.isEmpty() && values.size() < 2; depth++) {
+                for (int c : level) if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
+                level = level.stream().flatMap(c -> protocol.at(c).moves().stream()).map(Move::to).filter(seen::add).toList();
+            }
+            return List.copyOf(values);
+        }
+    }
+
+    @Mutant(value = "chooses among the first 64 moves only", fails = "honest", hints = {
+            "This protocol is unusually large. Which moves does next(…) look at, and how far does it search from each?",
+            "Look at every move of the configuration, and at the whole valence of the configuration that it leads to."})
+    static final class FirstMovesOnly extends Base {
+        FirstMovesOnly(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public int next(int configuration) {
+            int move = super.next(configuration);
+            return move < Long.SIZE ? move : -1;
         }
     }
 }

@@ -10,6 +10,7 @@ import distsys.exercise.Answers;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,6 +20,9 @@ import java.util.TreeSet;
         "agreement holds", "agreement is broken", "validity holds", "validity is broken", "once holds", "once is broken",
         "termination holds", "termination is broken", "a process that decides and stops", "a process that has not begun"})
 final class CheckersMutants {
+
+    private static final String UNUSUAL = "Ordinary logs work. What is unusual about this one: its values, its length, or its processes?";
+    private static final String ANY = "Keep ints in sets and maps that have no limit, and start afresh in each call.";
 
     private CheckersMutants() {}
 
@@ -346,6 +350,41 @@ final class CheckersMutants {
                         .noneMatch(line -> line instanceof Proposes p && p.process() != d.process() && p.value() == d.value())) return i;
             }
             return -1;
+        }
+    }
+
+    @Mutant(value = "compares values as floats", fails = "agreement", hints = {UNUSUAL, ANY})
+    static final class AsFloats extends Base {
+        @Override public int agreement(Logbook log) {
+            return super.agreement(new Logbook(log.processes(), log.lines().stream()
+                    .map(line -> line instanceof Decides(int p, int v) ? new Decides(p, (int) (float) v) : line).toList()));
+        }
+    }
+
+    @Mutant(value = "looks for the proposal in the last thousand lines only", fails = "validity", hints = {UNUSUAL, ANY})
+    static final class LastThousand extends Base {
+        @Override public int validity(Logbook log) {
+            var lines = log.lines();
+            for (int i = 0; i < lines.size(); i++) {
+                if (lines.get(i) instanceof Decides d && lines.subList(Math.max(0, i - 1_000), i).stream()
+                        .noneMatch(line -> line instanceof Proposes p && p.value() == d.value())) return i;
+            }
+            return -1;
+        }
+    }
+
+    @Mutant(value = "keeps the processes in the bits of a long", fails = "once", hints = {UNUSUAL, ANY})
+    static final class ProcessesInBits extends Base {
+        @Override public int once(Logbook log) {
+            return super.once(new Logbook(log.processes(), log.lines().stream()
+                    .map(line -> line instanceof Decides(int p, int v) ? new Decides(p % Long.SIZE, v) : line).toList()));
+        }
+    }
+
+    @Mutant(value = "sorts the numbers of processes as text", fails = "termination", hints = {UNUSUAL, ANY})
+    static final class SortsAsText extends Base {
+        @Override public List<Integer> termination(Logbook log) {
+            return super.termination(log).stream().sorted(Comparator.comparing(String::valueOf)).toList();
         }
     }
 }
