@@ -15,6 +15,7 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.math.BigDecimal;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Order;
                 + "latest time that it can be now, and no client hears of it before that time is over; so whatever comes after it, "
                 + "anywhere, gets a later timestamp. A read waits until its time is over, and for what was promised before that "
                 + "time. Then nothing can be added to the past that it has seen.",
-        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 10, nodes = {2, 3, 4}))
+        visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}),
+        submission = @Runs(seeds = 507, length = Day.CROWDED, nodes = {2, 3, 4}))
 public final class CommitWaitExercise implements Exercise {
 
     /** Between the moment from which a leader may answer and its answer: it need not look at its clock all the time. */
@@ -39,11 +41,15 @@ public final class CommitWaitExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Every client gets its answers: a read, too, that has waited for a transaction", mutant = "Forgets"),
+            @Rule(value = "Two equal reads get two answers", mutant = "MergesReads"),
+            @Rule(value = "Any number of reads may wait", mutant = "KeepsFewReads"),
+            @Rule(value = "Times may be too large for an int", mutant = "WaitsInInts"),
             @Rule(value = "A leader that waits has to ask for the next look()", mutant = "Sleeps")})
     @DisplayName("Each transaction and each read is answered")
     void answers(Trials<GroupLeader> trials) {
         trials.each(trial -> {
             var market = Market.of(trial);
+            if (!market.isComplete) return;
             for (Sale sale : market.sales.values()) {
                 if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
                 if (sale.answered != null) continue;
@@ -60,6 +66,7 @@ public final class CommitWaitExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A timestamp is not before the true time at which it is chosen", mutant = "Earliest"),
+            @Rule(value = "Messages may be very fast, so they are no part of the commit wait", mutant = "CountsOnTheNetwork"),
             @Rule(value = "No client hears of a transaction before its timestamp is certainly over", mutant = "WaitsHalf")})
     @DisplayName("A transaction that begins after another one has ended gets a later timestamp")
     void inOrder(Trials<GroupLeader> trials) {
@@ -109,6 +116,7 @@ public final class CommitWaitExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A read at t waits until t is over", mutant = "OnlyOpen"),
             @Rule(value = "It also waits for each transaction that may still get a timestamp up to t", mutant = "OnlyTime"),
+            @Rule(value = "It does so however long the coordinator's reply takes", mutant = "PromisesExpire"),
             @Rule(value = "What prepare(…) returns is a promise, and the timestamp is not smaller", mutant = "BelowPromise"),
             @Rule(value = "That is so for the promises of all participants", mutant = "FirstPromise"),
             @Rule(value = "A transaction has the same timestamp in all groups", mutant = "OwnStamp")})
@@ -202,7 +210,8 @@ public final class CommitWaitExercise implements Exercise {
         return Times.text(event.time());
     }
 
+    /** From a second on, the usual text would round away the microseconds by which two timestamps differ. */
     private static String time(long micros) {
-        return Times.text(1_000 * micros);
+        return micros < 1_000_000 ? Times.text(1_000 * micros) : BigDecimal.valueOf(micros, 6) + " s";
     }
 }

@@ -8,11 +8,11 @@ import distsys.algo.spanner.GroupLeader.Committed;
 import distsys.algo.spanner.GroupLeader.Found;
 import distsys.algo.spanner.GroupLeader.ReadAt;
 import distsys.algo.spanner.GroupLeader.ReadNewest;
+import distsys.exercise.Interview.Question;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
@@ -24,7 +24,9 @@ import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,11 +42,6 @@ import java.util.stream.IntStream;
  * of it is read off the trace: a learner's node may live in another process.
  */
 final class Market {
-
-    private static final List<Integer> APART = List.of(3, 8, 8, 15);
-    /** Before that the earliest time that it can be is 0, the beginning of the run, however long the clock needs. */
-    private static final Duration OPENS = Duration.ofMillis(17);
-    private static final Duration END = Duration.ofSeconds(2);
 
     /** So many events of a run without end are shown. */
     private static final int BEGINNING = 60;
@@ -86,21 +83,24 @@ final class Market {
     private static final class Buyer extends Node<Object> {
         record First() {}
 
-        private final int groups, length;
+        private final int groups, widest, length;
+        private final Duration opens;
         private int bought, last;
 
-        Buyer(int groups, int length) {
-            this.groups = groups;
-            this.length = length;
+        Buyer(Day day) {
+            groups = day.groups;
+            widest = day.isLocal ? 1 : groups;
+            length = day.purchases;
+            opens = day.opens;
         }
 
         @Override protected void start() {
-            after(OPENS, new First());
+            after(opens, new First());
         }
 
         private void buy() {
             String name = (id().index() == groups ? "a" : "b") + ++bought;
-            List<Integer> touched = random().shuffled(IntStream.range(0, groups).boxed().toList()).subList(0, 1 + random().nextInt(groups));
+            List<Integer> touched = random().shuffled(IntStream.range(0, groups).boxed().toList()).subList(0, 1 + random().nextInt(widest));
             last = touched.getLast();
             send(members().get(touched.getFirst()), new Commit(name, List.copyOf(touched.subList(1, touched.size()))));
         }
@@ -119,15 +119,17 @@ final class Market {
         record Next() {}
 
         private final int groups;
+        private final Duration opens;
         private int left;
 
-        Reporter(int groups, int left) {
-            this.groups = groups;
-            this.left = left;
+        Reporter(Day day) {
+            groups = day.groups;
+            opens = day.opens;
+            left = day.reads;
         }
 
         @Override protected void start() {
-            after(OPENS, new Next());
+            after(opens, new Next());
         }
 
         @Override protected void receive(NodeId from, Object message) {
@@ -138,7 +140,28 @@ final class Market {
         }
     }
 
+    /** Sends what is on its list, each request at its time. */
+    private static final class Scripted extends Node<Object> {
+        record Due(int which) {}
+
+        private final List<Question> script;
+
+        Scripted(Day day) {
+            script = List.copyOf(day.script);
+        }
+
+        @Override protected void start() {
+            for (int i = 0; i < script.size(); i++) after(script.get(i).at(), new Due(i));
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof Due(int which)) send(members().get(script.get(which).node()), script.get(which).said());
+        }
+    }
+
     final Trace trace;
+    /** False if the run was cut short, so that a request without an answer proves nothing. */
+    final boolean isComplete;
     final Map<String, Sale> sales = new LinkedHashMap<>();
     final List<Report> reports = new ArrayList<>();
     /** Reads that nobody answered. */
@@ -148,17 +171,19 @@ final class Market {
     final Duration apart;
 
     private Market(Trial<GroupLeader> trial) {
-        groups = trial.size();
-        apart = Duration.ofMillis(trial.draws(2).pick(APART));
+        var day = new Day(trial);
+        groups = day.groups;
+        apart = day.apart;
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < groups; i++) nodes.add(trial.nodes());
-        for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(groups, trial.length()));
-        nodes.add(() -> new Reporter(groups, 6 * trial.length()));
-        var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofNanos(500_000));
-        Settings settings = trial.settings().withUntil(END).withLatency(near).withSkew(apart);
-        var outcome = trial.run(groups, settings.withFaults(extremes(settings, trial.draws(1))), nodes);
+        for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(day));
+        nodes.add(() -> new Reporter(day));
+        if (!day.script.isEmpty()) nodes.add(() -> new Scripted(day));
+        Settings settings = day.settings(trial.settings());
+        var outcome = trial.run(groups, settings.withFaults(extremes(settings, trial.draws(1))).withMore(day.faults), nodes);
         trace = outcome.trace();
-        if (outcome.ending() == Outcome.Ending.BUDGET) {
+        isComplete = outcome.ending() != Outcome.Ending.BUDGET && !trace.isCutOff();
+        if (outcome.ending() == Outcome.Ending.BUDGET && day.isOrdinary) {
             String detail = String.format(Locale.ROOT, "After %,d events, at %s, the run was cut. Each lookAgain(…) leads to a look(), so "
                     + "look() should ask for the next one only while somebody waits. Here is how the run begins.", trace.total(),
                     Times.text(trace.end()));
@@ -184,14 +209,14 @@ final class Market {
     }
 
     private void read() {
-        var asked = new LinkedHashMap<String, Event>();                 // open reads, by reader, leader and time
+        var asked = new LinkedHashMap<String, Deque<Event>>();          // open reads, by reader, leader and time
         for (Event e : trace.events()) {
             if (e.kind() == Kind.LOG) released(e);
             else if (e.kind() == Kind.SEND && e.from().index() >= groups) asked(e, asked);
             else if (e.kind() == Kind.DELIVER && e.to().index() >= groups) heard(e, asked);
             else if (e.kind() == Kind.DELIVER) ready(e);
         }
-        unanswered.addAll(asked.values());
+        asked.values().forEach(unanswered::addAll);
     }
 
     private void released(Event e) {
@@ -199,14 +224,14 @@ final class Market {
         if (m.matches() && sales.containsKey(m.group(1))) sales.get(m.group(1)).released.put(e.node().index(), e);
     }
 
-    private void asked(Event e, Map<String, Event> asked) {
+    private void asked(Event e, Map<String, Deque<Event>> asked) {
         MessageText message = e.message();
         if (message.type().equals("Commit")) {
             var groups = new ArrayList<>(List.of(e.to().index()));
             for (String other : message.list("others")) groups.add(Integer.parseInt(other));
             sales.put(message.text("transaction"), new Sale(message.text("transaction"), groups, e));
         } else {
-            asked.put(question(e.from(), e.to(), message), e);
+            asked.computeIfAbsent(question(e.from(), e.to(), message), _ -> new ArrayDeque<>()).add(e);
         }
     }
 
@@ -230,7 +255,7 @@ final class Market {
         }
     }
 
-    private void heard(Event e, Map<String, Event> asked) {
+    private void heard(Event e, Map<String, Deque<Event>> asked) {
         MessageText message = e.message();
         try {
             switch (message.type()) {
@@ -244,7 +269,7 @@ final class Market {
                 case "Found", "Newest" -> {
                     List<String> found = message.list("transactions").stream().filter(sales::containsKey).toList();
                     Long at = message.type().equals("Found") ? message.number("at") : null;
-                    Event question = asked.remove(question(e.to(), e.from(), message));
+                    Event question = asked.getOrDefault(question(e.to(), e.from(), message), new ArrayDeque<>()).poll();
                     if (question != null) reports.add(new Report(e.from().index(), at, question, e, found));
                 }
                 default -> { }

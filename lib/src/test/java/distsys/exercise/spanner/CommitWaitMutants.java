@@ -3,6 +3,7 @@ package distsys.exercise.spanner;
 import distsys.algo.spanner.GroupLeader;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -291,6 +292,95 @@ final class CommitWaitMutants {
     static final class ReadsInTurn extends Base {
         @Override boolean isSafe(long at) {
             return super.isSafe(at) && reads.getFirst().at() == at;
+        }
+    }
+
+    @Mutant(value = "keeps equal reads only once", fails = "answers", hints = {
+            "A client sent the same read twice. How many answers did it get?",
+            "Two reads may be equal. Keep them in a list, not in a set or in a map by time."})
+    static final class MergesReads extends Base {
+        @Override protected void read(Read read) {
+            if (!reads.contains(read)) super.read(read);
+        }
+    }
+
+    @Mutant(value = "has room for 100 waiting reads", fails = "answers", hints = {
+            "How many reads were waiting at this leader when that one arrived?",
+            "Keep every read until you have answered it, however many there are."})
+    static final class KeepsFewReads extends Base {
+        @Override protected void read(Read read) {
+            if (reads.size() < 100) super.read(read);
+        }
+    }
+
+    @Mutant(value = "keeps the time until a read is due in an int", fails = "answers", hints = {
+            "How many microseconds ahead was the time of this read, and how large can an int be?",
+            "An int counts the microseconds of only 35 minutes. Keep all times and waits in long values."})
+    static final class WaitsInInts extends Base {
+        @Override protected void read(Read read) {
+            reads.add(read);
+            lookAgain((int) (read.at() - earliest()));
+        }
+    }
+
+    @Mutant(value = "ends the commit wait 150 microseconds early", fails = "inOrder", hints = {
+            "The second transaction began only microseconds after the first had ended. Was the first timestamp over by then?",
+            "Wait until earliest() > timestamp, to the microsecond: do not round, and do not count on messages taking time."})
+    static final class CountsOnTheNetwork extends Base {
+        @Override protected void commit(String transaction, List<Long> prepared) {
+            super.commit(transaction, prepared);
+            lookAgain(coming.get(transaction) - earliest() - 150);
+        }
+
+        @Override boolean isOver(long stamp) {
+            return super.isOver(stamp - 150);
+        }
+    }
+
+    @Mutant(value = "forgets a promise after a minute", fails = "past", hints = {
+            "The coordinator's reply was very late. What did your leader know about the transaction when it answered the read?",
+            "A promise never expires. Keep it until committed(…) is called, however long that takes."})
+    static final class PromisesExpire extends Base {
+        @Override boolean isSafe(long at) {
+            return earliest() > at && coming.values().stream().allMatch(least -> least > at || least < earliest() - 60_000_000);
+        }
+    }
+
+    @Right("looks at its clock every millisecond while a client waits")
+    static final class Polls extends Base {
+        @Override protected void commit(String transaction, List<Long> prepared) {
+            coming.put(transaction, stamp(prepared));
+            mine.add(transaction);
+        }
+
+        @Override protected void read(Read read) {
+            reads.add(read);
+        }
+
+        @Override protected void look() {
+            super.look();
+            if (!mine.isEmpty() || !reads.isEmpty()) lookAgain(1_000);
+        }
+    }
+
+    @Right("never gives out a time twice, as in the paper, and sets all its timers again in each look()")
+    static final class Monotonic extends Base {
+        private long last;
+
+        @Override long promise() {
+            last = Math.max(last + 1, latest());
+            return last;
+        }
+
+        @Override long stamp(List<Long> prepared) {
+            last = Math.max(last + 1, super.stamp(prepared));
+            return last;
+        }
+
+        @Override protected void look() {
+            super.look();
+            for (String transaction : mine) lookAgain(coming.get(transaction) - earliest());
+            for (Read read : reads) if (read.at() >= earliest()) lookAgain(read.at() - earliest());
         }
     }
 }
