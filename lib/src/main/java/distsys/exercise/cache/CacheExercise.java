@@ -31,18 +31,24 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 6, length = Filled.SHORT, nodes = {3, 4}), submission = @Runs(seeds = 30, length = 40, nodes = {3, 4, 5}))
 public final class CacheExercise implements Exercise {
 
-    private static final String NOTHING = "Something is not found.", WRONG = "The wrong value is found.";
+    static final String NOTHING = "Something is not found.", WRONG = "The wrong value is found.";
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Whichever member a client asks, it finds the value that was put last", mutant = "OrderOfArrival"),
             @Rule(value = "It does so as soon as the put is acknowledged", mutant = "PutsWhereItIsAsked"),
             @Rule(value = "The value that was put last replaces the one before", mutant = "KeepsTheFirst"),
+            @Rule(value = "It does so at every member, even one that has just been asked for the key", mutant = "RemembersAnswers"),
+            @Rule(value = "Different keys have different values, even if their hash codes are equal", mutant = "KeepsHashes"),
+            @Rule(value = "An entry stays until its room is needed", mutant = "EntriesExpire"),
             @Rule(value = "Each client is answered, even if another one uses the same number", mutant = "RemembersByNumber"),
             @Rule(value = "If there is no value, the answer is null", mutant = "SilentIfAbsent")})
     @DisplayName("Whichever member a client asks, it finds the value that was put last")
     void routes(Trials<Node<?>> trials) {
-        trials.andOnce(TwoClients::areAnswered).each(trial -> {
+        trials.andOnce(trial -> {
+            TwoClients.areAnswered(trial);
+            Extremes.routes(trial);
+        }).each(trial -> {
             var run = Filled.of(trial, World.CALM);
             for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(l.found() == null ? NOTHING : WRONG, l);
         });
@@ -52,10 +58,11 @@ public final class CacheExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "A member holds at most 20 entries", mutant = "Unbounded"),
             @Rule(value = "Entries that it is handed count towards the 20, too", mutant = "HandedWithoutLimit"),
+            @Rule(value = "A new entry replaces only one old one", mutant = "EvictsTwo"),
             @Rule(value = "When it is full, a new entry replaces an old one", mutant = "Full")})
     @DisplayName("A member holds at most " + Filled.ROOM + " entries, and a new one replaces an old one")
     void bounded(Trials<Node<?>> trials) {
-        trials.ifNever("did your cache find anything").each(trial -> {
+        trials.ifNever("did your cache find anything").andOnce(Extremes::room).each(trial -> {
             if (Filled.isLeftOut(trial, World.FULL)) {
                 trial.acted();
                 return;
@@ -119,10 +126,12 @@ public final class CacheExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "When the member comes back, every key that was put in the meantime is still found", mutant = "HandsNothingOver"),
+            @Rule(value = "That holds each time it comes back", mutant = "HandsEachKeyOverOnce"),
+            @Rule(value = "A new value stays, however many were put while the member was away", mutant = "StampsStop"),
             @Rule(value = "A new value that it gets then is not replaced by an older one", mutant = "TakesWhatItIsHanded")})
     @DisplayName("When a member comes back, its keys are still found, and it keeps new values")
     void join(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::comebacks).each(trial -> {
             if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
             for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong(NOTHING, l);
@@ -137,7 +146,11 @@ public final class CacheExercise implements Exercise {
             @Rule(value = "A value that is put from then on is not replaced by an older one", mutant = "KeepsBoth")})
     @DisplayName("After a partition there is one value per key, and no old value comes back")
     void old(Trials<Node<?>> trials) {
-        trials.ifNever("did your cache find anything").each(trial -> {
+        trials.ifNever("did your cache find anything").andOnce(trial -> {
+            var run = Extremes.partitions(trial);
+            Extremes.findsAll(run, "There are two partitions, and every key is put again 40 s after each has healed.");
+            if (!run.isEndless()) one(run);
+        }).each(trial -> {
             if (Filled.isLeftOut(trial, World.CUT)) {
                 trial.acted();
                 return;

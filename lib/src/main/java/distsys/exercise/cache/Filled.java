@@ -15,6 +15,7 @@ import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import distsys.trace.Trace;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -79,13 +82,13 @@ final class Filled {
     }
 
     /** Members find out within this time which of them has crashed, or is back. */
-    private static final Duration KNOWN = Duration.ofSeconds(40);
+    static final Duration KNOWN = Duration.ofSeconds(40);
     /** A member that is cut off from all others doubts itself first, and takes so long to consider them all dead. */
-    private static final Duration KNOWN_ALONE = Duration.ofSeconds(100);
+    static final Duration KNOWN_ALONE = Duration.ofSeconds(100);
     /** By then two members that are left alone have exchanged the highest stamp, which they do every 30 s. */
     private static final Duration EXCHANGED = Duration.ofSeconds(33);
     /** A member that has just come back has asked another what it has missed; the others do not all know yet that it is there. */
-    private static final Duration JUST_BACK = Duration.ofMillis(100);
+    static final Duration JUST_BACK = Duration.ofMillis(100);
     private static final Duration GAP = Duration.ofMillis(20);
     /** Keys that are put before a crash. Of these a client must find {@link #FEW} at least: a member never holds nearly all of them. */
     private static final int EARLY = 16;
@@ -108,26 +111,19 @@ final class Filled {
     private final Set<Integer> followed = new TreeSet<>();
     private Duration time = Duration.ofSeconds(1);
 
-    private Filled(Trial<Node<?>> trial, World world) {
-        size = world == World.TWO_CRASHES ? 4 : trial.size();
-        Draws draws = trial.draws(1 + world.ordinal());
-        int chosen = draws.nextInt(size), other = (chosen + 1 + draws.nextInt(size - 1)) % size;
-        int many = Math.min(4 * trial.length(), MOST);
-        var faults = new ArrayList<Fault>();
-        switch (world) {
-            case CALM -> calm(keys("k", many), draws);
-            case FULL -> {
-                List<String> keys = keys("k", 2 * ROOM * size);
-                put(keys, all(), draws);
-                time = time.plusSeconds(1);
-                look(Stage.PUT, keys, List.of(chosen));
-                if (size == 3) faults.addAll(overfill(chosen, draws));
-            }
-            case CRASH -> faults.add(crash(keys("k", many), chosen, draws));
-            case CUT -> faults.addAll(cut(keys("k", many), chosen, other, draws));
-            case TWO_CRASHES -> faults.addAll(twoCrashes(keys("k", MOST), draws));
-        }
-        var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))).withFaults(faults)
+    /**
+     * A run that is shown without the nodes' fields: reading them after each event would be most of its cost.
+     *
+     * @param script makes the client's requests, and gives the faults that go with them
+     */
+    Filled(Trial<Node<?>> trial, int size, Function<Filled, List<Fault>> script) {
+        this(trial, trial.settings().withKeep(Settings.KEEP, false), size, script);
+    }
+
+    private Filled(Trial<Node<?>> trial, Settings calm, int size, Function<Filled, List<Fault>> script) {
+        this.size = size;
+        List<Fault> faults = script.apply(this);
+        var settings = calm.withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))).withFaults(faults)
                 .withEvents(60_000).withUntil(time.plusSeconds(2));
         interview = new Interview(trial, size, settings, questions);
         for (Answer a : interview.answers()) {
@@ -142,8 +138,32 @@ final class Filled {
     }
 
     static Filled of(Trial<Node<?>> trial, World world) {
+        int size = world == World.TWO_CRASHES ? 4 : trial.size();
+        Supplier<Filled> make = () -> new Filled(trial, trial.settings(), size, run -> run.script(trial, world));
         // Only this run is judged twice. To keep the others, too, would fill the memory with their traces.
-        return world == World.CRASH ? trial.once(world, () -> new Filled(trial, world)) : new Filled(trial, world);
+        return world == World.CRASH ? trial.once(world, make) : make.get();
+    }
+
+    private List<Fault> script(Trial<Node<?>> trial, World world) {
+        Draws draws = trial.draws(1 + world.ordinal());
+        int chosen = draws.nextInt(size), other = (chosen + 1 + draws.nextInt(size - 1)) % size;
+        int many = Math.min(4 * trial.length(), MOST);
+        return switch (world) {
+            case CALM -> {
+                calm(keys("k", many), draws);
+                yield List.of();
+            }
+            case FULL -> {
+                List<String> keys = keys("k", 2 * ROOM * size);
+                put(keys, all(), draws);
+                time = time.plusSeconds(1);
+                look(Stage.PUT, keys, List.of(chosen));
+                yield size == 3 ? overfill(chosen, draws) : List.of();
+            }
+            case CRASH -> List.of(crash(keys("k", many), chosen, draws));
+            case CUT -> cut(keys("k", many), chosen, other, draws);
+            case TWO_CRASHES -> twoCrashes(keys("k", MOST), draws);
+        };
     }
 
     /**
@@ -228,11 +248,7 @@ final class Filled {
         List<Integer> others = Interview.others(size, chosen);
         Duration cut = time, whole = cut.plus(KNOWN_ALONE).plusSeconds(10);
         time = cut.plus(KNOWN_ALONE);
-        put(keys, List.of(chosen), draws);
-        var one = new HashMap<>(right);
-        put(keys, others, draws);
-        one.forEach((key, values) -> right.merge(key, values, Filled::both));
-        puts.clear();                            // a member that is not sure yet which ones are alive may leave a client without an answer
+        putOnBothSides(keys, List.of(chosen), others, draws);
         time = whole.plus(KNOWN);
         look(Stage.BACK, keys, all());
         put(keys, all(), draws);
@@ -243,28 +259,44 @@ final class Filled {
         return List.of(new Fault.Cut(cut, whole, List.of(chosen), others, false), crash);
     }
 
+    void putOnBothSides(List<String> keys, List<Integer> side, List<Integer> others, Draws draws) {
+        put(keys, side, draws);
+        var one = new HashMap<>(right);
+        put(keys, others, draws);
+        one.forEach((key, values) -> right.merge(key, values, Filled::both));
+        puts.clear();                            // a member that is not sure yet which ones are alive may leave a client without an answer
+    }
+
     private static Set<Integer> both(Set<Integer> some, Set<Integer> more) {
         var all = new TreeSet<>(some);
         all.addAll(more);
         return all;
     }
 
-    private List<Integer> all() {
+    List<Integer> all() {
         return IntStream.range(0, size).boxed().toList();
     }
 
-    private static List<String> keys(String name, int count) {
+    static List<String> keys(String name, int count) {
         return IntStream.range(0, count).mapToObj(i -> name + i).toList();
     }
 
-    private void put(List<String> keys, List<Integer> nodes, Draws draws) {
-        for (String key : keys) {
-            int number = questions.size() + 1, value = value(number);
-            questions.add(new Question(time, nodes.get(draws.nextInt(nodes.size())), new Put(number, key, value)));
-            puts.add(number);
-            right.put(key, Set.of(value));
-            time = time.plus(GAP);
-        }
+    /** Lets time pass in the script, and gives the time that it has reached. */
+    Duration pause(Duration length) {
+        time = time.plus(length);
+        return time;
+    }
+
+    void put(List<String> keys, List<Integer> nodes, Draws draws) {
+        for (String key : keys) put(key, value(questions.size() + 1), draws.pick(nodes));
+    }
+
+    void put(String key, int value, int node) {
+        int number = questions.size() + 1;
+        questions.add(new Question(time, node, new Put(number, key, value)));
+        puts.add(number);
+        right.put(key, Set.of(value));
+        time = time.plus(GAP);
     }
 
     /** Each value occurs once, and a later one may be smaller, or negative. */
@@ -272,13 +304,18 @@ final class Filled {
         return number * 7_919 % 10_007 - 3_000;
     }
 
-    private void look(Stage stage, List<String> keys, List<Integer> nodes) {
+    void look(Stage stage, List<String> keys, List<Integer> nodes) {
+        look(stage, keys, nodes, GAP);
+    }
+
+    /** @param gap between two requests */
+    void look(Stage stage, List<String> keys, List<Integer> nodes, Duration gap) {
         for (String key : keys) {
             for (int node : nodes) {
                 int number = questions.size() + 1;
                 questions.add(new Question(time, node, new Get(number, key)));
                 looks.put(number, new Look(stage, key, node, right.getOrDefault(key, Set.of()), null, null));
-                time = time.plus(GAP);
+                time = time.plus(gap);
             }
         }
     }
@@ -289,6 +326,11 @@ final class Filled {
 
     int size() {
         return size;
+    }
+
+    /** Whether the run was ended early because its budget of events was used up. */
+    boolean isEndless() {
+        return interview.isEndless();
     }
 
     /** Whether the client found anything at all. */
@@ -322,7 +364,12 @@ final class Filled {
 
     /** A look that did not find what it should. */
     Violation wrong(String headline, Look l) {
-        return broken(headline, "At " + Times.text(l.heard().time()) + " n" + l.node() + " was asked for " + l.key()
+        return wrong(headline, "", l);
+    }
+
+    /** The same, with these words before it. */
+    Violation wrong(String headline, String story, Look l) {
+        return broken(headline, story + "At " + Times.text(l.heard().time()) + " n" + l.node() + " was asked for " + l.key()
                 + ". The last value put there was " + l.wanted() + "; the client got " + l.got() + ".")
                 .expected(l.wanted(), l.got()).upTo(trace(), l.heard());
     }

@@ -10,6 +10,7 @@ import distsys.algo.swim.Memberlist;
 import distsys.algo.swim.Options;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Keyed;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -346,6 +347,102 @@ final class CacheMutants {
     static final class DropsOnlyTheLast extends Base {
         @Override protected void left(NodeId who) {
             ring = Ring.of(group().stream().filter(member -> !member.equals(who)).toList(), 100, Ring.random(1));
+        }
+    }
+
+    @Mutant(value = "repeats the answer that it has passed on for a key, for a second", fails = "routes", hints = {
+            "This member was asked for the key shortly before, and then a client put a new value at another one. Who answered this time?",
+            "Only the owner knows whether a value is still the latest. Pass every Get on to it, and keep no copy of the answer."})
+    static final class RemembersAnswers extends Base {
+        private record Waiting(NodeId client, String key) {}
+        private record Recent(Integer value, long until) {}
+
+        private final TreeMap<Integer, Waiting> waiting = new TreeMap<>();
+        private final TreeMap<String, Recent> recent = new TreeMap<>();
+
+        @Override void pass(NodeId client, Asked asked) {
+            if (!(asked instanceof Get(int number, String key))) {
+                recent.remove(asked.key());
+                super.pass(client, asked);
+            } else if (recent.get(key) instanceof Recent(Integer value, long until) && now().toMillis() < until) {
+                send(client, new GetOk(number, value));
+            } else {
+                waiting.put(number, new Waiting(client, key));
+                super.pass(id(), asked);
+            }
+        }
+
+        @Override protected void hear(NodeId from, Object msg) {
+            if (msg instanceof GetOk(int number, Integer value) && waiting.remove(number) instanceof Waiting(NodeId client, String key)) {
+                recent.put(key, new Recent(value, now().toMillis() + 1_000));
+                send(client, msg);
+            } else {
+                super.hear(from, msg);
+            }
+        }
+    }
+
+    @Mutant(value = "takes keys with the same hash code for one", fails = "routes", hints = {
+            "The client got the value of another key, or lost its own to one. How does your member tell keys apart?",
+            "Different keys may have the same hash code. Use the hash to find the owner, and the whole key to find the entry."})
+    static final class KeepsHashes extends Base {
+        @Override void keep(String key, Entry entry) {
+            entries.replaceAll((other, old) -> other.hashCode() == key.hashCode() ? entry : old);
+            super.keep(key, entry);
+        }
+    }
+
+    @Mutant(value = "drops its entries when none has been written for ten minutes", fails = "routes", hints = {
+            "There was room for this entry, and no member has crashed. Why is it gone?",
+            "Entries do not expire. Remove one only to make room, or to hand it over."})
+    static final class EntriesExpire extends Base {
+        private long written;
+
+        @Override void keep(String key, Entry entry) {
+            written = now().toSeconds();
+            super.keep(key, entry);
+        }
+
+        @Override void tidy() {
+            if (now().toSeconds() - written > 600) entries.clear();
+            super.tidy();
+        }
+    }
+
+    @Mutant(value = "makes room when it is full even if the key is there already", fails = "bounded", hints = {
+            "The member was full, and a client put a key that it already had. How many entries did it need room for?",
+            "Put the entry first, and evict one only if there are then more than 20. Lru does that."})
+    static final class EvictsTwo extends Base {
+        @Override void keep(String key, Entry entry) {
+            if (entries.size() == Filled.ROOM) entries.pollFirstEntry();
+            super.keep(key, entry);
+        }
+    }
+
+    @Mutant(value = "never hands a key over a second time", fails = "join", hints = {
+            "A member has come back for the second time. What does the other one still remember from the first time?",
+            "Hand over every entry that you do not own, whether or not you have handed over its key before."})
+    static final class HandsEachKeyOverOnce extends Base {
+        private final TreeSet<String> handed = new TreeSet<>();
+
+        @Override void handOver(String key) {
+            if (handed.add(key)) super.handOver(key); else entries.remove(key);
+        }
+    }
+
+    @Mutant(value = "tells a newcomer its highest stamp in a byte", fails = "join", hints = {
+            "Very many values were put while the member was away. Which stamp did its first new value get?",
+            "Stamps must never wrap around or stop growing. Keep them in an int or a long, wherever they go."})
+    static final class StampsStop extends Base {
+        @Override protected Integer localState(boolean join) {
+            return latest & 0xFF;
+        }
+    }
+
+    @Right("needs no stamps: a member keeps the entry that it has, and takes a handed one only if it has none")
+    static final class KeepsItsOwn extends Base {
+        @Override boolean isNewer(Entry theirs, Entry mine) {
+            return mine == null;
         }
     }
 }
