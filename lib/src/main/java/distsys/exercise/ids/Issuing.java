@@ -14,6 +14,7 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,12 @@ final class Issuing {
         /** Machines crash, and start again. */ CRASHES,
         /** Clocks are set back, or forth and back. */ CLOCKS,
         /** Both, and both at once. */ ALL,
-        /** Two machines give out more than a thousand ids each; then the first crashes a thousand times. */ LONG,
+        /** Two machines give out more than a thousand ids each; the first crashes a thousand times, and has another such life. */ LONG,
         /** Thirty machines crash a dozen times each, so that names and lives both have two digits. */ CROWD,
-        /** One machine starts again and again, at times that its clock has shown at earlier starts. */ STARTS
+        /** One machine starts again and again, at times that its clock has shown at earlier starts. */ STARTS,
+        /** {@link Script#blocks}. */ BLOCKS,
+        /** {@link Script#rewinds}. */ REWINDS,
+        /** {@link Script#rewoundStarts}. */ REWOUND_STARTS
     }
 
     /** An id that was given out twice, and both times. */
@@ -64,6 +68,9 @@ final class Issuing {
     /** Events of a long run, and how many of them are shown. */
     private static final int EVENTS = 60_000, SHOWN = 25;
 
+    /** Clients and machines are next to each other. */
+    private static final Distribution NEAR = Distribution.constant(Duration.ofNanos(500_000));
+
     private final int machines;
     private final List<Fault> faults;
     private final Trace trace;
@@ -80,7 +87,10 @@ final class Issuing {
             default -> Math.min(trial.size(), FEW);
         };
         int firstLife = isCrowd ? 2 : FIRST_LIFE, lives = isCrowd ? CROWD_LIVES : LIVES;
-        int wishes = isLong ? firstLife + lives * LIFE : isSteady ? BETWEEN_STARTS * (READINGS.size() + 1) : 6 + 2 * trial.length();
+        // Two of the other requests already arrive after the last crash, so the last life gives out exactly FIRST_LIFE ids.
+        int lastLife = world == World.LONG ? FIRST_LIFE - 2 : 0;
+        int wishes = isLong ? firstLife + lives * LIFE + lastLife
+                : isSteady ? BETWEEN_STARTS * (READINGS.size() + 1) : 6 + 2 * trial.length();
         int least = sameMoment ? 0 : 1, most = isSteady ? 1 : 2 * GAP - least;
         int crashing = isCrowd ? machines : 1;
         Draws draws = trial.draws(1 + world.ordinal());
@@ -91,22 +101,34 @@ final class Issuing {
             int requests = isLong && i >= crashing ? firstLife : wishes;
             nodes.add(() -> new Client(machines, least, most, requests));
         }
-        // Clients and machines are next to each other.
-        var near = Distribution.constant(Duration.ofNanos(500_000));
         Duration end = Duration.ofMillis((long) most * wishes + 100);
         faults = isLong ? manyCrashes(crashing, firstLife, lives) : isSteady ? sameStarts() : faults(world, wishes, draws);
-        Settings settings = trial.settings().withLatency(near).withFaults(faults).withUntil(end);
+        Settings settings = trial.settings().withLatency(NEAR).withFaults(faults).withUntil(end);
         Outcome<Node<?>> outcome = trial.run(machines, isLong ? settings.withEvents(EVENTS) : settings, nodes);
         trace = outcome.trace();
     }
 
+    private Issuing(Trial<Issuer> trial, List<Script> scripts) {
+        machines = scripts.size();
+        faults = scripts.stream().flatMap(script -> script.faults().stream()).toList();
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(machines, trial.nodes()));
+        for (Script script : scripts) nodes.add(script::client);
+        Duration end = Collections.max(scripts.stream().map(Script::end).toList());
+        trace = trial.run(machines, trial.settings().withLatency(NEAR).withFaults(faults).withUntil(end).withEvents(EVENTS), nodes).trace();
+    }
+
     static Issuing of(Trial<Issuer> trial, World world) {
-        return trial.once(world, () -> new Issuing(trial, world));
+        return trial.once(world, () -> again(trial, world));
     }
 
     /** The same run made again, whatever is known of it. */
     static Issuing again(Trial<Issuer> trial, World world) {
-        return new Issuing(trial, world);
+        return switch (world) {
+            case BLOCKS -> new Issuing(trial, Script.blocks(trial.size(), trial.draws(1 + world.ordinal())));
+            case REWINDS -> new Issuing(trial, Script.rewinds());
+            case REWOUND_STARTS -> new Issuing(trial, Script.rewoundStarts());
+            default -> new Issuing(trial, world);
+        };
     }
 
     private static List<Fault> manyCrashes(int crashing, int firstLife, int lives) {

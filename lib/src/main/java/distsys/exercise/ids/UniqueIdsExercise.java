@@ -35,6 +35,8 @@ public final class UniqueIdsExercise implements Exercise {
 
     /** A long run is expensive: it is made only in runs of this size and length, one in thirty or fewer. */
     private static final int LONG_SIZE = 2, LONG_LENGTH = 10;
+    /** Lives that end at the edge of a block are tried from this length on: a few dozen runs try each size of block. */
+    private static final int BLOCKS_FROM = 12;
     private static final String GIVEN = "did a machine of yours give out an id";
 
     @Order(1)
@@ -49,6 +51,7 @@ public final class UniqueIdsExercise implements Exercise {
         trials.ifNever(GIVEN).andOnce(trial -> apart(Issuing.of(trial, World.CROWD))).each(trial -> {
             once(trial, World.CALM);
             if (isLong(trial)) apart(Issuing.of(trial, World.LONG));
+            if (trial.length() >= BLOCKS_FROM) apart(Issuing.of(trial, World.BLOCKS));
         });
     }
 
@@ -65,7 +68,8 @@ public final class UniqueIdsExercise implements Exercise {
             @Rule(value = "A machine that has crashed and restarted gives out none of its old ids", mutant = "NotPersisted"),
             @Rule(value = "Only what has been synced survives a crash", mutant = "NotSynced"),
             @Rule(value = "One life may give out 1,200 ids", mutant = "ThousandEach"),
-            @Rule(value = "A machine may crash 1,000 times", mutant = "LifeInAByte")})
+            @Rule(value = "A machine may crash 1,000 times", mutant = "LifeInAByte"),
+            @Rule(value = "A machine may crash after any number of ids", mutant = "ReservesOneLate")})
     @DisplayName("A machine that has crashed and restarted gives out none of its old ids")
     void restart(Trials<Issuer> trials) {
         trials.ifNever("did a machine of yours give out ids both before a crash and after it").each(trial -> {
@@ -76,6 +80,7 @@ public final class UniqueIdsExercise implements Exercise {
             }
             judge(issuing);
             if (isLong(trial)) longLived(Issuing.of(trial, World.LONG));
+            if (trial.length() >= BLOCKS_FROM) longLived(Issuing.of(trial, World.BLOCKS));
         });
     }
 
@@ -97,60 +102,94 @@ public final class UniqueIdsExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A clock that is set back makes no id come twice", mutant = "ResetsWhenOther"),
-            @Rule(value = "Two requests can arrive at the same moment", mutant = "NewEpoch")})
+            @Rule(value = "Two requests can arrive at the same moment", mutant = "NewEpoch"),
+            @Rule(value = "Any number of requests can arrive at the same moment", mutant = "TenBitSequence")})
     @DisplayName("No id comes twice if a clock is set back, or if two requests arrive at the same moment")
     void clock(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
             if (Issuing.of(trial, World.CLOCKS).sameMillisAgain()) trial.saw("a millisecond that comes twice");
             once(trial, World.CLOCKS);
+            if (isLong(trial)) rewound(Issuing.of(trial, World.REWINDS));
         });
     }
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Not even a clock that is set back in combination with a crash does", mutant = "RemembersInMemory"),
-            @Rule(value = "The clock can be set back to the time of any earlier start", mutant = "RemembersOneStart")})
+            @Rule(value = "The clock can be set back to the time of any earlier start", mutant = "RemembersOneStart"),
+            @Rule(value = "That start may have been hundreds of lives ago", mutant = "RemembersRecentStarts")})
     @DisplayName("A clock that is set back makes no id come twice, not even in combination with a crash")
     void together(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).andOnce(trial -> once(trial, World.STARTS)).each(trial -> once(trial, World.ALL));
+        trials.ifNever(GIVEN).andOnce(trial -> once(trial, World.STARTS)).each(trial -> {
+            once(trial, World.ALL);
+            if (isLong(trial)) rewound(Issuing.of(trial, World.REWOUND_STARTS));
+        });
+    }
+
+    private static void rewound(Issuing issuing) {
+        Issuing.Twice twice = issuing.twiceByOne();
+        if (twice == null) return;
+        throw broken("When its clock showed the same time again, a machine repeated an id.", twice.second().node() + " gave out "
+                + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + issuing.idsOfLife(twice.first())
+                + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())
+                + ", as id number " + issuing.idsOfLife(twice.second()) + " after start number " + issuing.starts(twice.second()) + ".")
+                .expected("another id", twice.id());
+    }
+
+    /** The expensive runs that are made in this trial. */
+    private static List<Issuing> largeRuns(Trial<Issuer> trial) {
+        List<World> worlds = isLong(trial) ? List.of(World.LONG, World.REWINDS, World.REWOUND_STARTS)
+                : trial.length() >= BLOCKS_FROM ? List.of(World.BLOCKS) : List.of();
+        return worlds.stream().map(world -> Issuing.of(trial, world)).toList();
     }
 
     @Order(5)
     @Property(kind = Kind.LIVENESS, points = 1, rules = {
             @Rule(value = "Every request is answered immediately, even if the clock has been set back", mutant = "Refuses"),
-            @Rule(value = "That holds just after a restart, too", mutant = "WaitsAfterStart")})
+            @Rule(value = "That holds just after a restart, too", mutant = "WaitsAfterStart"),
+            @Rule(value = "That holds for the 1,200th id of a life, too", mutant = "RunsOut")})
     @DisplayName("Every request that reaches a machine is answered with an id immediately")
     void available(Trials<Issuer> trials) {
         trials.each(trial -> {
             available(Issuing.of(trial, World.CLOCKS));
             available(Issuing.of(trial, World.ALL));
+            for (Issuing large : largeRuns(trial)) {
+                Event wish = large.unanswered();
+                if (wish != null) throw noId(wish).in(large.ending(wish), wish);
+            }
         });
     }
 
     private static void available(Issuing issuing) {
         Event wish = issuing.unanswered();
-        if (wish == null) return;
-        throw broken("No id was given.", wish.from() + " asked " + wish.node() + " for an id at " + Times.text(wish.time())
-                + " and got none: nextId() returned null.").expected("an id", "none").upTo(issuing.trace(), wish);
+        if (wish != null) throw noId(wish).upTo(issuing.trace(), wish);
+    }
+
+    private static Violation noId(Event wish) {
+        return broken("No id was given.", wish.from() + " asked " + wish.node() + " for an id at " + Times.text(wish.time())
+                + " and got none: nextId() returned null.").expected("an id", "none");
     }
 
     @Order(6)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "The disk is synced once more for every ten ids, not for each", mutant = "SyncsEachTime"),
             @Rule(value = "Nine ids per sync are too few", mutant = "BlocksOfNine"),
+            @Rule(value = "The limit holds while the clock is behind, too", mutant = "SyncsWhileBehind"),
             @Rule(value = "The disk is synced at most twice per start", mutant = "SyncsThrice")})
     @DisplayName("The disk is synced at most twice per start, and once more for every ten ids")
     void sparing(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
             var issuing = Issuing.of(trial, World.CRASHES);
             if (!issuing.given().isEmpty()) trial.acted();
-            Issuing.Waste waste = issuing.wasteful();
-            if (waste != null) throw tooOften(waste).upTo(issuing.trace(), waste.sync());
-            if (!isLong(trial)) return;
+            for (Issuing run : List.of(issuing, Issuing.of(trial, World.CLOCKS), Issuing.of(trial, World.ALL))) {
+                Issuing.Waste waste = run.wasteful();
+                if (waste != null) throw tooOften(waste).upTo(run.trace(), waste.sync());
+            }
             // In a short life, the two syncs of the start hide a rate that is a little too high.
-            var longRun = Issuing.of(trial, World.LONG);
-            Issuing.Waste slow = longRun.wasteful();
-            if (slow != null) throw tooOften(slow).in(longRun.ending(slow.sync()), slow.sync());
+            for (Issuing large : largeRuns(trial)) {
+                Issuing.Waste slow = large.wasteful();
+                if (slow != null) throw tooOften(slow).in(large.ending(slow.sync()), slow.sync());
+            }
         });
     }
 
@@ -168,8 +207,10 @@ public final class UniqueIdsExercise implements Exercise {
     @DisplayName("The machine alone decides the ids: the same run, made again, gives the same ones")
     void repeatable(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
-            var first = Issuing.of(trial, World.CRASHES);
-            List<Event> given = first.given(), again = Issuing.again(trial, World.CRASHES).given();
+            // A generator may draw a number only when its clock has been set back.
+            World world = trial.length() % 2 == 0 ? World.ALL : World.CRASHES;
+            var first = Issuing.of(trial, world);
+            List<Event> given = first.given(), again = Issuing.again(trial, world).given();
             if (!given.isEmpty()) trial.acted();
             for (int i = 0; i < Math.min(given.size(), again.size()); i++) {
                 String id = Issuing.id(given.get(i)), other = Issuing.id(again.get(i));

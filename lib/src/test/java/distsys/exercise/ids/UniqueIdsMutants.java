@@ -3,6 +3,9 @@ package distsys.exercise.ids;
 import distsys.algo.ids.Issuer;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Wrong id generators. */
 @Mutants(value = "03-unique-ids", shows = {"ids before and after a crash", "a millisecond that comes twice"})
@@ -412,6 +415,97 @@ final class UniqueIdsMutants {
             if (life == disk().read("life", -1)) life++;
             disk().write("life", life);
             disk().sync();
+        }
+    }
+
+    @Mutant(value = "reserves its next block of a hundred one id too late", fails = "restart", hints = {
+            "The machine crashed just after it had used up a block. Was its last id covered by what the disk held?",
+            "Reserve the next block before you give out its first id, or write only the number of the life, once per start."})
+    static final class ReservesOneLate extends Issuer {
+        private long next, limit;
+
+        @Override protected void start() {
+            next = disk().read("limit", 0L);
+            reserve();
+        }
+
+        private void reserve() {
+            limit = next + 100;
+            disk().write("limit", limit);
+            disk().sync();
+        }
+
+        @Override protected Object nextId() {
+            if (next > limit) reserve();
+            return id().name() + "-" + next++;
+        }
+    }
+
+    @Mutant(value = "has ten bits for the ids of one millisecond", fails = "clock", hints = {
+            "Many requests arrived at the same moment. Which part of the id tells them apart, and how far can it count?",
+            "Let the count grow for the whole life: id().name() + \"-\" + life + \"-\" + made."})
+    static final class TenBitSequence extends Base {
+        private long latest;
+
+        @Override protected Object nextId() {
+            latest = Math.max(latest, now().toMillis());
+            return id().name() + "-" + life + "-" + latest + "-" + ++made % 1_024;
+        }
+    }
+
+    @Mutant(value = "names a life by its start time, and avoids the names of the last hundred", fails = "together", hints = {
+            "The clock was set back and the machine restarted. Which part of the id could still tell the two lives apart?",
+            "Only the disk survives a crash. Keep the number of the life there, and leave the clock out of the id."})
+    static final class RemembersRecentStarts extends Base {
+        @Override protected void start() {
+            var recent = new ArrayList<>(disk().read("lives", List.<Integer>of()));
+            life = (int) now().toMillis();
+            while (recent.contains(life)) life++;
+            recent.add(life);
+            if (recent.size() > 100) recent.removeFirst();
+            disk().write("lives", List.copyOf(recent));
+            disk().sync();
+        }
+    }
+
+    @Mutant(value = "has no more ids after 1,024 in one life", fails = "available", hints = {
+            "How many ids had the machine given out since it started? What does nextId() do then?",
+            "A life may need 1,200 ids. Let the count grow, and never return null."})
+    static final class RunsOut extends Base {
+        @Override protected Object nextId() {
+            return made < 1_024 ? super.nextId() : null;
+        }
+    }
+
+    @Mutant(value = "syncs for each id while its clock is behind", fails = "sparing", hints = {
+            "The clock of this machine was set back. What does your generator do differently then?",
+            "A life and a count need no clock. Write only the number of the life, once per start."})
+    static final class SyncsWhileBehind extends Base {
+        private long latest;
+
+        @Override protected Object nextId() {
+            if (now().toMillis() < latest) disk().sync();
+            latest = Math.max(latest, now().toMillis());
+            return super.nextId();
+        }
+    }
+
+    @Right("reserves blocks of ten when it needs them, and gives out numbers")
+    static final class BlocksOfTen extends Issuer {
+        private long next, limit;
+
+        @Override protected void start() {
+            limit = disk().read("limit", 0L);
+            next = limit;
+        }
+
+        @Override protected Object nextId() {
+            if (next == limit) {
+                limit += 10;
+                disk().write("limit", limit);
+                disk().sync();
+            }
+            return 30 * next++ + id().index();
         }
     }
 }
