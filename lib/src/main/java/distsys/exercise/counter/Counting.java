@@ -60,10 +60,14 @@ final class Counting {
 
     /** So many clients with so many additions each, whatever the size of the trial. */
     static Counting of(Trial<Node<?>> trial, Settings settings, int clients, int each) {
+        return on(trial, settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10))), clients, each);
+    }
+
+    /** The same, but the latency is that of {@code network}. */
+    static Counting on(Trial<Node<?>> trial, Settings network, int clients, int each) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(Store::new);
         for (int i = 0; i < clients; i++) nodes.add(trial.nodes(each));
-        var network = settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10)));
         return new Counting(trial.run(network, nodes), each);
     }
 
@@ -157,6 +161,11 @@ final class Counting {
     /** Whether nothing is left to happen. */
     boolean isQuiet() {
         return outcome.ending() == Outcome.Ending.QUIET;
+    }
+
+    /** When the run ended, even if the trace did not keep all of it. */
+    Duration end() {
+        return Duration.ofNanos(outcome.end());
     }
 
     long events() {

@@ -136,6 +136,9 @@ public final class LosslessExercise implements Exercise {
             @Rule(value = "A client does not give up even after a thousand retries", mutant = "ThousandRetries"),
             @Rule(value = "It holds for any number of clients, however often a client is refused", mutant = "TiresOfRefusals"),
             @Rule(value = "It holds however great the tickets become", mutant = "BoxedTickets"),
+            @Rule(value = "A client does not give up even after a quarter of an hour", mutant = "TenMinutes"),
+            @Rule(value = "A client does not give up even after a thousand refusals", mutant = "ThousandRefusals"),
+            @Rule(value = "A response to an earlier ticket is ignored, however late it comes", mutant = "RecentTickets"),
             @Rule(value = "After a refusal the client tries the number in the response", mutant = "RefusedForever"),
             @Rule(value = "A client that has made all its additions falls silent", mutant = "NeverSilent")})
     @DisplayName("Every client eventually makes all its additions, at any loss rate, and then falls silent")
@@ -143,6 +146,9 @@ public final class LosslessExercise implements Exercise {
         trials.andOnce(trial -> {
             crowd(trial);
             persists(trial);
+            Extremes.throng(trial);
+            Extremes.race(trial);
+            Extremes.outage(trial);
         }).each(trial -> {
             var count = lossy(trial);
             if (count.responsesLost() > 0) trial.saw("a lost response");

@@ -10,8 +10,10 @@ import distsys.algo.counter.Store.Write;
 import distsys.algo.counter.Store.Written;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.time.Duration;
 
 /** Wrong clients of a counter. */
 @Mutants(value = "00-lossless", shows = {"a refused compare-and-set", "a message that comes twice", "a lost response"})
@@ -390,6 +392,81 @@ final class LosslessMutants {
         @Override void alarm() {
             if (++inVain <= 20) super.alarm();
             else attempt(attempt.expected());
+        }
+    }
+
+    @Mutant(value = "gives up after ten minutes without a response", fails = "allDone", hints = {
+            "No response arrived for a long time. What does your client do when its alarm has gone off many times in a row?",
+            "Any loss rate below 100% is possible, so no limit is high enough. Call ask() at each alarm, until the response is there."})
+    static final class TenMinutes extends Base {
+        private Duration since;
+
+        TenMinutes(int additions) {
+            super(additions);
+        }
+
+        @Override void attempt(int seen) {
+            since = now();
+            super.attempt(seen);
+        }
+
+        @Override void alarm() {
+            if (now().minus(since).toMinutes() < 10) super.alarm();
+        }
+    }
+
+    @Mutant(value = "gives up after a thousand refusals in a row", fails = "allDone", hints = {
+            "Does your client count its refusals, or keep a list of old tickets? A long run exceeds any limit.",
+            "Ignore every response whose ticket is not attempt.ticket(), and call attempt(value) after every refusal."})
+    static final class ThousandRefusals extends Base {
+        private int refusals;
+
+        ThousandRefusals(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            refusals = done.set() ? 0 : refusals + 1;
+            if (refusals > 1_000) left = 0;
+            super.counted(done);
+        }
+    }
+
+    @Mutant(value = "recognises only its last thousand tickets as old", fails = "allDone", hints = {
+            "Does your client count its refusals, or keep a list of old tickets? A long run exceeds any limit.",
+            "Ignore every response whose ticket is not attempt.ticket(), and call attempt(value) after every refusal."})
+    static final class RecentTickets extends Base {
+        RecentTickets(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            if (left > 0 && attempt.ticket() - done.ticket() > 1_000) counted(done);
+            else super.done(done);
+        }
+    }
+
+    @Right("waits longer after each retry, and pauses after a refusal")
+    static final class BacksOff extends Base {
+        private int retries;
+
+        BacksOff(int additions) {
+            super(additions);
+        }
+
+        @Override void counted(CasDone done) {
+            retries = 0;
+            if (done.set()) {
+                super.counted(done);
+                return;
+            }
+            attempt = new Cas(attempt.ticket() + 1, done.value(), done.value() + 1);
+            after(ms(1 + random().nextInt(50)), new Alarm());
+        }
+
+        @Override void alarm() {
+            send(members().getFirst(), attempt);
+            after(ms(100L << Math.min(retries++, 6)), new Alarm());
         }
     }
 }
