@@ -21,8 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A registry, an office, three gates, a forger, and some tills under test; read off the trace: what was booked, and what must not be. */
 final class Reporting {
@@ -43,7 +45,7 @@ final class Reporting {
     /** A line in the books. */
     record Entry(Event event, NodeId till, int number, long cents) {}
 
-    private static final int GATE = 2, NEXT = 3, LAST = 4, TILLS = 6;
+    static final int GATE = 2, NEXT = 3, LAST = 4, TILLS = 6;
     private static final List<String> SECRETS = List.of("pepper", "salt", "sugar");
     /** A right till is done after some hundred; one that never ends is cut here. */
     private static final long EVENTS = 4_000;
@@ -55,7 +57,7 @@ final class Reporting {
     /** The two worlds in which nothing is left to chance have one till with this many sales. */
     private static final int SCRIPTED_SALES = 6;
     /** How long the outage lasts, and enough events for a till that tries throughout it as often as it may. */
-    private static final Duration OUTAGE = Duration.ofSeconds(30);
+    static final Duration OUTAGE = Duration.ofSeconds(30);
     private static final long EVENTS_OF_OUTAGE = 40_000;
     /** One sale in five is one whose cents do not fit into 32 bits. */
     private static final int LARGE = 30_000_000, LARGEST = 40_000_000;
@@ -63,7 +65,6 @@ final class Reporting {
     private final Outcome<Node<?>> outcome;
     private final List<List<Integer>> sales = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
-    private final World world;
     /** Where the office and the forger are: 1 or 5, so that a till cannot know a letter by its sender. */
     private final int officeAt, forgerAt;
     /** How many sales a message to the first gate can hold. */
@@ -72,7 +73,6 @@ final class Reporting {
     private final int version;
 
     private Reporting(Trial<Node<?>> trial, World world) {
-        this.world = world;
         Draws draws = trial.draws(1);
         boolean scripted = world == World.OVERTAKEN || world == World.OUTAGE;
         for (int i = 0; i < (scripted ? 1 : trial.size()); i++) sales.add(drawn(scripted ? SCRIPTED_SALES : trial.length(), draws));
@@ -107,16 +107,27 @@ final class Reporting {
         nodes.add(1, officeAt == 1 ? writes : forges);
         nodes.add(officeAt == 1 ? forges : writes);
         for (List<Integer> ofTill : sales) nodes.add(trial.nodes(secret, ofTill));
-        outcome = trial.run(losesMany ? network(trial.settings(), moves).withLoss(MANY).withEvents(EVENTS_OF_MANY)
-                : network(trial.settings(), moves), nodes);
-        for (Event e : trace().ofKind(Kind.LOG)) if (e.node().index() == officeAt) read(e);
+        outcome = trial.run(losesMany ? network(world, trial.settings(), moves).withLoss(MANY).withEvents(EVENTS_OF_MANY)
+                : network(world, trial.settings(), moves), nodes);
+        readBooks();
+    }
+
+    /** Of one of the {@link Scripts}. */
+    Reporting(Outcome<Node<?>> outcome, List<Integer> euros, int version, int most) {
+        this.outcome = outcome;
+        this.version = version;
+        this.most = most;
+        officeAt = 1;
+        forgerAt = 5;
+        sales.add(euros);
+        readBooks();
     }
 
     static Reporting of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Reporting(trial, world));
     }
 
-    private Settings network(Settings calm, List<Duration> moves) {
+    private Settings network(World world, Settings calm, List<Duration> moves) {
         Settings all = calm.withEvents(EVENTS);
         var steady = Distribution.constant(Duration.ofMillis(5));
         var faults = new ArrayList<Fault>();
@@ -147,6 +158,10 @@ final class Reporting {
         return List.copyOf(amounts);
     }
 
+    private void readBooks() {
+        for (Event e : trace().ofKind(Kind.LOG)) if (e.node().index() == officeAt) read(e);
+    }
+
     private void read(Event e) {
         String[] words = LogLine.of(e).text().split(" ");
         if (!words[0].equals("books")) return;
@@ -173,10 +188,8 @@ final class Reporting {
         var missing = new TreeMap<NodeId, Integer>();
         for (int i = 0; i < sales.size(); i++) {
             NodeId till = NodeId.of(TILLS + i);
-            for (int number = sales.get(i).size(); number >= 1; number--) {
-                int wanted = number;
-                if (entries.stream().noneMatch(e -> e.till().equals(till) && e.number() == wanted)) missing.put(till, number);
-            }
+            Set<Integer> booked = entries.stream().filter(e -> e.till().equals(till)).map(Entry::number).collect(Collectors.toSet());
+            for (int number = sales.get(i).size(); number >= 1; number--) if (!booked.contains(number)) missing.put(till, number);
         }
         return missing;
     }
@@ -253,7 +266,7 @@ final class Reporting {
     }
 
     /** A registry whose gates move more than once. */
-    private static final class Directory extends Node<Object> {
+    static final class Directory extends Node<Object> {
 
         private record Move() {}
 

@@ -7,10 +7,11 @@ import distsys.exercise.fallacies.Reporting.World;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
+import distsys.judge.grade.Hardship;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
-import distsys.judge.grade.Trial;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -36,53 +37,66 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 40, length = 6, nodes = {1, 2, 3}), submission = @Runs(seeds = 390, length = 12, nodes = {1, 2, 3, 5}))
 public final class TillExercise implements Exercise {
 
+    /** A till may look at each of a thousand open sales for each message. */
+    @Override public long steps(Scope scope) {
+        return 2 * Exercise.super.steps(scope);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Each sale is booked at most once: it keeps its number", mutant = "NewNumbers"),
             @Rule(value = "In version 1 an amount is in whole euros, in version 2 in cents", mutant = "VersionInNameOnly"),
-            @Rule(value = "Amounts go up to 40 million euros", mutant = "IntCents")})
+            @Rule(value = "Amounts go up to 40 million euros", mutant = "IntCents"),
+            @Rule(value = "That includes exactly 40 million", mutant = "BelowTheLimit")})
     @DisplayName("Each sale is booked at most once, and with the right amount")
     void onceAndRight(Trials<Node<?>> trials) {
-        trials.ifNever("did a sale of a till of yours reach the books").each(trial -> {
+        trials.ifNever("did a sale of a till of yours reach the books").andOnce(trial -> {
+            for (int version = 1; version <= 2; version++) rightAmounts(Scripts.busy(trial, version));
+            rightAmounts(Scripts.restless(trial));
+        }).each(trial -> {
             var run = Reporting.of(trial, World.MOVING);
             if (run.lost("Booked")) trial.saw("a lost answer");
             if (run.refused()) trial.saw("a version refused");
             if (run.large()) trial.saw("a large amount");
-            for (Entry e : run.entries()) {
-                trial.acted();
-                List<Integer> sales = run.sales(e.till());
-                if (e.number() < 1 || e.number() > sales.size()) {
-                    throw broken("A sale is booked that was never made.", e.till() + " made " + Plural.of(sales.size(), "sale") + "; at "
-                            + Times.text(e.event().time()) + " the office books its sale number " + e.number() + ".")
-                            .expected("numbers 1 to " + sales.size(), e.number()).upTo(run.trace(), e.event());
-                }
-                long right = 100L * sales.get(e.number() - 1);
-                if (e.cents() == right) continue;
-                throw broken("A wrong amount is booked.", "Sale " + e.number() + " of " + e.till() + " was " + euros(right) + "; at "
-                        + Times.text(e.event().time())
-                        + " the office books " + euros(e.cents()) + ".").expected(euros(right), euros(e.cents()))
-                        .upTo(run.trace(), e.event());
-            }
+            if (!run.entries().isEmpty()) trial.acted();
+            rightAmounts(run);
         });
+    }
+
+    private static void rightAmounts(Reporting run) {
+        for (Entry e : run.entries()) {
+            List<Integer> sales = run.sales(e.till());
+            if (e.number() < 1 || e.number() > sales.size()) {
+                throw broken("A sale is booked that was never made.", e.till() + " made " + Plural.of(sales.size(), "sale") + "; at "
+                        + Times.text(e.event().time()) + " the office books its sale number " + e.number() + ".")
+                        .expected("numbers 1 to " + sales.size(), e.number()).upTo(run.trace(), e.event());
+            }
+            long right = 100L * sales.get(e.number() - 1);
+            if (e.cents() == right) continue;
+            throw broken("A wrong amount is booked.", "Sale " + e.number() + " of " + e.till() + " was " + euros(right) + "; at "
+                    + Times.text(e.event().time())
+                    + " the office books " + euros(e.cents()) + ".").expected(euros(right), euros(e.cents()))
+                    .upTo(run.trace(), e.event());
+        }
     }
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A forged letter does not count", mutant = "BelievesAll"),
+            @Rule(value = "That also holds if it names just the sales that the till has sent", mutant = "BelievesTheAwaited"),
             @Rule(value = "Only the sales whose numbers are in the letter are in the books", mutant = "NumbersNotRead"),
             @Rule(value = "A letter can be delayed until the limit has changed", mutant = "CountsOff")})
     @DisplayName("No till falls silent before all its sales are booked, whatever letters it gets")
     void notFooled(Trials<Node<?>> trials) {
-        trials.ifNever("did a till of yours send anything").andOnce(TillExercise::overtaken).each(trial -> {
+        trials.ifNever("did a till of yours send anything").andOnce(trial -> {
+            notTooEarly(Reporting.of(trial, World.OVERTAKEN));
+            notTooEarly(Scripts.mimicked(trial));
+        }).each(trial -> {
             var run = Reporting.of(trial, World.FORGED);
             if (run.tills().stream().anyMatch(till -> run.sentBy(till) > 0)) trial.acted();
             if (run.forgedInTime()) trial.saw("a forged letter in time");
             notTooEarly(run);
         });
-    }
-
-    private static void overtaken(Trial<Node<?>> trial) {
-        notTooEarly(Reporting.of(trial, World.OVERTAKEN));
     }
 
     private static void notTooEarly(Reporting run) {
@@ -101,10 +115,12 @@ public final class TillExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 3, rules = {
+    @Property(kind = Kind.LIVENESS, points = 3, despite = Hardship.LATE_MESSAGE, rules = {
             @Rule(value = "Messages are lost: a till tries again", mutant = "UnboundedTimeout"),
             @Rule(value = "It does not give up before every sale is booked", mutant = "GivesUp"),
             @Rule(value = "That holds however long it hears nothing", mutant = "GivesUpLater"),
+            @Rule(value = "That includes an outage of several minutes", mutant = "FiveMinutes"),
+            @Rule(value = "The gate can disappear any number of times", mutant = "TenGates"),
             @Rule(value = "The next gate has a different address", mutant = "CachesAddress"),
             @Rule(value = "The next gate has a different limit", mutant = "FirstLimit"),
             @Rule(value = "The next gate has a different version", mutant = "VersionIgnored"),
@@ -113,7 +129,13 @@ public final class TillExercise implements Exercise {
             @Rule(value = "When every sale is booked, the till is silent", mutant = "NeverSilent")})
     @DisplayName("Eventually every sale is booked and every till is silent, whatever is lost, duplicated or moved")
     void allBooked(Trials<Node<?>> trials) {
-        trials.andOnce(trial -> finished(Reporting.of(trial, World.OUTAGE))).each(trial -> {
+        trials.andOnce(trial -> {
+            var outage = Reporting.of(trial, World.OUTAGE);
+            finished(outage);
+            finished(Scripts.longOutage(trial, outage));
+            finished(Scripts.busy(trial, 2));
+            finished(Scripts.restless(trial));
+        }).each(trial -> {
             var run = Reporting.of(trial, World.MOVING);
             if (run.moved(2)) trial.saw("a move in time");
             if (run.moved(3)) trial.saw("a second move in time");
@@ -153,20 +175,28 @@ public final class TillExercise implements Exercise {
             @Rule(value = "On a calm network a till sends one question", mutant = "AsksEachTime"),
             @Rule(value = "That also holds if the gate wants another version", mutant = "WaitsAfterRefusal"),
             @Rule(value = "It sends as few messages as can hold its sales", mutant = "Chatty"),
+            @Rule(value = "That holds however many a message can hold", mutant = "SmallMessages"),
             @Rule(value = "An answer takes up to 30 ms", mutant = "Impatient")})
     @DisplayName("On a calm network a till sends one question, and as few messages as can hold its sales")
     void fewMessages(Trials<Node<?>> trials) {
-        trials.ifNever("did a till of yours send anything").each(trial -> {
+        trials.ifNever("did a till of yours send anything").andOnce(trial -> {
+            frugal(Scripts.busy(trial, 1));
+            frugal(Scripts.narrow(trial));
+        }).each(trial -> {
             var run = Reporting.of(trial, World.CALM);
-            for (NodeId till : run.tills()) {
-                if (run.sentBy(till) > 0) trial.acted();
-                if (run.sentBy(till) <= run.fewest(till)) continue;
-                throw broken("Too many messages.", till + " sent " + run.sentBy(till) + " messages for "
-                        + Plural.of(run.sales(till).size(), "sale") + "."
-                        + (run.refused() ? " The gate wanted version " + run.version() + "." : ""))
-                        .expected("at most " + run.fewest(till), run.sentBy(till)).in(run.trace());
-            }
+            if (run.tills().stream().anyMatch(till -> run.sentBy(till) > 0)) trial.acted();
+            frugal(run);
         });
+    }
+
+    private static void frugal(Reporting run) {
+        for (NodeId till : run.tills()) {
+            if (run.sentBy(till) <= run.fewest(till)) continue;
+            throw broken("Too many messages.", till + " sent " + run.sentBy(till) + " messages for "
+                    + Plural.of(run.sales(till).size(), "sale") + "."
+                    + (run.refused() ? " The gate wanted version " + run.version() + "." : ""))
+                    .expected("at most " + run.fewest(till), run.sentBy(till)).in(run.trace());
+        }
     }
 
     private static String euros(long cents) {

@@ -477,4 +477,72 @@ final class TillMutants {
             if (left-- > 0) ask();
         }
     }
+
+    @Mutant(value = "keeps its amounts below 40 million euros", fails = "onceAndRight", hints = {
+            "Look at the amount. Does your code treat the largest amounts differently?",
+            "40 million euros is a valid amount. Send every amount as it is."})
+    static final class BelowTheLimit extends Base {
+        BelowTheLimit(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override long amount(int euros) {
+            return super.amount(Math.min(euros, 39_999_999));
+        }
+    }
+
+    @Mutant(value = "does not check the seal of a letter that names just the sales it has sent", fails = "notFooled", hints = {
+            "The letter named exactly the sales that the till had sent. Who wrote it?",
+            "A forger can guess the numbers. Check the seal of every letter."})
+    static final class BelievesTheAwaited extends Base {
+        BelievesTheAwaited(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override boolean believes(Booked letter) {
+            return letter.numbers().equals(open.keySet().stream().limit(most).toList()) || super.believes(letter);
+        }
+    }
+
+    @Mutant(value = "gives up after five minutes", fails = "allBooked", hints = {
+            "How many times does your till try? How many messages can the network lose in a row?",
+            "Do not limit the number of attempts. Only an empty open ends them."})
+    static final class FiveMinutes extends Base {
+        FiveMinutes(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void alarm() {
+            if (now().toMinutes() < 5) ask();
+        }
+    }
+
+    @Mutant(value = "follows only the first ten moves of the gate", fails = "allBooked", hints = {
+            "How often had the gate moved? To which one did the till keep sending?",
+            "The gate can move any number of times. Always use the one that the registry names."})
+    static final class TenGates extends Base {
+        private int moves;
+
+        TenGates(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override void there(NodeId where, int limit) {
+            if (!where.equals(gate)) moves++;
+            if (moves <= 11) super.there(where, limit);
+        }
+    }
+
+    @Mutant(value = "never puts more than a hundred sales into a message", fails = "fewMessages", hints = {
+            "How many sales could a message to this gate hold, and how many did yours?",
+            "Fill each message up to the limit that the registry has named."})
+    static final class SmallMessages extends Base {
+        SmallMessages(String secret, List<Integer> euros) {
+            super(secret, euros);
+        }
+
+        @Override int most() {
+            return Math.min(100, most);
+        }
+    }
 }
