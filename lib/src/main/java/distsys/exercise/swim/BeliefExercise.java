@@ -36,6 +36,7 @@ public final class BeliefExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A node that does not answer becomes a suspect: it is not declared dead yet", mutant = "Hasty"),
             @Rule(value = "An accusation stays in the incarnation that is known: only the node itself may raise it", mutant = "Usurper"),
+            @Rule(value = "It stays in that incarnation even if the node has left", mutant = "Revives"),
             @Rule(value = "The accusation names you as the node that says so", mutant = "Impersonal"),
             @Rule(value = "A node that hears that it is alive stays in its incarnation", mutant = "Touchy"),
             @Rule(value = "A node that hears old news about itself stays in its incarnation", mutant = "Backwards")})
@@ -72,6 +73,7 @@ public final class BeliefExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A later incarnation wins, even with a better status", mutant = "Deaf"),
+            @Rule(value = "A later incarnation wins, however large its number is", mutant = "Packed"),
             @Rule(value = "A later incarnation wins even over a death", mutant = "FinalDeath")})
     @DisplayName("A later incarnation wins, or no suspect could refute a suspicion")
     void objection(Trials<BeliefRule> trials) {

@@ -39,6 +39,9 @@ final class Rumours {
             .withSuspicion(1);
     /** Small incarnations, and one beyond the numbers that Java boxes only once. */
     private static final List<Integer> INCARNATIONS = List.of(0, 1, 2, 3, 1_000);
+    /** Each differs from the number before it in a way that text, a byte, a short, a float or a product cannot represent. */
+    private static final List<Integer> EDGES = List.of(10, 128, 256, 1_001, 32_768, 65_536, (1 << 24) + 1, 1 << 28, 1 << 29, 1 << 30,
+            2_000_000_000);
 
     private Rumours() {}
 
@@ -85,17 +88,24 @@ final class Rumours {
                 + ". It must return what you tell the others about the node that did not answer.");
     }
 
-    /** Every pair of beliefs with these incarnations, from one node or from two; runs of a cluster seldom show some of them. */
+    /** Every pair of beliefs with small and with very large incarnations, from one node or from two; a cluster seldom shows them. */
     static void everyCase(Trial<BeliefRule> trial, Breach breach) {
         BeliefRule rule = trial.make();
-        NodeId me = NodeId.of(0), other = NodeId.of(1);
-        for (int mine : INCARNATIONS) {
+        everyCase(rule, breach, INCARNATIONS, NodeId.of(0), NodeId.of(1), NodeId.of(2));
+        for (int edge : EDGES) everyCase(rule, breach, List.of(0, edge - 1, edge), NodeId.of(0), NodeId.of(1), NodeId.of(2));
+        // The outcome must not depend on which nodes make the claims.
+        everyCase(rule, breach, List.of(0, 1, 2), NodeId.of(200), NodeId.of(130), NodeId.of(10));
+        everyCase(rule, breach, List.of(0, 1, 2), NodeId.of(0), NodeId.of(0), NodeId.of(200));
+    }
+
+    private static void everyCase(BeliefRule rule, Breach breach, List<Integer> incarnations, NodeId me, NodeId other, NodeId third) {
+        for (int mine : incarnations) {
             for (Status before : Status.values()) {
                 var known = new Belief(before, mine, other);
-                if (!before.isGone()) see(breach.ofAccusation(known, me, said(rule.accuse(known, me))));
-                for (int incarnation : INCARNATIONS) {
+                see(breach.ofAccusation(known, me, said(rule.accuse(known, me))));
+                for (int incarnation : incarnations) {
                     for (Status status : Status.values()) {
-                        var heard = new Belief(status, incarnation, NodeId.of(2));
+                        var heard = new Belief(status, incarnation, third);
                         var again = new Belief(status, incarnation, other);
                         see(breach.ofChoice(heard, known, rule.overrides(heard, known)));
                         see(breach.ofChoice(again, known, rule.overrides(again, known)));

@@ -5,6 +5,7 @@ import distsys.algo.swim.BeliefRule;
 import distsys.algo.swim.Status;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 
 /** Wrong rules for whom to believe. */
@@ -182,6 +183,35 @@ final class BeliefMutants {
     static final class Forgetful extends Base {
         @Override public int answer(Belief heard, int mine) {
             return Rumours.isContradicted(heard, mine) ? mine + 1 : mine;
+        }
+    }
+
+    @Mutant(value = "packs incarnation and status into one int, which overflows", fails = "objection", hints = {
+            "Look at the incarnations in the report. What does your rule compute from numbers of that size?",
+            "Compare the two incarnations directly, as int. A product or a narrower type overflows."})
+    static final class Packed extends Base {
+        @Override public boolean overrides(Belief heard, Belief known) {
+            return 4 * heard.incarnation() + heard.status().ordinal() > 4 * known.incarnation() + known.status().ordinal();
+        }
+    }
+
+    @Mutant(value = "accuses a node that has left in a new incarnation", fails = "ownLife", hints = {
+            "The node was already gone. What would the others believe after your accusation?",
+            "accuse(…) keeps known.incarnation(), whatever the status is."})
+    static final class Revives extends Base {
+        @Override public Belief accuse(Belief known, NodeId me) {
+            return new Belief(Status.SUSPECT, known.incarnation() + (known.status() == Status.LEFT ? 1 : 0), me);
+        }
+    }
+
+    @Right("leaves a node that is gone as it is, and does not refute ALIVE in a later incarnation")
+    static final class Quiet extends Base {
+        @Override public Belief accuse(Belief known, NodeId me) {
+            return known.status().isGone() ? known : super.accuse(known, me);
+        }
+
+        @Override public int answer(Belief heard, int mine) {
+            return heard.status() == Status.ALIVE ? mine : super.answer(heard, mine);
         }
     }
 }
