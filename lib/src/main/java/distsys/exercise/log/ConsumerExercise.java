@@ -37,11 +37,11 @@ public final class ConsumerExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A consumer asks for more when a batch is done", mutant = "OneBatch"),
-            @Rule(value = "No message is left out, even if a partition comes back", mutant = "KnowsIt")})
+            @Rule(value = "No message is left out, even if a partition comes back", mutant = "KnowsIt"),
+            @Rule(value = "The response to a poll may come much later", mutant = "Stale")})
     @DisplayName("Eventually every message is processed, whichever consumer crashes")
     void finishes(Trials<LogConsumer> trials) {
-        trials.each(trial -> {
-            var shift = Shift.of(trial);
+        trials.each(trial -> Shift.each(trial, shift -> {
             for (int p = 0; p < shift.partitions(); p++) {
                 for (Entry message : shift.messages(p)) {
                     if (shift.isDone(p, message, shift.last())) continue;
@@ -49,7 +49,7 @@ public final class ConsumerExercise implements Exercise {
                             + Times.text(shift.last().time()) + " no consumer had processed it.").in(shift.trace());
                 }
             }
-        });
+        }));
     }
 
     @Order(2)
@@ -58,8 +58,7 @@ public final class ConsumerExercise implements Exercise {
             @Rule(value = "Of a batch, only some messages may be done", mutant = "CommitsEarly")})
     @DisplayName("What is committed has been processed")
     void commitsDone(Trials<LogConsumer> trials) {
-        trials.ifNever("did your consumer commit an offset").each(trial -> {
-            var shift = Shift.of(trial);
+        trials.ifNever("did your consumer commit an offset").each(trial -> Shift.each(trial, shift -> {
             for (Duty duty : shift.duties()) {
                 for (Said commit : duty.commits) {
                     trial.acted();
@@ -70,17 +69,17 @@ public final class ConsumerExercise implements Exercise {
                     }
                 }
             }
-        });
+        }));
     }
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Everything before the offset that comes with a partition is done: begin there", mutant = "OwnPlace"),
-            @Rule(value = "message.next() is the offset at which the next message begins", mutant = "Counts")})
+            @Rule(value = "message.next() is the offset at which the next message begins", mutant = "Counts"),
+            @Rule(value = "An offset is a long", mutant = "IntOffsets")})
     @DisplayName("Each consumer begins at the offset that it is given, and continues from there without gaps or repetitions")
     void inOrder(Trials<LogConsumer> trials) {
-        trials.ifNever("did your consumer process a message").each(trial -> {
-            var shift = Shift.of(trial);
+        trials.ifNever("did your consumer process a message").each(trial -> Shift.each(trial, shift -> {
             for (Duty duty : shift.duties()) {
                 if (duty.crashed != null) trial.saw("a crash");
                 long next = duty.offset;
@@ -94,7 +93,7 @@ public final class ConsumerExercise implements Exercise {
                     next = did.message().next();
                 }
             }
-        });
+        }));
     }
 
     @Order(4)
@@ -103,8 +102,7 @@ public final class ConsumerExercise implements Exercise {
             @Rule(value = "Before you release a partition, commit everything you have finished", mutant = "ReleasesFirst")})
     @DisplayName("Before a consumer polls again or releases a partition, it commits everything it has finished")
     void commitsAll(Trials<LogConsumer> trials) {
-        trials.ifNever("did your consumer process a message and poll again").each(trial -> {
-            var shift = Shift.of(trial);
+        trials.ifNever("did your consumer process a message and poll again").each(trial -> Shift.each(trial, shift -> {
             for (Duty duty : shift.duties()) {
                 for (Said poll : duty.polls) {
                     if (duty.position(poll.event()) == duty.offset) continue;
@@ -113,7 +111,7 @@ public final class ConsumerExercise implements Exercise {
                 }
                 if (duty.released != null) hasCommitted(shift, duty, duty.released, "released the partition");
             }
-        });
+        }));
     }
 
     private static void hasCommitted(Shift shift, Duty duty, Event event, String what) {
@@ -126,14 +124,15 @@ public final class ConsumerExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Before you release a partition, finish what you have given to process", mutant = "AtOnce"),
+            @Rule(value = "This holds for any number of partitions", mutant = "Bits"),
             @Rule(value = "When you are asked for a partition, do not wait for another batch", mutant = "OneMore"),
             @Rule(value = "Once you are asked for a partition, do not poll it again", mutant = "PollsFirst"),
             @Rule(value = "After the release, do not poll", mutant = "ReadsOn"),
-            @Rule(value = "Release only partitions that you are asked for", mutant = "StaysLeaving")})
+            @Rule(value = "Release only partitions that you are asked for", mutant = "StaysLeaving"),
+            @Rule(value = "A request from before a crash no longer counts", mutant = "LeavingOnDisk")})
     @DisplayName("Asked for a partition, a consumer finishes its work, releases the partition, and leaves it alone")
     void handsOver(Trials<LogConsumer> trials) {
-        trials.each(trial -> {
-            var shift = Shift.of(trial);
+        trials.each(trial -> Shift.each(trial, shift -> {
             for (Duty duty : shift.duties()) {
                 if (duty.released != null && duty.asked == null) {
                     throw broken("A partition was released for no reason.", duty.name() + " released it at " + at(duty.released)
@@ -154,7 +153,7 @@ public final class ConsumerExercise implements Exercise {
                         + (stays ? "never released it." : "did not release it until " + at(end) + ".")
                         + (last > duty.asked.time() ? "" : " It was not processing anything.")).upTo(shift.trace(), end);
             }
-        });
+        }));
     }
 
     private static void pollsNoMore(Shift shift, Duty duty) {

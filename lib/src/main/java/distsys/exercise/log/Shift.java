@@ -21,9 +21,11 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +39,9 @@ final class Shift {
     /** When everything that was sent has to be done: by then the broker has noticed all crashes. */
     private static final Duration END = Duration.ofMillis(2_000);
 
-    private static final Pattern HAS = Pattern.compile("has partition (\\d{1,9}) from (\\d{1,9})");
+    private static final Pattern HAS = Pattern.compile("has partition (\\d{1,9}) from (\\d{1,18})");
+    /** {@link Done#in} leaves out the messages whose offsets have more than nine digits. */
+    private static final Pattern DID = Pattern.compile("did (\\d{1,9}):(\\d{1,18})–(\\d{1,18}) (.*)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Pattern ASKED = Pattern.compile("is asked for partition (\\d{1,9})");
 
@@ -69,17 +73,36 @@ final class Shift {
     private final Trace trace;
     private final Broker broker;
     private final List<Duty> duties = new ArrayList<>();
-    private final List<Done> done;
+    /** By partition and offset: the event at which a message was first done. */
+    private final Map<Place, Event> done = new HashMap<>();
 
-    private Shift(Trial<LogConsumer> trial) {
-        Draws draws = trial.draws(1);
+    private record Place(int partition, long offset) {}
+
+    private Shift(Trial<LogConsumer> trial, Plan plan) {
+        partitions = plan.partitions();
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        partitions = 3 + draws.nextInt(5);
         nodes.add(() -> new Broker(partitions));
-        nodes.add(() -> new Sender(partitions, 20 * trial.length()));
-        nodes.addAll(Collections.nCopies(trial.size(), trial.nodes()));
+        nodes.add(plan.producer());
+        nodes.addAll(Collections.nCopies(plan.consumers(), trial.nodes()));
+        var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
+        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFifo(true).withFaults(plan.faults())
+                .withUntil(plan.end()), nodes);
+        trace = outcome.trace();
+        broker = (Broker) outcome.nodes().getFirst();
+        read();
+    }
+
+    /** Judges the random run of this trial, and then the extreme ones that its seed has. */
+    static void each(Trial<LogConsumer> trial, Consumer<Shift> judge) {
+        judge.accept(trial.once("shift", () -> new Shift(trial, random(trial))));
+        Plan.extremes(trial.ranges()).forEach((name, plan) -> judge.accept(trial.once(name, () -> new Shift(trial, plan))));
+    }
+
+    private static Plan random(Trial<LogConsumer> trial) {
+        Draws draws = trial.draws(1);
+        int partitions = 3 + draws.nextInt(5);
         Duration late = Duration.ofMillis(5 + draws.nextInt(60));
-        var faults = new ArrayList<Fault>(List.of(new Fault.Join(late, nodes.size() - 1)));
+        var faults = new ArrayList<Fault>(List.of(new Fault.Join(late, 1 + trial.size())));
         if (draws.chance(0.5)) {
             Duration crash = late.plusMillis(5 + draws.nextInt(60));
             int first = draws.nextInt(trial.size());
@@ -90,25 +113,14 @@ final class Shift {
                 faults.add(new Fault.Crash(next, next.plusMillis(20 + draws.nextInt(200)), 2 + second));
             }
         }
-        var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withFifo(true).withFaults(faults).withUntil(END), nodes);
-        trace = outcome.trace();
-        broker = (Broker) outcome.nodes().getFirst();
-        done = Done.in(trace);
-        read();
-    }
-
-    static Shift of(Trial<LogConsumer> trial) {
-        return trial.once("shift", () -> new Shift(trial));
+        return new Plan(partitions, () -> new Sender(partitions, 20 * trial.length()), trial.size(), faults, END);
     }
 
     private void read() {
         var now = new TreeMap<String, Duty>();                          // the last duty of each consumer for each partition
-        Map<Long, Done> bySeq = new TreeMap<>();
-        for (Done d : done) bySeq.put(d.event().seq(), d);
         for (Event e : trace.events()) {
             if (e.node() == null || e.node().index() < 2) continue;
-            if (e.kind() == Kind.LOG) heard(e, bySeq.get(e.seq()), now);
+            if (e.kind() == Kind.LOG) heard(e, now);
             if (e.kind() == Kind.SEND) said(e, now);
             if (e.kind() == Kind.CRASH) {
                 now.forEach((who, duty) -> {
@@ -119,17 +131,21 @@ final class Shift {
         }
     }
 
-    private void heard(Event e, Done did, Map<String, Duty> now) {
+    private void heard(Event e, Map<String, Duty> now) {
         String line = LogLine.of(e).text();
-        Matcher has = HAS.matcher(line), asked = ASKED.matcher(line);
+        Matcher has = HAS.matcher(line), asked = ASKED.matcher(line), did = DID.matcher(line);
         if (has.matches()) {
             var duty = new Duty(e, Integer.parseInt(has.group(1)), Long.parseLong(has.group(2)));
             now.put(key(e, duty.partition), duty);
             duties.add(duty);
         } else if (asked.matches() && now.containsKey(key(e, Integer.parseInt(asked.group(1))))) {
             now.get(key(e, Integer.parseInt(asked.group(1)))).asked = e;
-        } else if (did != null && now.containsKey(key(e, did.partition()))) {
-            now.get(key(e, did.partition())).done.add(did);
+        } else if (did.matches()) {
+            int partition = Integer.parseInt(did.group(1));
+            long offset = Long.parseLong(did.group(2));
+            var message = new Entry(offset, (int) (Long.parseLong(did.group(3)) - offset), did.group(4));
+            done.putIfAbsent(new Place(partition, offset), e);
+            if (now.containsKey(key(e, partition))) now.get(key(e, partition)).done.add(new Done(e, partition, message));
         }
     }
 
@@ -170,8 +186,8 @@ final class Shift {
 
     /** Whether a consumer had processed this message before this event. */
     boolean isDone(int partition, Entry message, Event before) {
-        return done.stream().anyMatch(d -> d.partition() == partition && d.message().offset() == message.offset()
-                && d.event().seq() < before.seq());
+        Event did = done.get(new Place(partition, message.offset()));
+        return did != null && did.seq() < before.seq();
     }
 
     Event last() {

@@ -4,6 +4,8 @@ import distsys.algo.log.Entry;
 import distsys.algo.log.LogConsumer;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -265,6 +267,74 @@ final class ConsumerMutants {
         @Override void commits(int partition, Entry message) {
             super.commits(partition, message);
             if (leaving.contains(partition)) goesOn(partition, message);
+        }
+    }
+
+    @Mutant(value = "drops a batch that comes a minute after its poll", fails = "finishes", hints = {
+            "No message was published for a long time. What did the consumer do with the batch that came then?",
+            "A poll does not expire: process every batch that polled(…) gives you."})
+    static final class Stale extends Base {
+        private Duration polled;
+
+        @Override void goesOn(int partition, Entry message) {
+            polled = now();
+            super.goesOn(partition, message);
+        }
+
+        @Override protected void polled(int partition, List<Entry> batch) {
+            if (polled == null || now().minus(polled).toMinutes() < 1) super.polled(partition, batch);
+        }
+    }
+
+    @Mutant(value = "keeps the offset that it is given in an int", fails = "inOrder", hints = {
+            "Look at the offset at which the consumer had to begin. Does it fit into an int?",
+            "Offsets count bytes, and grow beyond two billion. Keep them as long."})
+    static final class IntOffsets extends Base {
+        @Override protected void assigned(int partition, long offset) {
+            poll(partition, (int) offset);
+        }
+    }
+
+    @Mutant(value = "keeps its busy partitions as the bits of a long", fails = "handsOver", hints = {
+            "There are more than 64 partitions. Does your consumer confuse two of them?",
+            "Keep the partitions in a Set<Integer>, which has room for any number."})
+    static final class Bits extends Base {
+        @Override protected void done(int partition, Entry message, int left) {
+            if (left == 0) working.removeIf(other -> 1L << other == 1L << partition);
+            super.done(partition, message, left);
+        }
+    }
+
+    @Mutant(value = "remembers across a crash that a partition is leaving", fails = "handsOver", hints = {
+            "The consumer was asked for this partition before it crashed. Does that request still count?",
+            "After a crash the broker assigns all partitions again. Keep leaving in a field, not on the disk."})
+    static final class LeavingOnDisk extends Base {
+        @Override protected void assigned(int partition, long offset) {
+            if (disk().read("leaving", List.of()).contains(partition)) leaving.add(partition);
+            super.assigned(partition, offset);
+        }
+
+        @Override protected void done(int partition, Entry message, int left) {
+            super.done(partition, message, left);
+            save();
+        }
+
+        @Override protected void revoked(int partition) {
+            super.revoked(partition);
+            save();
+        }
+
+        private void save() {
+            if (disk().read("leaving", List.of()).equals(List.copyOf(leaving))) return;
+            disk().write("leaving", List.copyOf(leaving));
+            disk().sync();
+        }
+    }
+
+    @Right("takes only the first message of each batch, and polls again for the rest")
+    static final class OneAtATime extends Base {
+        @Override protected void polled(int partition, List<Entry> batch) {
+            super.polled(partition, batch.subList(0, 1));
         }
     }
 }
