@@ -100,7 +100,7 @@ final class Ledger {
         boolean yes = answer.type().equals("Reserved");
         var fits = new ArrayList<Map<String, Integer>>();
         for (var own : possible) {
-            int has = own.getOrDefault(order, pieces <= free(own) ? pieces : 0);
+            int has = own.containsKey(order) ? own.get(order) : pieces <= free(own) ? pieces : 0;
             if (has > 0 == yes) fits.add(with(own, order, has));
         }
         if (fits.isEmpty()) return wrong(order, pieces, answer, yes);
@@ -152,6 +152,7 @@ final class Ledger {
     }
 
     private static Map<String, Integer> with(Map<String, Integer> own, String order, int pieces) {
+        if (own.getOrDefault(order, -1) == pieces) return own;
         var changed = new HashMap<>(own);
         changed.put(order, pieces);
         return changed;

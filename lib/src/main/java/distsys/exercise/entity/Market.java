@@ -1,6 +1,7 @@
 package distsys.exercise.entity;
 
 import distsys.algo.entity.Stock;
+import distsys.exercise.entity.Patient.Line;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
 import distsys.model.Node;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Some customers order at one stock of the learner's class, and now and then an auditor asks how many pieces are free. */
 final class Market {
@@ -27,6 +29,8 @@ final class Market {
     /** So long a move takes. */
     static final Duration AWAY = Duration.ofMillis(40);
     private static final Duration END = Duration.ofMillis(1_500);
+    /** A restless stock hears one thing between each two moves, so that no later sync makes up for one that was left out. */
+    private static final Duration STEP = Duration.ofMillis(100);
 
     private static final class Auditor extends Node<Object> {
         @Override protected void start() {
@@ -37,25 +41,6 @@ final class Market {
             if (!message.equals("ask")) return;
             send(members().getFirst(), new Stock.HowMany());
             after(Duration.ofMillis(50), "ask");
-        }
-    }
-
-    /** Says one thing between each two moves, so that no later sync makes up for one that was left out. */
-    private static final class Patient extends Node<Object> {
-        static final Duration STEP = Duration.ofMillis(100);
-
-        private final List<Object> script;
-
-        Patient(List<Object> script) {
-            this.script = script;
-        }
-
-        @Override protected void start() {
-            for (int i = 0; i < script.size(); i++) after(STEP.multipliedBy(i), i);
-        }
-
-        @Override protected void receive(NodeId from, Object message) {
-            if (message instanceof Integer step) send(members().getFirst(), script.get(step));
         }
     }
 
@@ -75,10 +60,11 @@ final class Market {
                 new Stock.Reserve("n1-3", 1), kept, new Stock.Confirm("n1-4"), kept, new Stock.HowMany());
         var faults = new ArrayList<Fault>();
         for (int i = 0; i < script.size() - 1; i++) {
-            Duration at = Patient.STEP.multipliedBy(i).plus(AWAY);
+            Duration at = STEP.multipliedBy(i).plus(AWAY);
             faults.add(new Fault.Crash(at, at.plus(AWAY), 0));
         }
-        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Patient(script));
+        List<Line> lines = IntStream.range(0, script.size()).mapToObj(i -> new Line(STEP.multipliedBy(i), script.get(i))).toList();
+        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Patient(lines));
         return trial.run(trial.settings().withUntil(END).withFaults(faults)
                 .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5))), nodes).trace();
     }

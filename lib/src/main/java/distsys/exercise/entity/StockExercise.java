@@ -25,10 +25,11 @@ public final class StockExercise implements Exercise {
             @Rule(value = "reserve(…) reserves the pieces if as many are free", mutant = "KeepsBack"),
             @Rule(value = "An order for more pieces than are free gets none", mutant = "GivesTheRest"),
             @Rule(value = "An order is known by its name", mutant = "LookAlike"),
+            @Rule(value = "An order may want any number of pieces", mutant = "SumOverflows"),
             @Rule(value = "free() leaves out what is reserved, and what is sold", mutant = "SoldIsFree")})
     @DisplayName("While no message is lost, an order gets its pieces if enough are free")
     void serves(Trials<Stock> trials) {
-        check(trials, Weather.CALM);
+        check(trials.andOnce(Scripts::extremes), Weather.CALM);
     }
 
     @Order(2)
@@ -37,11 +38,13 @@ public final class StockExercise implements Exercise {
             @Rule(value = "No remains no, even if there are enough pieces by then", mutant = "ForgetsRefused"),
             @Rule(value = "After a cancellation the answer is no", mutant = "ForgetsCancelled"),
             @Rule(value = "That is so even if the cancellation comes first", mutant = "KnownOnly"),
+            @Rule(value = "An order may ask again after any number of others", mutant = "RecentOrders"),
+            @Rule(value = "It may ask again after any length of time", mutant = "NotesExpire"),
             @Rule(value = "An order that asks twice takes its pieces once", mutant = "NoMemory"),
             @Rule(value = "An order that is cancelled twice gives its pieces back once", mutant = "GivesBackTwice")})
     @DisplayName("Whatever is lost, duplicated or late, an order gets the same answer again, and the pieces add up")
     void conserves(Trials<Stock> trials) {
-        check(trials, Weather.ROUGH);
+        check(trials.andOnce(trial -> Scripts.remembers(trial, false)), Weather.ROUGH);
     }
 
     @Order(3)
@@ -49,10 +52,11 @@ public final class StockExercise implements Exercise {
             @Rule(value = "What the stock has agreed on is on its disk, for its fields start afresh", mutant = "InMemory"),
             @Rule(value = "It is there before the answer is sent: sync() comes after write(…)", mutant = "NoSync"),
             @Rule(value = "Refusals and cancellations are on the disk, too", mutant = "SavesYes"),
+            @Rule(value = "All of them are, however many there have been", mutant = "SavesRecent"),
             @Rule(value = "The stock may move in the middle of a method: what was not synced is lost", mutant = "SyncsTwice")})
     @DisplayName("The same holds when the stock moves to another machine")
     void moves(Trials<Stock> trials) {
-        check(trials, Weather.MOVES);
+        check(trials.andOnce(trial -> Scripts.remembers(trial, true)), Weather.MOVES);
     }
 
     private static void check(Trials<Stock> trials, Weather weather) {

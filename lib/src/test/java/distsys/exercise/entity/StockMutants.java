@@ -3,6 +3,7 @@ package distsys.exercise.entity;
 import distsys.algo.entity.Stock;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -275,6 +276,74 @@ final class StockMutants {
     static final class CancelsInMemory extends Base {
         @Override protected void cancel(String order) {
             if (orders.put(order, 0) != null) save();
+        }
+    }
+
+    @Mutant(value = "adds the order to what is taken, which overflows", fails = "serves", hints = {
+            "The order wanted a huge number of pieces. What does your code calculate with it?",
+            "A sum of two ints can overflow. Compare the number directly: pieces <= free()."})
+    static final class SumOverflows extends Base {
+        @Override boolean fits(int pieces) {
+            return PIECES - free() + pieces <= PIECES;
+        }
+    }
+
+    @Mutant(value = "forgets the orders without pieces when it has a hundred", fails = "conserves", hints = {
+            "Many other orders came before this one asked again. What did your stock still know about it?",
+            "A duplicate may arrive after any number of other messages. Keep the note for every order."})
+    static final class RecentOrders extends Base {
+        @Override void note(String order, int pieces) {
+            if (orders.size() >= 100) orders.values().removeIf(own -> own == 0);
+            super.note(order, pieces);
+        }
+    }
+
+    @Mutant(value = "forgets the orders without pieces after a quiet hour", fails = "conserves", hints = {
+            "A long time passed before this order asked again. What did your stock still know about it?",
+            "A message may be delayed for any length of time. Do not let notes expire."})
+    static final class NotesExpire extends Base {
+        private long hour;
+
+        @Override void note(String order, int pieces) {
+            if (now().toHours() > hour + 1) orders.values().removeIf(own -> own == 0);
+            hour = now().toHours();
+            super.note(order, pieces);
+        }
+    }
+
+    @Mutant(value = "leaves the orders without pieces off the disk when it has more than 256", fails = "moves", hints = {
+            "The stock had seen very many orders when it moved. Were all of them on its disk?",
+            "Any order may ask again after a move, so the disk needs a note for each one."})
+    static final class SavesRecent extends Base {
+        @Override void save() {
+            if (orders.size() > 256) {
+                var some = new TreeMap<>(orders);
+                some.values().removeIf(pieces -> pieces == 0);
+                disk().write("orders", some);
+                disk().sync();
+            } else {
+                super.save();
+            }
+        }
+    }
+
+    @Right("has no fields: each order has its own key on the disk, and free() reads them all")
+    static final class KeyPerOrder extends Stock {
+        @Override protected boolean reserve(String order, int pieces) {
+            if (disk().read(order, -1) < 0) disk().write(order, pieces <= free() ? pieces : 0);
+            disk().sync();
+            return disk().read(order, 0) > 0;
+        }
+
+        @Override protected void confirm(String order) {}
+
+        @Override protected void cancel(String order) {
+            disk().write(order, 0);
+            disk().sync();
+        }
+
+        @Override protected int free() {
+            return PIECES - disk().keys().stream().mapToInt(order -> disk().read(order, 0)).sum();
         }
     }
 }
