@@ -60,11 +60,14 @@ final class Crashes {
         return play.crash(first).pass(1).restart(first).heal().pass(400).seen();
     }
 
-    /** A note is acknowledged, and all servers crash. */
+    /** A note is acknowledged, in a large trial after many others, and all servers crash. */
     private static Seen everybody(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
-        if (!Logs.note(play, play.leader())) return play.seen();
-        for (int times = 0; times < trial.length(); times++) {
+        int leader = play.leader();
+        boolean isLong = leader >= 0 && Progress.isLarge(trial);
+        if (isLong) Progress.askMany(play, leader);
+        if (!Logs.note(play, leader)) return play.seen();
+        for (int times = 0; times < (isLong ? 1 : trial.length()); times++) {
             play.others().forEach(play::crash);
             play.pass(5);
             play.others().forEach(play::restart);

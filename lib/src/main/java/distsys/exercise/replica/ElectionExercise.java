@@ -83,6 +83,7 @@ public final class ElectionExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A leader sends heartbeats", mutant = "NoHeartbeats"),
+            @Rule(value = "It does so for as long as it leads", mutant = "Tires"),
             @Rule(value = "A heartbeat puts off the next election", mutant = "Impatient"),
             @Rule(value = "So does a vote that a server gives", mutant = "VotesAndStands"),
             @Rule(value = "A candidate that hears from the leader of its term follows it", mutant = "KeepsCampaigning"),
@@ -91,6 +92,8 @@ public final class ElectionExercise implements Exercise {
     void stays(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers call leads(…)").each(trial -> {
             Elections.stays(once(trial, "calm", Elections::quiet));
+            // This run is expensive, and a leader that tires does so on any seed.
+            if (trial.size() == 3 && trial.length() == 3 && trial.seed() % 2 == 0) Elections.stays(Elections.lasting(trial));
             Elections.waits(once(trial, "slow", Elections::slow));
             Elections.notAgain(trial, once(trial, "back", Elections::back));
         });

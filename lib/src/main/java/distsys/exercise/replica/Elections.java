@@ -66,6 +66,11 @@ final class Elections {
         return play.leader() < 0 ? play.seen() : play.pass(1500).seen();
     }
 
+    /** The same for more than a minute. A server that ticks very often may use up the events; it is judged by the run until then. */
+    static Seen lasting(Trial<Node<?>> trial) {
+        return new Play(trial, trial.size(), trial.settings().withEvents(40_000)).pass(62_000).seen();
+    }
+
     /** Who has won hears so, and is heard, much later than usual. */
     static Seen slow(Trial<Node<?>> trial) {
         var settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(35), Duration.ofMillis(45)));

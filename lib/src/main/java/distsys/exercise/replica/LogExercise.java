@@ -92,6 +92,7 @@ public final class LogExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "After a refusal the leader goes back, until the logs agree", mutant = "WrongHint"),
+            @Rule(value = "It does so however far that is", mutant = "GoesBackOnlySoFar"),
             @Rule(value = "It goes back no further than the first entry, even if a refusal arrives twice", mutant = "GoesBackTooFar"),
             @Rule(value = "A log with a later last term wins, even if it is shorter", mutant = "RefusesShorterLogs"),
             @Rule(value = "A request that a server refuses does not put off its own election", mutant = "PutOffByAnyRequest"),
@@ -102,6 +103,7 @@ public final class LogExercise implements Exercise {
     void repair(Trials<Node<?>> trials) {
         trials.each(trial -> {
             Progress.farBehind(trial);
+            if (Progress.isLarge(trial) && trial.seed() % 2 == 0) Progress.veryFarBehind(trial);
             Progress.astray(trial);
             Progress.hasty(trial);
             Progress.shorter(trial);

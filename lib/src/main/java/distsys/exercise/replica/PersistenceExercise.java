@@ -44,6 +44,7 @@ public final class PersistenceExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The log survives a crash", mutant = "ForgetsItsLog"),
+            @Rule(value = "All of it does, however long it is", mutant = "SavesOnlySoMany"),
             @Rule(value = "What is written is synced", mutant = "NeverSyncs"),
             @Rule(value = "A follower saves entries before it confirms them", mutant = "ConfirmsFirst"),
             @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "ConfirmsBatchesFirst"),

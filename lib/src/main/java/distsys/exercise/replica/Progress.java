@@ -3,6 +3,7 @@ package distsys.exercise.replica;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
+import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.trace.Kind;
 import java.time.Duration;
@@ -29,15 +30,25 @@ final class Progress {
         List<Integer> followers = play.others(leader);
         String refused = play.pass(60).ask(followers.getLast());
         play.crash(followers.getFirst());
-        for (int i = 1; trial.length() == 3 && i < MANY; i++) {
-            play.ask(leader);
-            play.pass(2);
-        }
+        if (trial.length() == 3) askMany(play, leader);
         noted(play, leader, play.others(followers.getFirst()));
         if (play.seen().isRefused(refused)) return;
         int asked = followers.getLast();
         String detail = "n%d leads. The client asked n%d to note “%s”, and was not told that n%d does not lead.";
         throw Claims.missing("A follower takes notes.", detail.formatted(leader, asked, refused, asked), play);
+    }
+
+    /** With one more note, the log has {@link #MANY}. */
+    static void askMany(Play play, int leader) {
+        for (int i = 1; i < MANY; i++) {
+            play.ask(leader);
+            play.pass(2);
+        }
+    }
+
+    /** Only these trials have the runs with a long log that are too expensive for all. */
+    static boolean isLarge(Trial<Node<?>> trial) {
+        return trial.size() == 3 && trial.length() == 4;
     }
 
     /** For so many milliseconds no server hears another, just when the leader has sent a note. */
@@ -99,6 +110,20 @@ final class Progress {
         int next = play.leader();
         if (next < 0) return;
         insist(play, List.of(behind));
+    }
+
+    /** The same with a long log. Messages are fast, so that a leader has time to go back by one entry per refusal. */
+    static void veryFarBehind(Trial<Node<?>> trial) {
+        var fast = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(2));
+        Play play = new Play(trial, 3, trial.settings().withLatency(fast).withEvents(60_000));
+        int leader = play.leader();
+        if (leader < 0) return;
+        int behind = play.others(leader).getLast();
+        askMany(play.cut(behind), leader);
+        play.ask(leader);
+        if (play.pass(2 * Play.PASSED_ON).heal().cut(leader).leader() < 0) return;
+        insist(play, List.of(behind));
+        Claims.inOrder(Claims.agree(play.seen()));
     }
 
     /** An old leader has many notes that nobody else has. */

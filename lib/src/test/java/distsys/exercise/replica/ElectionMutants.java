@@ -297,4 +297,20 @@ final class ElectionMutants {
             handle(from, msg);
         }
     }
+
+    @Mutant(value = "sends no more than a thousand heartbeats per term", fails = "stays", hints = {
+            "The leader had led for a long time. What did it send last, and why did it stop?",
+            "A term has no time limit. Set the heartbeat timer again for as long as this server leads."})
+    static class Tires extends Right {
+        private int beats;
+
+        @Override void lead() {
+            beats = 0;
+            super.lead();
+        }
+
+        @Override void heartbeat() {
+            if (++beats <= 1_000) super.heartbeat();
+        }
+    }
 }

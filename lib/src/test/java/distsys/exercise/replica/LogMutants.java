@@ -471,4 +471,24 @@ final class LogMutants {
             super.replicate(to);
         }
     }
+
+    @Mutant(value = "goes back by at most a hundred entries for a follower", fails = "repair", hints = {
+            "This follower has missed more than a hundred entries. How far back does the leader go for it, and how quickly?",
+            "After a refusal, go back and send again immediately, as far as the first entry. A refusal can say where the log ends."})
+    static class GoesBackOnlySoFar extends Whole {
+        @Override int nextAfterRefusal(NodeId from, Appended m) {
+            return Math.max(super.nextAfterRefusal(from, m), lastIndex() - 100);
+        }
+
+        @Override void appended(NodeId from, Appended m) {
+            if (m.success() || role != Role.LEADER || nextIndex.get(from) > lastIndex() - 100) super.appended(from, m);
+        }
+    }
+
+    @distsys.exercise.Right("goes back by one entry per refusal, as figure 2 says")
+    static class OneByOne extends Whole {
+        @Override int nextAfterRefusal(NodeId from, Appended m) {
+            return Math.max(matchIndex.get(from) + 1, nextIndex.get(from) - 1);
+        }
+    }
 }

@@ -272,4 +272,13 @@ final class PersistenceMutants {
             if (commitIndex > before) super.save();
         }
     }
+
+    @Mutant(value = "has room for 128 entries on its disk", fails = "agree",
+            hints = {LOG, EVERY_CHANGE, IN_TIME})
+    static class SavesOnlySoMany extends LogMutants.Whole {
+        @Override void save() {
+            disk().write("saved", new Saved(currentTerm, votedFor, log.stream().limit(128).toList(), 0, 0, null));
+            disk().sync();
+        }
+    }
 }
