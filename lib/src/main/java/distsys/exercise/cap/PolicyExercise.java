@@ -82,10 +82,11 @@ public final class PolicyExercise implements Exercise {
             @Rule(value = "More than half is enough; one replica may be down for good", mutant = "AllOrNothing"),
             @Rule(value = "The replica itself counts", mutant = "ForgetsItself"),
             @Rule(value = "Any majority will do, whoever is in it", mutant = "Primary"),
-            @Rule(value = "There may be three replicas, or four, or seven", mutant = "Five")})
+            @Rule(value = "There may be three replicas, or four, or seven", mutant = "Five"),
+            @Rule(value = "A single replica is a majority of one", mutant = "NeverAlone")})
     @DisplayName("A replica that reaches more than half of all members, itself included, serves every READ and WRITE")
     void majorityServes(Trials<Policy> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && majority)).each(trial -> {
             var market = Market.of(trial);
             for (Visit v : market.visits().all()) {
                 if (!isCertain(market, v)) continue;
@@ -98,9 +99,11 @@ public final class PolicyExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A replica that reaches exactly half refuses READ, too", mutant = "HalfReads"),
-            @Rule(value = "No member breaks a tie", mutant = "TieBreaker")})
+            @Rule(value = "No member breaks a tie", mutant = "TieBreaker"),
+            @Rule(value = "That holds in a cluster of any size", mutant = "AtMostFour")})
     @DisplayName("Any other replica refuses every READ and WRITE")
     void othersRefuse(Trials<Policy> trials) {
+        trials.andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && !majority));
         trials.ifNever("was a READ or a WRITE served").each(trial -> {
             var market = Market.of(trial);
             if (market.serves(Op.READ) || market.serves(Op.WRITE)) trial.acted();
@@ -121,10 +124,11 @@ public final class PolicyExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "BROWSE is served without a majority", mutant = "StrictBrowsing"),
-            @Rule(value = "BROWSE is served even by a replica that reaches no other", mutant = "LonelyBrowsing")})
+            @Rule(value = "BROWSE is served even by a replica that reaches no other", mutant = "LonelyBrowsing"),
+            @Rule(value = "BROWSE is served however long a partition lasts", mutant = "TiresOfBrowsing")})
     @DisplayName("Every BROWSE is served, even by a replica that reaches no other")
     void browseAlways(Trials<Policy> trials) {
-        trials.each(trial -> {
+        trials.andOnce(trial -> Interview.hold(trial, (op, _) -> op == Op.BROWSE)).each(trial -> {
             var market = Market.of(trial);
             for (Visit v : market.visits().all()) {
                 if (v.op() != Op.BROWSE || !market.isUp(v)) continue;

@@ -344,4 +344,46 @@ final class PolicyMutants {
             return reachable.size() > 1;
         }
     }
+
+    @Mutant(value = "never serves alone, even if it is the only member", fails = "majorityServes", hints = {
+            "How many members does this cluster have, and how many are more than half of them?",
+            "2 * reachable.size() > members.size() holds for every size, so no size needs a special case."})
+    static final class NeverAlone extends Base {
+        NeverAlone(List<NodeId> members) {
+            super(members);
+        }
+
+        @Override boolean enough(List<NodeId> reachable) {
+            return reachable.size() > 1 && super.enough(reachable);
+        }
+    }
+
+    @Mutant(value = "takes four replicas for a majority of any cluster", fails = "othersRefuse", hints = {
+            "How many members does this cluster have, and how many are more than half of them?",
+            "2 * reachable.size() > members.size() holds for every size, so no size needs a special case."})
+    static final class AtMostFour extends Base {
+        AtMostFour(List<NodeId> members) {
+            super(members);
+        }
+
+        @Override boolean enough(List<NodeId> reachable) {
+            return reachable.size() >= 4 || super.enough(reachable);
+        }
+    }
+
+    @Mutant(value = "stops serving BROWSE after a hundred of them without a majority", fails = "browseAlways", hints = {
+            "This replica has served the same request before. What has changed in your policy since then?",
+            "BROWSE is served however long a partition lasts. The policy needs no field except members."})
+    static final class TiresOfBrowsing extends Base {
+        private int stale;
+
+        TiresOfBrowsing(List<NodeId> members) {
+            super(members);
+        }
+
+        @Override boolean browse(List<NodeId> reachable) {
+            stale = enough(reachable) ? 0 : stale + 1;
+            return stale <= 100;
+        }
+    }
 }
