@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 40, length = 6, nodes = {1, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {1, 2, 3}))
 public final class KeeperExercise implements Exercise {
 
+    /** A run with many crashes is made for a single client's longest runs: about twenty times in the check that counts. */
+    private static final int MARATHON_FROM = 11;
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2,
             rules = @Rule(value = "A value that is sent twice appears only once in a read", mutant = "KeepsList"))
@@ -102,11 +105,14 @@ public final class KeeperExercise implements Exercise {
             @Rule(value = "That also holds for a value that is sent again", mutant = "TakesWaitingForSafe"),
             @Rule(value = "It survives every crash, not only the first", mutant = "CountsFromZero"),
             @Rule(value = "A value can be any int", mutant = "MinusOneEnds"),
+            @Rule(value = "There may be any number of values", mutant = "KeepsAThousand"),
+            @Rule(value = "A value is acknowledged again after a crash, too", mutant = "SilentWhenRecovered"),
+            @Rule(value = "A crash can come between any two syncs", mutant = "CompactsInPlace"),
             @Rule(value = "After a crash, too, a read returns each value only once", mutant = "TwiceAfterRestart"),
             @Rule(value = "After a crash, too, a read returns only values that a client has sent", mutant = "TornWrite")})
     @DisplayName("Acknowledged values survive every crash, and a crash neither repeats a value nor makes one up")
     void survives(Trials<Node<?>> trials) {
-        trials.ifNever("did your node acknowledge a value and later answer a read").each(trial -> {
+        trials.ifNever("did your node acknowledge a value and later answer a read").andOnce(Marathon::manyValues).each(trial -> {
             var run = Keeping.of(trial, World.CRASHES);
             if (run.crashedWithValues()) trial.saw("a crash after an answer");
             if (run.answers().stream().anyMatch(a -> !run.safeBefore(a.asked()).isEmpty())) trial.acted();
@@ -118,6 +124,7 @@ public final class KeeperExercise implements Exercise {
                 nothingTwice(each);
                 nothingMadeUp(each);
             }
+            if (trial.size() == 1 && trial.length() >= MARATHON_FROM) Marathon.manyCrashes(trial);
         });
     }
 

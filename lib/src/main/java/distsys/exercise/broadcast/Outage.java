@@ -73,6 +73,9 @@ final class Outage {
     /** When the second of two cuts begins. */
     private static final Duration ONCE_MORE = Duration.ofSeconds(20);
 
+    /** For nodes whose timers use up the usual budget: no text forbids a timer that goes off every few milliseconds. */
+    private static final int TICKING_EVENTS = 100_000;
+
     private final World world;
     private final Overlay overlay;
     private final Outcome<Node<?>> outcome;
@@ -119,7 +122,9 @@ final class Outage {
         nodes.add(() -> new Teller(overlay, List.copyOf(tellings), asked()));
         Settings settings = trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(5), LONGEST)).withFaults(faults(n, draws))
                 .withUntil(asked().plusMillis(500));
-        outcome = trial.run(n, settings, nodes);
+        Outcome<Node<?>> first = trial.run(n, settings, nodes);
+        boolean onlyTicks = first.ending() == Outcome.Ending.BUDGET && !isStorm(first);
+        outcome = onlyTicks ? trial.run(n, settings.withEvents(TICKING_EVENTS), nodes) : first;
     }
 
     static Outage of(Trial<Node<?>> trial, World world) {
@@ -153,7 +158,8 @@ final class Outage {
             case CALM -> Duration.ofSeconds(10);
             case LOSSY -> ASKED;
             case CUT, CUT_BESIDE_GONE, CUT_TWICE -> whole().plus(patience());
-            case GONE, FEW, MANY, BURST -> END;
+            case FEW, MANY -> SILENT.plusSeconds(3);
+            case GONE, BURST -> END;
             case CUT_FOR_MINUTES -> MUCH_LATER;
         };
     }
@@ -217,6 +223,15 @@ final class Outage {
     /** Whether the run ended because its budget of events was used up: then nobody was asked. */
     boolean isEndless() {
         return outcome.ending() == Outcome.Ending.BUDGET;
+    }
+
+    boolean isStorm() {
+        return isStorm(outcome);
+    }
+
+    /** Whether messages used up the run's budget of events, rather than timers. */
+    static boolean isStorm(Outcome<?> outcome) {
+        return outcome.ending() == Outcome.Ending.BUDGET && 4 * outcome.sent() > outcome.handled();
     }
 
     Overlay overlay() {

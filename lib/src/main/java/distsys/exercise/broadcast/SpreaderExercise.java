@@ -46,19 +46,22 @@ public final class SpreaderExercise implements Exercise {
             @Rule(value = "Every value eventually reaches every node", mutant = "OneHop"),
             @Rule(value = "That holds however many values arrive at once", mutant = "SmallBatches"),
             @Rule(value = "That holds in clusters of any size", mutant = "KnowsTwentyFive"),
+            @Rule(value = "That includes clusters of more than 64 nodes", mutant = "NodesInALong"),
+            @Rule(value = "It holds for every value, whatever the number", mutant = "SmallestIsNone"),
             @Rule(value = "It also holds for a single node", mutant = "DropsWhenAlone")})
     @DisplayName("Every value eventually reaches every node, in clusters of any size, including a single node")
     void everywhere(Trials<Node<?>> trials) {
+        trials.andOnce(Extremes::spreadsEverywhere);
         trials.ifNever("did your cluster of several nodes fall silent, so that each could be asked what it has").each(trial -> {
             var run = Spreading.of(trial, Load.ANY);
-            if (trial.size() > 1 && !run.isEndless()) trial.acted();
+            if (trial.size() > 1 && !run.isStorm()) trial.acted();
             if (trial.size() == 1) trial.saw("a node alone");
             if (trial.size() > 4) trial.saw("more than one way");
-            if (run.isEndless()) return;                                                     // then no node could be asked
+            if (run.isStorm()) return;                                                       // then no node could be asked
             askEach(Outage.of(trial, World.FEW));
             if (trial.size() > 1) askEach(Outage.of(trial, World.MANY));
             if (trial.size() == 2) askEach(Outage.of(trial, World.BURST));
-            if (run.found().verdict() == Verdict.FAIL) {
+            if (!run.isEndless() && run.found().verdict() == Verdict.FAIL) {
                 throw broken("A value is not everywhere.", capital(run.found().why()) + ". (" + Plural.of(trial.size(), "node") + ")")
                         .in(run.trace());
             }
@@ -73,7 +76,7 @@ public final class SpreaderExercise implements Exercise {
                 List<Integer> had = run.had(node);
                 if (had != null && had.contains(value)) continue;
                 throw broken("A value is not everywhere.", "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
-                        + "value " + value + " to " + run.told(value) + ". A minute after the start " + node
+                        + "value " + value + " to " + run.told(value) + ". At " + Times.text(run.asked()) + " " + node
                         + (had == null ? " does not answer a read." : " lacks it: it has " + had.size() + " of "
                         + Plural.of(run.values(), "value") + "."))
                         .expected(value + " on every node", value + " missing on " + node).in(run.trace());
@@ -84,13 +87,14 @@ public final class SpreaderExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A node passes a value on only once", mutant = "Storm"),
-            @Rule(value = "Once the last value is everywhere, all nodes are silent", mutant = "Repeats")})
+            @Rule(value = "Once the last value is everywhere, all nodes are silent", mutant = "Repeats"),
+            @Rule(value = "They stay silent for good", mutant = "SlowHeartbeat")})
     @DisplayName("Once the last value is everywhere, all nodes are silent")
     void quiet(Trials<Node<?>> trials) {
-        trials.ifNever("did a node of yours send another one anything").each(trial -> {
+        trials.ifNever("did a node of yours send another one anything").andOnce(Extremes::fallsSilent).each(trial -> {
             var run = Spreading.of(trial, Load.ANY);
             if (run.isTalking(trial.size())) trial.acted();
-            if (!run.isEndless()) {
+            if (!run.isStorm()) {
                 silent(Outage.of(trial, World.FEW));
                 if (trial.size() > 1) silent(Outage.of(trial, World.MANY));
                 return;
@@ -106,7 +110,7 @@ public final class SpreaderExercise implements Exercise {
 
     private static void silent(Outage run) {
         Event noise = run.noise(Outage.SILENT);
-        if (noise == null && !run.isEndless()) return;
+        if (noise == null && !run.isStorm()) return;
         String cluster = "A cluster of " + Plural.of(run.nodes().size(), "node") + " got its last value in the first second, and ";
         var endless = (noise == null
                 ? broken("A broadcast storm.", cluster + String.format(Locale.ROOT,

@@ -54,6 +54,10 @@ final class Spreading {
         return outcome.ending() == Outcome.Ending.BUDGET;
     }
 
+    boolean isStorm() {
+        return Outage.isStorm(outcome);
+    }
+
     /** Whether one of the first {@code nodes} sent a message to another one of them. */
     boolean isTalking(int nodes) {
         return trace().ofKind(Kind.SEND).stream().anyMatch(e -> e.from().index() < nodes && e.to().index() < nodes);

@@ -43,11 +43,13 @@ public final class SteadfastExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A value that was lost is sent again until the neighbour has acknowledged it", mutant = "FloodsOnly"),
             @Rule(value = "That holds however long the outage lasts", mutant = "TwentyAttempts"),
+            @Rule(value = "An outage may last more than an hour", mutant = "ThousandAttempts"),
+            @Rule(value = "A node may have any number of neighbours", mutant = "SixtyFourAlarms"),
             @Rule(value = "An acknowledgement settles only the values that it names", mutant = "OneSettlesAll"),
             @Rule(value = "A value that arrives late is passed on like any other", mutant = "KeepsLateNews")})
     @DisplayName("Whatever is lost or duplicated, every node eventually has every value that was acknowledged to a client")
     void nothingLost(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::losesNothing).each(trial -> {
             var run = Outage.of(trial, World.LOSSY);
             if (run.lost("Gossip")) trial.saw("a lost value");
             if (run.lost("GossipOk")) trial.saw("a lost acknowledgement");
@@ -70,10 +72,11 @@ public final class SteadfastExercise implements Exercise {
                     mutant = "NoCap"),
             @Rule(value = "The wait starts at 250 ms again after each outage", mutant = "StaysSlow"),
             @Rule(value = "New values do not delay a repair", mutant = "PutsOff"),
+            @Rule(value = "The deadlines hold however many values are owed", mutant = "ThousandAtATime"),
             @Rule(value = "Each neighbour has a wait of its own: one that is gone does not delay the others", mutant = "OneAlarmForAll")})
     @DisplayName("After an outage of half a second everything is repaired within 1.5 s, after one of twelve seconds within 5 s")
     void inTime(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::repairsABacklog).each(trial -> {
             var run = Outage.of(trial, World.CUT);
             trial.saw(run.isShort() ? "a short outage" : "a long outage");
             repaired(run);
@@ -89,12 +92,13 @@ public final class SteadfastExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "On a healthy network a value crosses each link at most once in each direction", mutant = "Impatient"),
+            @Rule(value = "That holds even if a client sends the value again", mutant = "FloodsRepeats"),
             @Rule(value = "There is one acknowledgement for each message with values", mutant = "AcknowledgesTwice"),
             @Rule(value = "Nodes that compare digests send at most two a second", mutant = "ManyDigests")})
     @DisplayName("On a healthy network a value crosses each link at most once in each direction, with one "
             + "acknowledgement; digests: at most two per second and node")
     void calm(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Extremes::sendsRepeatedValuesOnce).each(trial -> {
             var run = Outage.of(trial, World.CALM);
             answered(run);
             var gossip = run.sent("Gossip", Duration.ZERO);
@@ -123,11 +127,12 @@ public final class SteadfastExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.BUDGET, points = 1, rules = 
-            @Rule(value = "Ten seconds after the last fault, no node sends a value", mutant = "NeverSilent"))
+    @Property(kind = Kind.BUDGET, points = 1, rules = {
+            @Rule(value = "Ten seconds after the last fault, no node sends a value", mutant = "NeverSilent"),
+            @Rule(value = "That holds for every value, whatever the number", mutant = "NeverSettlesNegatives")})
     @DisplayName("Ten seconds after the last fault, no node sends a value any more")
     void quiet(Trials<Node<?>> trials) {
-        trials.ifNever("did a node of yours send another one a value").each(trial -> {
+        trials.ifNever("did a node of yours send another one a value").andOnce(Extremes::settlesEveryDebt).each(trial -> {
             var run = Outage.of(trial, World.LOSSY);
             if (!run.sent("Gossip", Duration.ZERO).isEmpty()) trial.acted();
             if (run.lost("GossipOk")) trial.saw("a lost acknowledgement");
@@ -141,10 +146,12 @@ public final class SteadfastExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.BUDGET, points = 2, rules = 
-            @Rule(value = "A neighbour that is gone forever gets at most ten messages in half a minute", mutant = "NoBackOff"))
+    @Property(kind = Kind.BUDGET, points = 2, rules = {
+            @Rule(value = "A neighbour that is gone forever gets at most ten messages in half a minute", mutant = "NoBackOff"),
+            @Rule(value = "That holds however many values it is owed", mutant = "HundredPerMessage")})
     @DisplayName("A neighbour that is gone forever is sent at most ten messages in the second half of a minute")
     void gone(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> Extremes.sparesTheDead(trial, IN_VAIN));
         trials.ifNever("did a node of yours send another one anything").each(trial -> {
             var run = Outage.of(trial, World.GONE);
             if (run.nodes().stream().anyMatch(node -> !run.sentTo(node, Duration.ZERO).isEmpty())) trial.acted();

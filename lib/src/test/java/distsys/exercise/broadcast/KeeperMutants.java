@@ -13,6 +13,7 @@ import distsys.algo.broadcast.Talk.Topology;
 import distsys.algo.broadcast.Talk.TopologyOk;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -371,6 +372,73 @@ final class KeeperMutants {
                 disk().write("count", count + 1);
             }
             if (debts.isEmpty()) after(ms(20), new Alarm(0));
+            debts.add(new Debt(from, new BroadcastOk(number)));
+        }
+
+        @Override void alarm(int number) {
+            disk().sync();
+            for (Debt debt : debts) send(debt.to(), debt.answer());
+            debts.clear();
+        }
+    }
+
+    @Mutant(value = "writes at most 1,024 values to the disk", fails = "survives", hints = {
+            "Compare the number of values that were acknowledged with the number that the read returns. Where does the limit come from?",
+            "There may be any number of values. Write all of them: disk().write(\"values\", List.copyOf(values))."})
+    static final class KeepsAThousand extends Base {
+        @Override void keep(int value) {
+            disk().write("values", values.stream().limit(1_024).toList());
+            disk().sync();
+        }
+    }
+
+    @Mutant(value = "does not acknowledge a value that it found on its disk", fails = "survives", hints = {
+            "Your node had this value before it crashed. What does it do when a client sends it again?",
+            "The first acknowledgement may never have left. Send BroadcastOk for every Broadcast."})
+    static final class SilentWhenRecovered extends Base {
+        private final List<Integer> recovered = List.copyOf(values);
+
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (!(msg instanceof Broadcast(_, int value) && recovered.contains(value))) super.receive(from, msg);
+        }
+    }
+
+    @Mutant(value = "every 64 values, empties its log before it writes the snapshot", fails = "survives", hints = {
+            "Your node crashed between two syncs of one handler. What was on the disk at that moment?",
+            "Never delete the old copy of a value before the new copy has been synced."})
+    static final class CompactsInPlace extends Base {
+        @Override Collection<Integer> stored() {
+            Collection<Integer> found = super.stored();
+            found.addAll(disk().read("log", List.of()));
+            return found;
+        }
+
+        @Override void keep(int value) {
+            var log = new ArrayList<>(disk().read("log", List.<Integer>of()));
+            log.add(value);
+            disk().write("log", log.size() < 64 ? List.copyOf(log) : List.of());
+            disk().sync();
+            if (log.size() == 64) super.keep(value);
+        }
+    }
+
+    @Right("writes each value under a key of its own, and syncs and acknowledges several together")
+    static final class GroupCommit extends Base {
+        private record Debt(NodeId to, BroadcastOk answer) {}
+
+        private final List<Debt> debts = new ArrayList<>();
+
+        @Override Collection<Integer> stored() {
+            return new TreeSet<>(disk().keys().stream().map(Integer::valueOf).toList());
+        }
+
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (!(msg instanceof Broadcast(int number, int value))) {
+                super.receive(from, msg);
+                return;
+            }
+            if (values.add(value)) disk().write(Integer.toString(value), true);
+            if (debts.isEmpty()) after(ms(50), new Alarm(0));
             debts.add(new Debt(from, new BroadcastOk(number)));
         }
 

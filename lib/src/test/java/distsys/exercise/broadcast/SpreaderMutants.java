@@ -14,6 +14,7 @@ import distsys.algo.broadcast.Talk.Topology;
 import distsys.algo.broadcast.Talk.TopologyOk;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -281,6 +282,61 @@ final class SpreaderMutants {
         @Override void alarm() {
             for (NodeId neighbour : neighbours) send(neighbour, new Gossip(waiting.stream().limit(20).toList()));
             waiting.clear();
+        }
+    }
+
+    @Mutant(value = "keeps the nodes that it has told in the bits of a long", fails = "everywhere", hints = {
+            "How many nodes does this cluster have? Which of them lack the value?",
+            "A cluster can have any size. Go through the list of neighbours, however long it is."})
+    static final class NodesInALong extends Base {
+        @Override void forward(int value, NodeId from) {
+            long told = 0;
+            for (NodeId neighbour : neighbours) {
+                if (!neighbour.equals(from) && (told & 1L << neighbour.index()) == 0) send(neighbour, new Gossip(List.of(value)));
+                told |= 1L << neighbour.index();
+            }
+        }
+    }
+
+    @Mutant(value = "passes on only values above the smallest int", fails = "everywhere", hints = {
+            "Look at the missing value. Does your node use that number for something else, such as \"none\"?",
+            "Every int is a value. Let seen.add(value) alone decide whether it is new."})
+    static final class SmallestIsNone extends Base {
+        @Override void forward(int value, NodeId from) {
+            if (value != Integer.MIN_VALUE) super.forward(value, from);
+        }
+    }
+
+    @Mutant(value = "sends everything once more after two quiet minutes", fails = "quiet", hints = {
+            "Every node had every value long before this message. Which alarm made your node send it?",
+            "On this network nothing is lost, so nothing needs to be repeated, not even rarely."})
+    static final class SlowHeartbeat extends Base {
+        @Override void forward(int value, NodeId from) {
+            super.forward(value, from);
+            after(seconds(120), new Alarm(0));
+        }
+
+        @Override void alarm() {
+            for (NodeId neighbour : neighbours) send(neighbour, new Gossip(List.copyOf(seen)));
+        }
+    }
+
+    @Right("has a timer that never stops, and sends a batch whenever there is something new")
+    static final class Ticks extends Base {
+        private final List<Integer> waiting = new ArrayList<>();
+
+        @Override protected void start() {
+            after(ms(50), new Alarm(0));
+        }
+
+        @Override void forward(int value, NodeId from) {
+            waiting.add(value);
+        }
+
+        @Override void alarm() {
+            if (!waiting.isEmpty()) for (NodeId neighbour : neighbours) send(neighbour, new Gossip(List.copyOf(waiting)));
+            waiting.clear();
+            start();
         }
     }
 }

@@ -13,6 +13,7 @@ import distsys.algo.broadcast.Talk.Topology;
 import distsys.algo.broadcast.Talk.TopologyOk;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -390,6 +391,89 @@ final class SteadfastMutants {
         @Override void owe(NodeId neighbour, int value) {
             if (wait.containsKey(neighbour)) owed.get(neighbour).add(value);
             else super.owe(neighbour, value);
+        }
+    }
+
+    @Mutant(value = "gives up after a thousand attempts", fails = "nothingLost", hints = {
+            "The outage was very long. Was your node still trying when it ended?",
+            "Never give up while a value is owed, however long the outage lasts. Doubling the wait keeps the cost low."})
+    static final class ThousandAttempts extends Base {
+        final Map<Integer, Integer> attempts = new TreeMap<>();
+
+        @Override void alarm(int number) {
+            if (attempts.merge(number, 1, Integer::sum) <= 1_000) super.alarm(number);
+        }
+    }
+
+    @Mutant(value = "has alarms for the first 64 nodes only", fails = "nothingLost", hints = {
+            "Look at the number of the node that lacks the value. Does your node treat it like every other neighbour?",
+            "Keep owed and wait in maps by neighbour, and use new Alarm(neighbour.index()): there may be any number of neighbours."})
+    static final class SixtyFourAlarms extends Base {
+        @Override void owe(NodeId neighbour, int value) {
+            if (neighbour.index() < 64) super.owe(neighbour, value);
+        }
+    }
+
+    @Mutant(value = "sends at most a thousand values per attempt", fails = "inTime", hints = {
+            "How many values were owed when the outage ended, and how many did the next attempt carry?",
+            "Send everything that you owe the neighbour in one Gossip."})
+    static final class ThousandAtATime extends Base {
+        @Override List<Integer> again(NodeId neighbour) {
+            return owed.get(neighbour).stream().limit(1_000).toList();
+        }
+    }
+
+    @Mutant(value = "floods a value again whenever a client sends it", fails = "calm", hints = {
+            "A client sent a value that your node already had. What did your node do with it?",
+            "Pass a value on only if seen.add(value) returns true, whether it comes from a client or from a node."})
+    static final class FloodsRepeats extends Base {
+        @Override protected void receive(NodeId from, Talk msg) {
+            if (msg instanceof Broadcast(_, int value)) seen.remove(value);
+            super.receive(from, msg);
+        }
+    }
+
+    @Mutant(value = "takes a negative number in an acknowledgement for no value", fails = "quiet", hints = {
+            "The network has long been healthy. Which values are still in owed, and why did GossipOk not remove them?",
+            "Every int is a value. owed.get(from).removeAll(values) removes all that the acknowledgement names."})
+    static final class NeverSettlesNegatives extends Base {
+        @Override void settle(NodeId from, List<Integer> values) {
+            super.settle(from, values.stream().filter(value -> value >= 0).toList());
+        }
+    }
+
+    @Mutant(value = "splits each attempt into messages of a hundred values", fails = "gone", hints = {
+            "Your node waits long enough, and still sends too much. How many messages does it send when its alarm goes off?",
+            "Send everything that you owe the neighbour in one Gossip."})
+    static final class HundredPerMessage extends Base {
+        @Override List<Integer> again(NodeId neighbour) {
+            List<Integer> rest = super.again(neighbour);
+            for (; rest.size() > 100; rest = rest.subList(100, rest.size())) send(neighbour, new Gossip(List.copyOf(rest.subList(0, 100))));
+            return List.copyOf(rest);
+        }
+    }
+
+    @Right("has one timer, which looks at every neighbour's deadline as long as anything is owed")
+    static final class OneTimer extends Base {
+        private final Map<NodeId, Duration> due = new TreeMap<>();
+
+        @Override void owe(NodeId neighbour, int value) {
+            if (due.isEmpty()) after(ms(100), new Alarm(-1));
+            if (owed.get(neighbour).isEmpty()) {
+                wait.put(neighbour, first());
+                due.put(neighbour, now().plus(first()));
+            }
+            owed.get(neighbour).add(value);
+        }
+
+        @Override void alarm(int number) {
+            due.keySet().removeIf(neighbour -> owed.get(neighbour).isEmpty());
+            due.replaceAll((neighbour, at) -> {
+                if (at.compareTo(now()) > 0) return at;
+                send(neighbour, new Gossip(again(neighbour)));
+                return now().plus(wait.compute(neighbour, (_, before) -> longer(before)));
+            });
+            if (!due.isEmpty()) after(ms(100), new Alarm(-1));
         }
     }
 
