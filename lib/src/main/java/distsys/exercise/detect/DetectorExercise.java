@@ -10,6 +10,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Draws;
@@ -36,14 +37,20 @@ public final class DetectorExercise implements Exercise {
     /** Twice the budget, and ten for chance: a right detector on a short run may be unlucky. */
     private static final double FACTOR = 2, CHANCE = 10;
 
+    /** An answer may keep every gap of a long watch, and sort them all in each call. */
+    @Override public long steps(Scope scope) {
+        return 2 * Exercise.super.steps(scope);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A process that has just been heard from is not suspected", mutant = "Grudging"),
             @Rule(value = "Until it has seen ten gaps, the detector suspects no process", mutant = "Hurried"),
-            @Rule(value = "That holds however long the silence is", mutant = "NineGaps")})
+            @Rule(value = "That holds however long the silence is", mutant = "NineGaps"),
+            @Rule(value = "A heartbeat helps after any silence", mutant = "GivesUpAtLast")})
     @DisplayName("A process is not suspected when it has just been heard from, nor before ten gaps are known")
     void takenBack(Trials<Detector> trials) {
-        trials.ifNever(SUSPECTED).each(trial -> {
+        trials.ifNever(SUSPECTED).andOnce(Rehearsal::returns).each(trial -> {
             var vigil = Vigil.of(trial);
             Detector detector = trial.make(vigil.budget());
             long shortest = Long.MAX_VALUE;
@@ -94,10 +101,11 @@ public final class DetectorExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "After 40 gaps, the share of heartbeats that arrive while their process is suspected is at most twice the budget",
                     mutant = "Survivors"),
-            @Rule(value = "This holds for any network", mutant = "Hasty")})
+            @Rule(value = "This holds for any network", mutant = "Hasty"),
+            @Rule(value = "That includes a network with long outages", mutant = "Capped")})
     @DisplayName("After 40 gaps, at most twice the budget's share of heartbeats (and ten more) find their process suspected")
     void withinBudget(Trials<Detector> trials) {
-        trials.ifNever(SUSPECTED).each(trial -> {
+        trials.ifNever(SUSPECTED).andOnce(Rehearsal::outages).each(trial -> {
             var vigil = Vigil.of(trial);
             Detector detector = trial.make(vigil.budget());
             int alarms = 0, judged = 0;
@@ -110,11 +118,15 @@ public final class DetectorExercise implements Exercise {
             }
             judged -= Vigil.LEARNING + 1;
             if (detector.suspects(vigil.longAfter())) trial.acted();
-            double most = FACTOR * vigil.budget() * judged + CHANCE;
+            double most = mostAlarms(vigil.budget(), judged);
             if (alarms <= most) return;
             throw broken("Too many false alarms.", "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
                     + " heartbeats arrived while their process was suspected.").expected("at most " + (int) most, alarms).in(vigil.trace());
         });
+    }
+
+    static double mostAlarms(double budget, int heartbeats) {
+        return FACTOR * budget * heartbeats + CHANCE;
     }
 
     @Order(3)
@@ -122,10 +134,12 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "A crash is suspected within twice the ideal timeout", mutant = "Longest"),
             @Rule(value = "The ideal timeout depends on the budget", mutant = "AlwaysFive"),
             @Rule(value = "This holds as soon as the detector has seen ten gaps", mutant = "WaitsForForty"),
-            @Rule(value = "This holds for heartbeats at any pace", mutant = "AtLeast")})
+            @Rule(value = "This holds for heartbeats at any pace", mutant = "AtLeast"),
+            @Rule(value = "This holds after an outage, too", mutant = "StartsAfresh"),
+            @Rule(value = "A crashed process stays suspected", mutant = "IntSilence")})
     @DisplayName("After a crash, the process is suspected within twice the ideal timeout and half a heartbeat interval")
     void inTime(Trials<Detector> trials) {
-        trials.each(trial -> {
+        trials.andOnce(Rehearsal::crashes).each(trial -> {
             var vigil = Vigil.of(trial);
             Detector detector = trial.make(vigil.budget());
             for (Event beat : vigil.beats()) detector.heartbeat(vigil.at(beat));
@@ -157,10 +171,12 @@ public final class DetectorExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "A step of the wall clock changes nothing", mutant = "WallClock"))
+    @Property(kind = Kind.SAFETY, points = 2, rules = {
+            @Rule(value = "A step of the wall clock changes nothing", mutant = "WallClock"),
+            @Rule(value = "That holds for small steps, too", mutant = "SmallSteps")})
     @DisplayName("A step of the wall clock changes nothing")
     void steady(Trials<Detector> trials) {
-        trials.ifNever("did your detector suspect a process at one moment and not at another").each(trial -> {
+        trials.ifNever("did your detector suspect a process at one moment and not at another").andOnce(Rehearsal::jumps).each(trial -> {
             var vigil = Vigil.of(trial);
             Detector quiet = trial.make(vigil.budget()), stepped = trial.make(vigil.budget());
             Draws draws = trial.draws(2);

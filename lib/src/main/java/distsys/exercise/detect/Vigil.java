@@ -34,7 +34,7 @@ final class Vigil {
     private static final List<Double> BUDGETS = List.of(0.02, 0.05, 0.1, 0.4), LOSSES = List.of(0.0, 0.1, 0.5);
 
     /** What a machine's clock shows at the beginning: some morning in 2026. */
-    private static final long EPOCH = 1_773_561_600_000L;
+    static final long EPOCH = 1_773_561_600_000L;
 
     private final Trace trace;
     private final List<Event> beats;

@@ -4,9 +4,8 @@ import static distsys.judge.grade.Violation.broken;
 import static java.util.stream.Collectors.joining;
 
 import distsys.algo.failover.Controller;
+import distsys.exercise.failover.Plan.Outage;
 import distsys.exercise.failover.Service.Lead;
-import distsys.exercise.failover.Service.Outage;
-import distsys.exercise.failover.Service.Weather;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Order;
         explanation = "The old primary may be alive, and the controller cannot ask it. But it needs one of the other two servers to "
                 + "acknowledge a write. Once both obey a new epoch it is harmless, and everything that it acknowledged is in one of "
                 + "their logs. One problem remains: the controller itself can fail.",
-        visible = @Runs(seeds = 12, length = 1, nodes = 1), submission = @Runs(seeds = 48, length = 1, nodes = 1))
+        visible = @Runs(seeds = 12, length = 1, nodes = 1), submission = @Runs(seeds = 48, length = Weather.LONGEST, nodes = 1))
 public final class FailoverExercise implements Exercise {
 
     /** The customer writes three times in this many nanoseconds. */
@@ -42,7 +41,9 @@ public final class FailoverExercise implements Exercise {
             @Rule(value = "Heartbeats come from all servers", mutant = "HearsAnyone"),
             @Rule(value = "The old primary may never answer", mutant = "WaitsForAll"),
             @Rule(value = "An answer may arrive after the next look()", mutant = "StartsOver"),
-            @Rule(value = "A fence or its answer may be lost", mutant = "AsksOnce")})
+            @Rule(value = "A fence or its answer may be lost", mutant = "AsksOnce"),
+            @Rule(value = "A server may be out of reach for a long time", mutant = "StopsAsking"),
+            @Rule(value = "The first primary may be silent from the start", mutant = "WaitsForFirstBeat")})
     @DisplayName("A primary that was silent for too long is replaced within a second")
     void takesOver(Trials<Controller> trials) {
         trials.each(trial -> {
@@ -51,6 +52,7 @@ public final class FailoverExercise implements Exercise {
                 replaced(run, run.outages.getFirst());
                 serves(run);
             }
+            for (Weather weather : Weather.extras(trial)) if (!weather.isRepeated()) recovers(Service.of(trial, weather));
         });
     }
 
@@ -66,7 +68,7 @@ public final class FailoverExercise implements Exercise {
     @DisplayName("No acknowledged write is lost")
     void keeps(Trials<Controller> trials) {
         trials.ifNever("did your controller promote a server").each(trial -> {
-            for (Weather weather : Weather.values()) {
+            for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
                 if (run.leads.isEmpty()) continue;
                 trial.acted();
@@ -74,7 +76,7 @@ public final class FailoverExercise implements Exercise {
                 if (run.lost.isEmpty()) continue;
                 Lead last = run.latest();
                 String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
-                String faults = run.outages.stream().map(outage -> "n" + outage.server() + " " + outage.what() + ". ").collect(joining());
+                String faults = run.outages.stream().map(outage -> outage.who() + " " + outage.what() + ". ").collect(joining());
                 throw broken("Acknowledged writes are lost.", faults + "The last primary is " + last.event().node() + ", promoted at "
                         + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
                         + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
@@ -86,11 +88,12 @@ public final class FailoverExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A primary may be silent for as long as PATIENCE", mutant = "Nervous"),
+            @Rule(value = "A silence of exactly PATIENCE is not too long", mutant = "AtPatience"),
             @Rule(value = "A new primary is not blamed for the silence of the old one", mutant = "NoFreshStart")})
     @DisplayName("A primary that was never silent for longer than PATIENCE stays")
     void stays(Trials<Controller> trials) {
         trials.each(trial -> {
-            for (Weather weather : Weather.values()) {
+            for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
                 for (Lead lead : run.leads) needed(run, lead);
             }
@@ -107,7 +110,7 @@ public final class FailoverExercise implements Exercise {
     @DisplayName("No epoch has two primaries")
     void one(Trials<Controller> trials) {
         trials.ifNever("did your controller promote a server").each(trial -> {
-            for (Weather weather : Weather.values()) {
+            for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
                 var primaries = new TreeMap<>(Map.of(1, 1));
                 for (Lead lead : run.leads) {
@@ -123,23 +126,33 @@ public final class FailoverExercise implements Exercise {
     }
 
     @Order(5)
-    @Property(kind = Kind.LIVENESS, points = 1, rules = @Rule(value = "A primary is replaced as often as necessary", mutant = "Once"))
+    @Property(kind = Kind.LIVENESS, points = 1, rules = {
+            @Rule(value = "A primary is replaced as often as necessary", mutant = "Once"),
+            @Rule(value = "Epochs may be large numbers", mutant = "ComparesBoxes"),
+            @Rule(value = "A new primary may fail before its first heartbeat", mutant = "WaitsForSuccessor"),
+            @Rule(value = "A silence that is only a little longer than PATIENCE is too long", mutant = "AddsAMargin")})
     @DisplayName("When a later primary fails, it is replaced as well")
     void again(Trials<Controller> trials) {
         trials.each(trial -> {
             var run = Service.of(trial, Weather.AGAIN);
-            for (Outage outage : run.outages) replaced(run, outage);
-            serves(run);
+            recovers(run);
             if (run.leads.size() > 2) trial.saw("a third change");
+            for (Weather weather : Weather.extras(trial)) if (weather.isRepeated()) recovers(Service.of(trial, weather));
         });
+    }
+
+    private static void recovers(Service run) {
+        for (Outage outage : run.outages) replaced(run, outage);
+        serves(run);
     }
 
     /** If the server that fails is the primary, a new epoch begins soon. */
     private static void replaced(Service run, Outage outage) {
-        long at = Service.ms(outage.at()).toNanos(), latest = Service.ms(outage.free() + Service.SOON).toNanos();
+        long at = Plan.ms(outage.at()).toNanos(), latest = Plan.ms(outage.deadline()).toNanos();
         Lead old = run.before(at), next = run.before(latest);
-        if ((old == null ? 1 : old.server()) != outage.server() || next != old) return;
-        throw broken("The primary is not replaced.", "n" + outage.server() + " was the primary, and " + outage.what() + ". By "
+        int primary = old == null ? 1 : old.server();
+        if (outage.server() != primary && outage.server() != Outage.PRIMARY || next != old) return;
+        throw broken("The primary is not replaced.", "n" + primary + " was the primary, and " + outage.what() + ". By "
                 + Times.text(latest) + " your controller had not promoted a successor.").in(run.trace);
     }
 

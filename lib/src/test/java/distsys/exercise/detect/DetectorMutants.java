@@ -408,4 +408,74 @@ final class DetectorMutants {
             return sorted.get(sorted.size() - 1 - (int) (budget * sorted.size()));
         }
     }
+
+    @Mutant(value = "takes an hour of silence for proof of a crash", fails = "takenBack", hints = {
+            "The silence was very long, and then a heartbeat arrived. What does that prove?",
+            "No silence proves a crash. Each heartbeat ends the suspicion."})
+    static final class GivesUpAtLast extends Base {
+        private boolean dead;
+
+        GivesUpAtLast(double budget) {
+            super(budget);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            dead |= gaps.size() >= 10 && time(now) - last > 3_600_000;
+            return dead || super.suspects(now);
+        }
+    }
+
+    @Mutant(value = "never waits longer than half a minute", fails = "withinBudget", hints = {
+            "Look at the long gaps. How many of them are there, and how long can your timeout become?",
+            "Set no upper limit on the gaps or on the timeout: only the budget and the gaps decide."})
+    static final class Capped extends Base {
+        Capped(double budget) {
+            super(budget);
+        }
+
+        @Override long timeout() {
+            return Math.min(30_000, super.timeout());
+        }
+    }
+
+    @Mutant(value = "forgets all gaps after an hour of silence", fails = "inTime", hints = {
+            "The crash came soon after an outage. How many gaps did your detector still know?",
+            "An outage is just one long gap. Keep the others."})
+    static final class StartsAfresh extends Base {
+        StartsAfresh(double budget) {
+            super(budget);
+        }
+
+        @Override public void heartbeat(Clocks now) {
+            if (time(now) - last > 3_600_000) gaps.clear();
+            super.heartbeat(now);
+        }
+    }
+
+    @Mutant(value = "measures the silence in an int", fails = "inTime", hints = {
+            "Look at the length of the silence. Can your variables hold that number?",
+            "An int holds less than 25 days in milliseconds. Keep times in longs."})
+    static final class IntSilence extends Base {
+        IntSilence(double budget) {
+            super(budget);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            return gaps.size() >= 10 && (int) (time(now) - last) > timeout();
+        }
+    }
+
+    @Mutant(value = "trusts the wall clock unless it has jumped by a minute", fails = "steady", hints = {
+            "The wall clock jumped only a little. Where does your code read it?",
+            "Do not read now.wall() at all. Measure every length of time with now.steady()."})
+    static final class SmallSteps extends Base {
+        SmallSteps(double budget) {
+            super(budget);
+        }
+
+        @Override long time(Clocks now) {
+            long wall = now.wall() - Vigil.EPOCH;
+            return Math.abs(wall - now.steady()) < 60_000 ? wall : now.steady();
+        }
+    }
 }

@@ -3,6 +3,7 @@ package distsys.exercise.failover;
 import distsys.algo.failover.Controller;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -279,6 +280,114 @@ final class FailoverMutants {
                 forget();
             }
             super.look();
+        }
+    }
+
+    @Mutant(value = "stops sending fences after a minute", fails = "takesOver", hints = {
+            STUCK,
+            "A server may be out of reach for any length of time. Call fence(…) in each look() until both servers have answered."})
+    static final class StopsAsking extends Base {
+        @Override protected void look() {
+            if (now().minus(heard).toSeconds() < 60) super.look();
+        }
+    }
+
+    @Mutant(value = "measures no silence before the very first heartbeat", fails = "takesOver", hints = {
+            "The primary never sent a heartbeat. Since when has it been silent?",
+            "The first primary's silence begins at time 0."})
+    static final class WaitsForFirstBeat extends Base {
+        @Override protected void look() {
+            if (!heard.isZero()) super.look();
+        }
+    }
+
+    @Mutant(value = "watches a new primary only from its first heartbeat on", fails = "again", hints = {
+            "The new primary was never heard after its promotion. Since when has it been silent?",
+            "When you promote a server, start measuring its silence."})
+    static final class WaitsForSuccessor extends Base {
+        Duration promoted;
+
+        @Override void name(NodeId next) {
+            super.name(next);
+            promoted = heard;
+        }
+
+        @Override protected void look() {
+            if (!heard.equals(promoted)) super.look();
+        }
+    }
+
+    @Mutant(value = "adds 20 ms to PATIENCE", fails = "again", hints = {
+            "How long had the primary been silent at the last look() before it was heard again?",
+            "Begin a failover as soon as the silence is longer than PATIENCE, by however little."})
+    static final class AddsAMargin extends Base {
+        @Override Duration patience() {
+            return PATIENCE.plusMillis(20);
+        }
+    }
+
+    @Mutant(value = "replaces a primary that was silent for exactly PATIENCE", fails = "stays", hints = {
+            NEEDLESS,
+            "Begin a failover only if more than PATIENCE has passed since the primary's last heartbeat."})
+    static final class AtPatience extends Base {
+        @Override Duration patience() {
+            return PATIENCE.minusNanos(1);
+        }
+    }
+
+    @Mutant(value = "compares epochs as objects", fails = "again", hints = {
+            "More than a hundred failovers went well. How does your controller compare two epochs?",
+            "== between two Integer objects is reliable only up to 127. Compare int values, or use equals(…)."})
+    static final class ComparesBoxes extends Base {
+        @Override protected void fenced(NodeId server, int of, int end) {
+            if ((Integer) of == (Integer) epoch) super.fenced(server, of, end);
+        }
+    }
+
+    @Right("repeats its fences only every 800 ms, which uses up most of the second that it has")
+    static final class Unhurried extends Base {
+        int looks;
+
+        @Override protected void look() {
+            if (!fencing) looks = 0;
+            if (looks++ % 16 == 0) super.look();
+        }
+    }
+
+    @Right("counts calls of look() instead of reading the clock")
+    static final class CountsLooks extends Base {
+        int looks;
+
+        @Override protected void alive(NodeId server) {
+            if (server.equals(primary)) looks = 0;
+        }
+
+        @Override protected void look() {
+            if (++looks > 6 || fencing) super.look();
+        }
+
+        @Override void name(NodeId next) {
+            super.name(next);
+            looks = 0;
+        }
+    }
+
+    @Right("checks the silence after every heartbeat too, fences all three servers, and takes any two answers")
+    static final class Eager extends Base {
+        @Override protected void alive(NodeId server) {
+            look();
+            super.alive(server);
+        }
+
+        @Override protected void look() {
+            super.look();
+            if (fencing) fence(primary, epoch);
+        }
+
+        @Override protected void fenced(NodeId server, int of, int end) {
+            if (!fencing || of != epoch) return;
+            ends.put(server, end);
+            if (ends.size() == 2) name(best());
         }
     }
 }
