@@ -503,7 +503,7 @@ grade("00-first-cell", MyCount.class)
 // latest ticket again, it changes nothing and repeats its response. It ignores requests with older tickets.
 //
 // **The requirement:** for any loss rate below 100% and any number of clients, every client makes each of its additions exactly once and
-// then stops sending. (Nothing is required if the store crashes: it keeps its number only in memory.)
+// then stops sending and cancels its alarm. (Nothing is required if the store crashes: it keeps its number only in memory.)
 //
 // You have two gaps to fill. In the first, handle a response. In the second, handle the alarm, which goes off if no response has arrived
 // within 100 ms.

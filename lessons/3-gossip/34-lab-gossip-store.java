@@ -387,8 +387,8 @@ chart("Leaving or rejoining costs almost no hits; a crash costs some, and a part
 // - A member holds at most 20 entries. When it is full, a new entry replaces an old one. `Lru` is a map that does this by evicting the
 //   *least recently used* entry. Its methods are `get(key)`, `put(key, value)`, `remove(key)` and `keys()`.
 // - Once the others know that a member has crashed, they take over its keys. Only the entries that it held may be lost.
-// - When that member comes back, every key that was put in the meantime is still found. Any new value that the member then receives must
-//   not be replaced by an older one.
+// - When that member comes back, every key that was put in the meantime is still found. Once it has exchanged state with the others, a new
+//   value that it receives must not be replaced by an older one.
 // - Forty seconds after a partition has healed, there is one value per key; it is up to you which side’s value survives. A value that is
 //   put from then on must not be replaced by an older one.
 //

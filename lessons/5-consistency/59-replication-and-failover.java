@@ -217,9 +217,9 @@ real.stop();
 // | `promote(server, epoch)` | the server becomes the primary of this epoch, unless it has heard of a later one |
 // | `now()`, `PATIENCE` | the time, and how long a primary may be silent |
 //
-// Whenever a primary has been silent for longer than `PATIENCE`, your controller must replace it, and must do so within a second if the
-// other two servers can be reached. It must not lose an acknowledged write, give an epoch two primaries, or replace a primary that was
-// never silent for too long.
+// Whenever `look()` finds that the primary has been silent for longer than `PATIENCE`, your controller must replace it, and must do so
+// within a second if the other two servers can be reached. It must not lose an acknowledged write, give an epoch two primaries, or replace
+// a primary that was never silent for too long.
 //
 // **Before you write any code**, try to answer these questions:
 //

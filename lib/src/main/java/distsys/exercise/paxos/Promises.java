@@ -62,10 +62,11 @@ final class Promises {
         });
     }
 
-    /** More questions within one term, and more replicas, than an answer with a fixed limit is likely to have room for. */
+    /** More questions within one term, and more replicas, than an answer with a fixed limit has room for; and a single replica. */
     static List<Moment> many(Trial<Lease> trial) {
         return trial.once("many", () -> Stream.of(play(trial, 5, backlog(5, 1_100, trial.ranges())),
-                play(trial, 301, backlog(301, 2, trial.ranges()))).flatMap(List::stream).toList());
+                play(trial, 301, backlog(301, 2, trial.ranges())),
+                play(trial, 1, List.of(new Happening(0, 1, 0), new Happening(MILLI, 0, 0)))).flatMap(List::stream).toList());
     }
 
     private static List<Moment> play(Trial<Lease> trial, int replicas, List<Happening> happenings) {
@@ -162,6 +163,7 @@ final class Promises {
             if (left + ROUNDING > 0) bound.addAll(granted.get(number));
             if (granted.get(number).size() >= replicas / 2) latest = Math.max(latest, left);
         }
+        if (replicas == 1) latest = SURE;                                   // the master needs nobody's promise
         int lines = heard.size();
         // A lease that is too long by less than a millisecond shows only in the exact time.
         String now = latest == -ROUNDING ? Times.exact(at) : time(at);

@@ -36,17 +36,24 @@ public final class HedgeExercise implements Exercise {
     private static final String ASKED = "did your front end send a request to a server";
 
     private static void onEachRush(Trials<FrontEnd> trials, BiConsumer<Trial<FrontEnd>, Rush> property) {
-        trials.andOnce(trial -> property.accept(trial, Rush.stalled(trial))).each(trial -> property.accept(trial, Rush.of(trial)));
+        trials.andOnce(trial -> property.accept(trial, Rush.stalled(trial, Rush.HUNDREDS)))
+                .each(trial -> property.accept(trial, Rush.of(trial)));
     }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Each request is sent to request.first()", mutant = "Balances"),
             @Rule(value = "The first answer finishes the request, whichever server it comes from", mutant = "ForgetsTheFirst"),
-            @Rule(value = "finish(request) is called once", mutant = "Both")})
+            @Rule(value = "finish(request) is called once", mutant = "Both"),
+            @Rule(value = "That is so however many requests lie between the two answers", mutant = "RemembersAThousand"),
+            @Rule(value = "A request stays open however long it takes", mutant = "GivesUp")})
     @DisplayName("Each request goes to its first server immediately, and the first answer finishes it, once")
     void answers(Trials<FrontEnd> trials) {
-        onEachRush(trials.ifNever(ASKED), HedgeExercise::answered);
+        // These two runs are too dear for every property. An answer that forgets a request fails this one first.
+        trials.ifNever(ASKED).andOnce(trial -> {
+            answered(trial, Rush.stalled(trial, Rush.THOUSAND));
+            answered(trial, Rush.straggling(trial));
+        }).each(trial -> answered(trial, Rush.of(trial)));
     }
 
     private static void answered(Trial<FrontEnd> trial, Rush rush) {
@@ -92,7 +99,7 @@ public final class HedgeExercise implements Exercise {
     private static void hedged(Trial<FrontEnd> trial, Rush rush) {
         for (Course c : rush.courses()) {
             long due = c.at() + Rush.PATIENCE;
-            if (c.writes() || due >= rush.end() || c.answeredBy(due) != null) continue;
+            if (c.writes() || due >= rush.end() || rush.isFrozen(due) || c.answeredBy(due) != null) continue;
             trial.saw("a read that waits");
             Event second = c.to(c.second());
             if (second != null && second.time() <= due) continue;
@@ -157,8 +164,8 @@ public final class HedgeExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "If two servers were asked, the other one is sent a Cancel when the first answer arrives",
                     mutant = "NeverCancels"),
-            @Rule(value = "If one server was asked, none is", mutant = "AlwaysCancels")})
-    @DisplayName("When one of two servers has answered, the other one is sent a Cancel, and no other server is")
+            @Rule(value = "No request is cancelled before it has an answer", mutant = "MovesOn")})
+    @DisplayName("When one of two servers has answered, the other one is sent a Cancel")
     void cancels(Trials<FrontEnd> trials) {
         onEachRush(trials.ifNever("did your front end ask two servers and get an answer"), HedgeExercise::cancelled);
     }
@@ -166,22 +173,26 @@ public final class HedgeExercise implements Exercise {
     private static void cancelled(Trial<FrontEnd> trial, Rush rush) {
         for (Course c : rush.courses()) {
             Event answer = c.answeredBy(rush.end());
-            boolean two = answer != null && c.to(c.second()) != null && c.to(c.second()).time() <= answer.time();
+            boolean two = answer != null && c.to(c.second()) != null && c.to(c.second()).seq() < answer.seq();
             if (two) trial.acted();
             if (two && answer.from().equals(c.first())) trial.saw("the first server wins");
-            NodeId loser = !two ? null : answer.from().equals(c.first()) ? c.second() : c.first();
+            // Once there is an answer, a needless Cancel does no harm, and the text does not forbid it.
             for (Event e : c.cancels()) {
-                if (e.to().equals(loser) && e.time() == answer.time()) continue;
-                throw broken("A Cancel went to the wrong server, or at the wrong time.", "At " + Times.text(e.time()) + " " + e.to()
-                        + " was sent a Cancel for " + c.name() + (c.to(e.to()) == null ? ", which it never had."
-                                : answer == null ? ", which had no answer yet."
-                                : "; the first answer came from " + answer.from() + " at " + Times.text(answer.time()) + "."))
-                        .upTo(rush.trace(), e);
+                if (answer != null && e.seq() > answer.seq()) continue;
+                throw broken("A Cancel was sent too early.", "At " + Times.text(e.time()) + " " + e.to() + " was sent a Cancel for "
+                        + c.name() + ", which had no answer yet.").upTo(rush.trace(), e);
             }
-            if (!two || !c.cancels().isEmpty()) continue;
+            if (!two) continue;
+            NodeId loser = answer.from().equals(c.first()) ? c.second() : c.first();
+            if (c.cancels().stream().anyMatch(e -> e.to().equals(loser) && e.time() == answer.time())) continue;
+            if (!c.cancels().isEmpty()) {
+                Event e = c.cancels().getLast();
+                throw broken("A Cancel went to the wrong server, or at the wrong time.", "At " + Times.text(e.time()) + " " + e.to()
+                        + " was sent a Cancel for " + c.name() + "; the first answer came from " + answer.from() + " at "
+                        + Times.text(answer.time()) + ".").upTo(rush.trace(), e);
+            }
             throw broken("A server works for nothing.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
-                    + ", and "
-                    + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
+                    + ", and " + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
         }
     }
 }

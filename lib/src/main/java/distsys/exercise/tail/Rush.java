@@ -10,7 +10,9 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Work;
 import distsys.run.Distribution;
+import distsys.run.Fault;
 import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
@@ -34,8 +36,10 @@ final class Rush {
     /** One run in eight is so much longer, in milliseconds: until there are more requests than a byte can count. */
     private static final int MORE = 750;
 
-    /** How long all servers are busy at the start of a {@link #stalled} run: longer than a front end is likely to wait for a write. */
-    private static final Duration STALL = Duration.ofMillis(2_100);
+    /** Time for the application to make some hundred requests, and time for more than a thousand. */
+    static final Duration HUNDREDS = Duration.ofMillis(1_500), THOUSAND = Duration.ofMillis(5_600);
+    /** After them the front end freezes for so long. That outlasts any timeout, and costs no events. */
+    private static final Duration FREEZE = Duration.ofHours(1);
 
     private static final Pattern WANTED = Pattern.compile("(read|write) (\\d{1,9}): (\\S+), else (\\S+)");
     private static final Pattern FINISHED = Pattern.compile("finished (\\d{1,9})");
@@ -85,29 +89,34 @@ final class Rush {
     private static final class Server extends Node<Object> {
         private record Untidy() {}
         private record Tidy() {}
+        private record Wake() {}
         private record Served(NodeId by, Request request) {}
 
         private final transient Map<Integer, Served> pending = new TreeMap<>();
-        private final transient boolean stalls;
+        /** It answers nothing before this time; zero if it does not stall. */
+        private final transient Duration stall;
 
-        Server(boolean stalls) {
-            this.stalls = stalls;
+        Server(Duration stall) {
+            this.stall = stall;
         }
 
         @Override protected void start() {
-            if (stalls) after(Work.compute(STALL), new Tidy());
-            else tidyLater();
+            if (stall.isZero()) tidyLater();
+            else after(stall, new Wake());
         }
 
         private void tidyLater() {
-            after(random().exponential(ms(60)), new Untidy());
+            // Housekeeping would fill the front end's frozen hour with events.
+            if (now().compareTo(THOUSAND) < 0) after(random().exponential(ms(60)), new Untidy());
         }
 
         @Override protected void receive(NodeId from, Object message) {
             switch (message) {
                 case Request request -> {
                     var served = new Served(from, request);
-                    if (pending.putIfAbsent(request.id(), served) == null) after(Work.compute(random().exponential(ms(1))), served);
+                    // Stalled requests stay out of the processor's queue, where each cancellation takes linear time.
+                    if (pending.putIfAbsent(request.id(), served) != null || now().compareTo(stall) < 0) return;
+                    after(Work.compute(random().exponential(ms(1))), served);
                 }
                 case Cancel(Request request) -> {
                     if (pending.containsKey(request.id())) cancel(pending.remove(request.id()));
@@ -118,6 +127,10 @@ final class Rush {
                 }
                 case Untidy() -> after(Work.compute(ms(30)), new Tidy());
                 case Tidy() -> tidyLater();
+                case Wake() -> {
+                    pending.values().forEach(served -> send(served.by(), new Answer(served.request())));
+                    pending.clear();
+                }
                 default -> throw new IllegalArgumentException("a server does not understand " + message);
             }
         }
@@ -125,16 +138,18 @@ final class Rush {
 
     private final Trace trace;
     private final long end;
+    private final List<Fault> faults;
     private final List<Course> courses;
 
-    private Rush(Trial<FrontEnd> trial, Duration until, boolean stalls) {
+    private Rush(Trial<FrontEnd> trial, Settings settings, Duration stall) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
-        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Server(stalls));
+        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Server(stall));
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1));
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(near).withUntil(until), nodes);
+        Outcome<Node<?>> outcome = trial.run(settings.withLatency(near), nodes);
         trace = outcome.trace();
-        end = until.toNanos();
+        end = settings.until().toNanos();
+        faults = settings.faults();
         var byId = new TreeMap<Integer, Course>();
         for (Event e : trace.ofKind(Kind.LOG)) if (e.node().index() == 0) hear(e, byId);
         for (Event e : trace.events()) if (e.node() != null && e.node().index() == 0) sort(e, byId);
@@ -143,12 +158,34 @@ final class Rush {
 
     static Rush of(Trial<FrontEnd> trial) {
         Duration until = Duration.ofMillis(60 + 20L * trial.length() + (trial.draws(1).nextInt(8) == 0 ? MORE : 0));
-        return trial.once("rush", () -> new Rush(trial, until, false));
+        return trial.once("rush", () -> new Rush(trial, trial.settings().withUntil(until), Duration.ZERO));
     }
 
-    /** A run in which no server answers for a long time, and hundreds of requests wait. */
-    static Rush stalled(Trial<FrontEnd> trial) {
-        return trial.once("stalled", () -> new Rush(trial, STALL.plusMillis(50), true));
+    /** A run in which the application makes requests for this long, and all of them wait for an hour. */
+    static Rush stalled(Trial<FrontEnd> trial, Duration asking) {
+        return new Rush(trial, frozen(trial, asking), thaw(asking));
+    }
+
+    /** A run in which the early answers of one server arrive only after all other requests have come and gone. */
+    static Rush straggling(Trial<FrontEnd> trial) {
+        var late = new Fault.Lag(Duration.ZERO, Duration.ofMillis(500), List.of(1), List.of(0), thaw(THOUSAND));
+        return new Rush(trial, frozen(trial, THOUSAND).withMore(List.of(late)), Duration.ZERO);
+    }
+
+    /** The nodes' fields are not recorded: with so many open requests, that would take seconds. */
+    private static Settings frozen(Trial<FrontEnd> trial, Duration from) {
+        return trial.settings().withFaults(List.of(new Fault.Pause(from, from.plus(FREEZE), 0))).withUntil(thaw(from).plusMillis(300))
+                .withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
+    }
+
+    /** Soon after the end of a freeze that begins at this time. */
+    private static Duration thaw(Duration from) {
+        return from.plus(FREEZE).plusMillis(20);
+    }
+
+    /** Whether the front end cannot act at this time. */
+    boolean isFrozen(long time) {
+        return faults.stream().anyMatch(f -> f instanceof Fault.Pause && time >= f.at().toNanos() && time <= f.until().toNanos());
     }
 
     /** What the front end says of its application: a learner's node may live in another process, and cannot be asked. */

@@ -62,6 +62,15 @@ final class LeaseMutants {
         }
 
         @Override public boolean holds(Duration now) {
+            return replicas == 1 || now.compareTo(until) < 0;
+        }
+    }
+
+    @Mutant(value = "never holds without a reply", fails = "useful", hints = "With one replica, who would reply? Is a reply needed?")
+    static final class NeedsAReply extends Base {
+        NeedsAReply(int replicas) { super(replicas); }
+
+        @Override public boolean holds(Duration now) {
             return now.compareTo(until) < 0;
         }
     }

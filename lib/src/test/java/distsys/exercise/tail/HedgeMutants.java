@@ -3,14 +3,20 @@ package distsys.exercise.tail;
 import distsys.algo.tail.FrontEnd;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Wrong answers to 19-hedge. */
 @Mutants(value = "19-hedge", shows = {"a read that waits", "a write that waits", "two answers", "the first server wins"})
 final class HedgeMutants {
+
+    private static final String LATE = "This answer arrived very late. What did your front end still know about its request?";
+    private static final String OPEN = "Keep each request in a set until its first answer arrives, with no limit on their number or age.";
 
     private HedgeMutants() {}
 
@@ -196,13 +202,13 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "hedges a write that has waited for a second", fails = "writes", hints = {
+    @Mutant(value = "hedges a write that has waited for ten minutes", fails = "writes", hints = {
             "The write had waited for a long time. Does that tell you that the first server will never execute it?",
             "request.writes() says which requests must not be sent twice, however long they take. Set no timer for them."})
     static final class HedgesWritesLater extends Base {
         @Override protected void ask(Request request) {
             super.ask(request);
-            if (request.writes()) after(seconds(1), timer(request));
+            if (request.writes()) after(seconds(600), timer(request));
         }
     }
 
@@ -224,9 +230,7 @@ final class HedgeMutants {
         }
     }
 
-    @Mutant(value = "sends the other server a cancellation, even if it was never asked", fails = "cancels", hints = {
-            "Was the server that got this Cancel ever asked?",
-            "Remember which requests have gone to two servers. Only for those, send a Cancel to the one that has not answered."})
+    @Right("sends the other server a Cancel even if it was never asked")
     static final class AlwaysCancels extends Base {
         @Override void answered(NodeId from, Request request) {
             hedged.add(request.id());
@@ -254,5 +258,35 @@ final class HedgeMutants {
         }
 
         @Override void stop(NodeId winner, Request request) {}
+    }
+
+    @Mutant(value = "recognizes a second answer only among the last thousand requests", fails = "answers", hints = {LATE, OPEN})
+    static final class RemembersAThousand extends Base {
+        @Override void answered(NodeId from, Request request) {
+            if (request.id() < asked().size() - 1_000) open.add(request.id());
+            super.answered(from, request);
+        }
+    }
+
+    @Mutant(value = "forgets a request that has waited for a minute", fails = "answers", hints = {LATE, OPEN})
+    static final class GivesUp extends Base {
+        private final Map<Integer, Duration> since = new TreeMap<>();
+
+        @Override protected void ask(Request request) {
+            since.put(request.id(), now());
+            super.ask(request);
+        }
+
+        @Override void answered(NodeId from, Request request) {
+            if (now().minus(since.get(request.id())).toMinutes() == 0) super.answered(from, request);
+        }
+    }
+
+    @Right("sends a Cancel to both servers")
+    static final class CancelsBoth extends Base {
+        @Override void stop(NodeId winner, Request request) {
+            super.stop(winner, request);
+            send(winner, new Cancel(request));
+        }
     }
 }
