@@ -103,7 +103,9 @@ final class Claims {
     private static String headline(String wanted, String value) {
         List<String> texts = TEXT.matcher(value).results().map(MatchResult::group).toList();
         if (texts.stream().distinct().count() < texts.size() || value.endsWith("...")
-                || !wanted.isEmpty() && value.equals(wanted + wanted)) return "A request was executed twice.";
+                || !wanted.isEmpty() && value.equals(wanted + wanted)) {
+            return "A request was executed twice.";
+        }
         return value.length() < wanted.length() ? "An acknowledged write is missing." : "A read returns the wrong value.";
     }
 

@@ -140,9 +140,11 @@ final class Adversary {
     /** False if another fault has the node down at that time: the restart would bring it back too soon. */
     private boolean restart(Event send, boolean inside) {
         int node = send.from().index();
-        Duration at = Duration.ofNanos(inside ? Math.max(0, send.time() - 1) : send.time() + 1), until = at.plusMillis(1 + draws.nextInt(3));
-        if (run.settings().faults().stream().anyMatch(fault -> stops(fault, node) && fault.at().compareTo(until) <= 0
-                && (fault.until() == null || fault.until().compareTo(at) >= 0))) return false;
+        Duration at = Duration.ofNanos(inside ? Math.max(0, send.time() - 1) : send.time() + 1);
+        Duration until = at.plusMillis(1 + draws.nextInt(3));
+        boolean isDown = run.settings().faults().stream().anyMatch(fault -> stops(fault, node) && fault.at().compareTo(until) <= 0
+                && (fault.until() == null || fault.until().compareTo(at) >= 0));
+        if (isDown) return false;
         if (inside) {
             long effects = run.trace().events().stream().filter(e -> e.time() == send.time() && send.from().equals(e.node())
                     && (e.kind() == Kind.SEND || e.kind() == Kind.SYNC)).count();

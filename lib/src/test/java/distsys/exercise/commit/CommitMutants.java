@@ -1,12 +1,9 @@
 package distsys.exercise.commit;
 
-import distsys.algo.commit.Party;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.exercise.Right;
 import distsys.model.NodeId;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Wrong answers to 41-two-phase-commit. */
 @Mutants(value = "41-two-phase-commit", shows = {"a transaction that can commit", "a part that is impossible", "crashes and losses",
@@ -15,103 +12,10 @@ final class CommitMutants {
 
     private CommitMutants() {}
 
-    /** Right, in steps of which each mutant takes one wrongly. */
-    abstract static class Base extends Party {
-        final Set<NodeId> yes = new TreeSet<>();
-
-        boolean prepared() {
-            return disk().read("prepared", false);
-        }
-
-        void note(String key, boolean value) {
-            disk().write(key, value);
-            disk().sync();
-        }
-
-        @Override protected void begin() {
-            tell(new Prepare());
-            patience(ms(100));
-        }
-
-        @Override protected void prepare() {
-            if (finished() == null && !prepared()) {
-                if (possible()) promise();
-                else finish(false);
-            }
-            send(coordinator(), new Vote(finished() == null || finished()));
-        }
-
-        void promise() {
-            note("prepared", true);
-            patience(ms(50));
-        }
-
-        @Override protected void vote(NodeId from, boolean vote) {
-            if (finished() == null) count(from, vote);
-        }
-
-        void count(NodeId from, boolean vote) {
-            if (vote) yes.add(from);
-            if (!vote) decide(false);
-            else if (yes.size() == participants().size()) decide(true);
-        }
-
-        void decide(boolean commit) {
-            finish(commit);
-            tell(new Decision(commit));
-        }
-
-        @Override protected void decision(boolean commit) {
-            if (finished() == null) finish(commit);
-        }
-
-        @Override protected void question(NodeId from) {
-            Boolean known = finished();
-            if (known == null && !coordinates() && !prepared()) {
-                finish(false);
-                known = false;
-            }
-            if (known != null) send(from, new Decision(known));
-        }
-
-        @Override protected void late() {
-            if (finished() != null) return;
-            if (coordinates()) {
-                decide(false);
-            } else {
-                ask();
-                patience(ms(50));
-            }
-        }
-
-        void ask() {
-            send(coordinator(), new Question());
-            tell(new Question());
-        }
-
-        @Override protected void recover() {
-            if (!coordinates()) wake();
-            else if (finished() == null) resume();
-            else tell(new Decision(finished()));
-        }
-
-        void resume() {
-            decide(onReturn());
-        }
-
-        void wake() {
-            if (prepared()) late();
-        }
-
-        boolean onReturn() {
-            return false;
-        }
-    }
-
     @Mutant(value = "counts votes, not voters", fails = "works", hints = {
             "A vote may arrive twice. How many participants have voted yes?",
             "Count the participants that have voted yes, not the votes: the set yes does that."})
-    static final class CountsVotes extends Base {
+    static final class CountsVotes extends BaseParty {
         int votes;
 
         @Override protected void vote(NodeId from, boolean vote) {
@@ -124,7 +28,7 @@ final class CommitMutants {
     @Mutant(value = "takes the coordinator for a voter", fails = "works", hints = {
             "Which nodes have to vote? Is the coordinator one of them?",
             "Commit when every node in participants() has voted yes. The coordinator is not among them."})
-    static final class VotesItself extends Base {
+    static final class VotesItself extends BaseParty {
         @Override protected void vote(NodeId from, boolean vote) {
             yes.add(id());
             super.vote(from, vote);
@@ -134,7 +38,7 @@ final class CommitMutants {
     @Mutant(value = "waits for the rest of the votes after a no", fails = "works", hints = {
             "A participant voted no. What is your coordinator still waiting for?",
             "One no is enough: abort immediately, and tell all participants."})
-    static final class IgnoresNo extends Base {
+    static final class IgnoresNo extends BaseParty {
         @Override protected void vote(NodeId from, boolean vote) {
             if (finished() != null) return;
             yes.add(from);
@@ -146,7 +50,7 @@ final class CommitMutants {
             "The node that decided crashed between two lines of your method. One of the others had heard the decision: what was on the "
                     + "disk?",
             "Call finish(…) first, and tell(…) afterwards."})
-    static final class TellsThenWrites extends Base {
+    static final class TellsThenWrites extends BaseParty {
         @Override void decide(boolean commit) {
             tell(new Decision(commit));
             finish(commit);
@@ -156,7 +60,7 @@ final class CommitMutants {
     @Mutant(value = "votes yes, and does not write that to disk", fails = "ends", hints = {
             "A participant voted yes and crashed. When it came back, did it still know that it had voted?",
             "Write to the disk that you are prepared, and sync it, before you send Vote(true)."})
-    static final class SaysFirst extends Base {
+    static final class SaysFirst extends BaseParty {
         boolean prepared;
 
         @Override boolean prepared() {
@@ -173,7 +77,7 @@ final class CommitMutants {
             "The node that decided crashed between two lines of your method. One of the others had heard the decision: what was on the "
                     + "disk?",
             "Call finish(…) first, and tell(…) afterwards."})
-    static final class TellsFirst extends Base {
+    static final class TellsFirst extends BaseParty {
         @Override void decide(boolean commit) {
             if (!commit) super.decide(false);
             tell(new Decision(commit));
@@ -184,7 +88,7 @@ final class CommitMutants {
     @Mutant(value = "aborts when it has waited long enough, although it has voted yes", fails = "agree", hints = {
             "The participant that aborted had voted yes. What may the coordinator have decided by then?",
             "After Vote(true) a participant may no longer abort on its own: it asks, and waits."})
-    static final class Impatient extends Base {
+    static final class Impatient extends BaseParty {
         @Override void ask() {
             finish(false);
         }
@@ -193,7 +97,7 @@ final class CommitMutants {
     @Mutant(value = "says abort when it is asked before it has voted, and votes yes later", fails = "agree", hints = {
             "A participant was asked for the outcome before it had voted, and said abort. How did it vote afterwards?",
             "If you say abort, call finish(false) first. Then your vote can only be no."})
-    static final class BreaksItsWord extends Base {
+    static final class BreaksItsWord extends BaseParty {
         @Override protected void question(NodeId from) {
             Boolean known = finished();
             if (known == null && !coordinates() && !prepared()) known = false;
@@ -204,7 +108,7 @@ final class CommitMutants {
     @Mutant(value = "commits when the coordinator comes back and finds no decision", fails = "veto", hints = {
             "The coordinator comes back and finds no decision on its disk. Can it know that all have voted yes?",
             "If nothing is decided when the coordinator comes back, it aborts: the votes that it had heard are gone."})
-    static final class PresumesCommit extends Base {
+    static final class PresumesCommit extends BaseParty {
         @Override boolean onReturn() {
             return true;
         }
@@ -213,7 +117,7 @@ final class CommitMutants {
     @Mutant(value = "asks once, and the answer may be lost", fails = "ends", hints = {
             "The participant asked for the outcome. What if its question or the answer was lost?",
             "Call patience(…) again in late(), and ask each time until there is an answer."})
-    static final class AsksOnce extends Base {
+    static final class AsksOnce extends BaseParty {
         boolean asked;
 
         @Override void ask() {
@@ -225,14 +129,14 @@ final class CommitMutants {
     @Mutant(value = "forgets after a crash that it is waiting", fails = "ends", hints = {
             "A participant that had voted yes crashed and came back. Which of your methods is called then, and what does it do?",
             "In recover(), a participant that is prepared and has not finished asks for the outcome again."})
-    static final class Sleeps extends Base {
+    static final class Sleeps extends BaseParty {
         @Override void wake() {}
     }
 
     @Mutant(value = "asks the coordinator only", fails = "together", hints = {
             "The coordinator is gone. Which other nodes may know the outcome?",
             "Send Question to all participants, too: tell(new Question())."})
-    static final class AsksTheTop extends Base {
+    static final class AsksTheTop extends BaseParty {
         @Override void ask() {
             send(coordinator(), new Question());
         }
@@ -241,7 +145,7 @@ final class CommitMutants {
     @Mutant(value = "does not answer before it has voted", fails = "together", hints = {
             "A participant that has not voted is asked for the outcome. Is it still free to abort?",
             "If it has not voted yes, it can call finish(false) and answer Decision(false). Then all others can finish."})
-    static final class Shy extends Base {
+    static final class Shy extends BaseParty {
         @Override protected void question(NodeId from) {
             if (coordinates() || finished() != null || prepared()) super.question(from);
         }
@@ -250,7 +154,7 @@ final class CommitMutants {
     @Mutant(value = "writes and never syncs", fails = "ends", hints = {
             "A participant voted yes and crashed. Its disk has lost the record: what was missing?",
             "Call disk().sync() after disk().write(…), and before you send Vote(true)."})
-    static final class NeverSyncs extends Base {
+    static final class NeverSyncs extends BaseParty {
         @Override void note(String key, boolean value) {
             disk().write(key, value);
         }
@@ -259,7 +163,7 @@ final class CommitMutants {
     @Mutant(value = "counts votes that arrive after it has decided", fails = "agree", hints = {
             "The coordinator had aborted, and then the last vote arrived. What did it do?",
             "In vote(…), do nothing if finished() is no longer null: a decision is final."})
-    static final class ChangesItsMind extends Base {
+    static final class ChangesItsMind extends BaseParty {
         @Override protected void vote(NodeId from, boolean vote) {
             count(from, vote);
         }
@@ -269,7 +173,7 @@ final class CommitMutants {
             "A participant asked the coordinator, which was still waiting for votes. What did the coordinator say, and what did it decide "
                     + "later?",
             "While the coordinator has not decided, it does not answer a Question; or it aborts first."})
-    static final class GuessesAbort extends Base {
+    static final class GuessesAbort extends BaseParty {
         @Override protected void question(NodeId from) {
             if (coordinates() && finished() == null) send(from, new Decision(false));
             else super.question(from);
@@ -279,14 +183,14 @@ final class CommitMutants {
     @Mutant(value = "as the coordinator, does nothing when it comes back without a decision", fails = "ends", hints = {
             "The coordinator comes back, and nothing is decided. Which message is it waiting for, and will that message come?",
             "In recover(), a coordinator that has not finished aborts, and tells all participants."})
-    static final class CoordinatorForgets extends Base {
+    static final class CoordinatorForgets extends BaseParty {
         @Override void resume() { }
     }
 
     @Mutant(value = "votes yes, and then writes that to disk", fails = "ends", hints = {
             "A participant voted yes and crashed. When it came back, did it still know that it had voted?",
             "Write to the disk that you are prepared, and sync it, before you send Vote(true)."})
-    static final class VotesThenWrites extends Base {
+    static final class VotesThenWrites extends BaseParty {
         @Override protected void prepare() {
             if (finished() == null && !prepared() && !possible()) finish(false);
             send(coordinator(), new Vote(finished() == null || finished()));
@@ -297,7 +201,7 @@ final class CommitMutants {
     @Mutant(value = "as coordinator or participant, says abort when it has not decided, and goes on", fails = "agree", hints = {
             "A node that had not decided was asked for the outcome, and said abort. What did it do afterwards?",
             "Say abort only if you have aborted: call finish(false) before you send Decision(false)."})
-    static final class SaysAbortAndGoesOn extends Base {
+    static final class SaysAbortAndGoesOn extends BaseParty {
         @Override protected void question(NodeId from) {
             if (finished() != null) send(from, new Decision(finished()));
             else if (!prepared()) send(from, new Decision(false));
@@ -305,7 +209,7 @@ final class CommitMutants {
     }
 
     /** Right, with longer timeouts: a mistake must show with these, too. */
-    abstract static class Patient extends Base {
+    abstract static class Patient extends BaseParty {
         @Override protected void begin() {
             super.begin();
             patience(ms(400));
@@ -340,7 +244,7 @@ final class CommitMutants {
     @Mutant(value = "votes yes after it has aborted, and asks so late that only a restart shows it", fails = "agree", hints = {
             "Look at the participant that aborted. How did it vote, and when?",
             "Prepare may arrive after this node has aborted. Look at finished() before you vote."})
-    static final class YesAfterRestart extends Base {
+    static final class YesAfterRestart extends BaseParty {
         @Override protected void begin() {
             super.begin();
             patience(ms(200));
@@ -360,7 +264,7 @@ final class CommitMutants {
     @Mutant(value = "asks only once after a restart", fails = "ends", hints = {
             "The participant came back with its part still open. How often did it ask for the outcome after that?",
             "A crash cancels the timer. Call patience(…) in recover(), too: the question or the answer may be lost."})
-    static final class AsksOnceAfterRestart extends Base {
+    static final class AsksOnceAfterRestart extends BaseParty {
         @Override void wake() {
             if (prepared() && finished() == null) ask();
         }
@@ -383,7 +287,7 @@ final class CommitMutants {
     @Mutant(value = "answers questions from a field, which is empty after a restart", fails = "ends", hints = {
             "Follow the questions of the participant that waits. Which nodes knew the outcome, and what did they answer?",
             "A crash resets your fields. In question(…), answer with finished(), which survives it."})
-    static final class OutcomeInAField extends Base {
+    static final class OutcomeInAField extends BaseParty {
         private boolean knows;
 
         @Override void decide(boolean commit) {
@@ -400,7 +304,7 @@ final class CommitMutants {
             "The coordinator is gone. Follow the questions of the participant that waits: did one reach a node that knew the outcome, and "
                     + "what did that node answer?",
             "Call tell(new Question()) each time that you ask: a question may be lost. Answer with finished(), which survives a crash."})
-    static final class ParticipantForgetsOutcome extends Base {
+    static final class ParticipantForgetsOutcome extends BaseParty {
         private final boolean forgotten = finished() != null;
 
         @Override protected void question(NodeId from) {
@@ -411,7 +315,7 @@ final class CommitMutants {
     @Mutant(value = "aborts when it is asked after a restart, although it has voted yes", fails = "agree", hints = {
             "The participant that aborted had voted yes. What made it abort, and did it still know how it had voted?",
             "A crash resets your fields. In question(…), read from the disk whether this participant has voted yes."})
-    static final class AnswersFromAField extends Base {
+    static final class AnswersFromAField extends BaseParty {
         private boolean voted;
 
         @Override void promise() {
@@ -428,7 +332,7 @@ final class CommitMutants {
     @Mutant(value = "aborts when a copy of Prepare arrives after it has committed", fails = "agree", hints = {
             "Look at the node that finished twice. Which message arrived just before the second time?",
             "A copy of Prepare may arrive at any time. Call finish(…) only while finished() is null."})
-    static final class AbortsOnACopy extends Base {
+    static final class AbortsOnACopy extends BaseParty {
         @Override protected void prepare() {
             if (finished() != null) finish(false);
             super.prepare();
@@ -436,7 +340,7 @@ final class CommitMutants {
     }
 
     /** Asks ten times, once a second. */
-    abstract static class Limited extends Base {
+    abstract static class Limited extends BaseParty {
         private int tries;
 
         @Override protected void late() {
@@ -473,7 +377,7 @@ final class CommitMutants {
             "The coordinator is gone. Follow the questions of the participant that waits: did one reach a node that knew the outcome, and "
                     + "what did that node answer?",
             "Call tell(new Question()) each time that you ask: a question may be lost. Answer with finished(), which survives a crash."})
-    static final class AsksTheOthersOnce extends Base {
+    static final class AsksTheOthersOnce extends BaseParty {
         private boolean asked;
 
         @Override void ask() {
@@ -487,7 +391,7 @@ final class CommitMutants {
             "The node that decided crashed between two lines of your method. One of the others had heard the decision: what was on the "
                     + "disk?",
             "Call finish(…) first, and tell(…) afterwards."})
-    static final class NotesOnlyTheBeginning extends Base {
+    static final class NotesOnlyTheBeginning extends BaseParty {
         @Override protected void begin() {
             note("begun", true);
             super.begin();
@@ -516,7 +420,7 @@ final class CommitMutants {
     @Mutant(value = "does not count the first vote until a second one arrives", fails = "works", hints = {
             "How many participants does this run have? Go through vote(…) by hand with that number.",
             "Commit as soon as every node in participants() has voted yes, however few or many there are."})
-    static final class NeedsTwo extends Base {
+    static final class NeedsTwo extends BaseParty {
         @Override void decide(boolean commit) {
             if (!commit || yes.size() > 1) super.decide(commit);
         }
@@ -525,7 +429,7 @@ final class CommitMutants {
     @Mutant(value = "keeps the votes in the bits of a long", fails = "veto", hints = {
             "How many participants does this run have? Can your coordinator tell all of them apart?",
             "Keep the participants that have voted yes in a set, and compare its size with that of participants()."})
-    static final class VotesInBits extends Base {
+    static final class VotesInBits extends BaseParty {
         @Override void count(NodeId from, boolean vote) {
             if (vote) participants().stream().filter(node -> 1L << node.index() == 1L << from.index()).forEach(yes::add);
             super.count(from, vote);
@@ -535,7 +439,7 @@ final class CommitMutants {
     @Mutant(value = "stops asking after a minute", fails = "ends", hints = {
             "The participant asked for the outcome. What if its question or the answer was lost?",
             "Call patience(…) again in late(), and ask each time until there is an answer."})
-    static final class AsksForAMinute extends Base {
+    static final class AsksForAMinute extends BaseParty {
         @Override void ask() {
             if (now().compareTo(seconds(60)) < 0) super.ask();
         }
@@ -544,7 +448,7 @@ final class CommitMutants {
     @Mutant(value = "asks again after its first restart, but not after its second", fails = "ends", hints = {
             "The participant that waits has crashed twice. What did the first recover() change on its disk?",
             "A participant that is prepared and has not finished asks for the outcome after every restart."})
-    static final class RecoversOnce extends Base {
+    static final class RecoversOnce extends BaseParty {
         @Override void wake() {
             if (disk().read("recovered", false)) return;
             note("recovered", true);
@@ -555,7 +459,7 @@ final class CommitMutants {
     @Mutant(value = "waits three and a half seconds between its questions", fails = "ends", hints = {
             "How much time passes between two questions of the participant that waits?",
             "A node that can finish must do so within three seconds. Keep every patience(…) well below that."})
-    static final class AsksTooSeldom extends Base {
+    static final class AsksTooSeldom extends BaseParty {
         @Override protected void late() {
             super.late();
             if (finished() == null) patience(ms(3_500));
@@ -563,7 +467,7 @@ final class CommitMutants {
     }
 
     @Right("asks only every two and a half seconds, and passes each decision on to all participants")
-    static final class Leisurely extends Base {
+    static final class Leisurely extends BaseParty {
         @Override protected void late() {
             super.late();
             if (finished() == null) patience(ms(2_500));
@@ -575,7 +479,7 @@ final class CommitMutants {
     }
 
     @Right("as the coordinator, asks for the votes again when it comes back without a decision")
-    static final class PreparesAgain extends Base {
+    static final class PreparesAgain extends BaseParty {
         @Override void resume() {
             begin();
         }

@@ -3,8 +3,6 @@ package distsys.exercise.crdt;
 import distsys.algo.crdt.Asked.Add;
 import distsys.algo.crdt.Asked.AddOk;
 import distsys.algo.crdt.Asked.Read;
-import distsys.algo.crdt.Asked.ReadOk;
-import distsys.algo.swim.Memberlist;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import distsys.exercise.Right;
@@ -28,83 +26,10 @@ final class GlobalCounterMutants {
         }
     }
 
-    /** A right answer that keeps its own map, with the seams at which the mutants differ. */
-    abstract static class Base extends Memberlist<Object, Totals> {
-        Map<String, Long> totals = new TreeMap<>(disk().read("totals", Map.<String, Long>of()));
-
-        @Override protected void hear(NodeId from, Object msg) {
-            switch (msg) {
-                case Add(int number, int delta) -> {
-                    add(delta);
-                    added(from, number);
-                }
-                case Read(int number) -> send(from, new ReadOk(number, value()));
-                case Totals news -> learn(news);
-                default -> { }
-            }
-        }
-
-        String key(int delta) {
-            return (delta < 0 ? "-" : "+") + id().name();
-        }
-
-        void add(int delta) {
-            learn(totalWith(delta));
-        }
-
-        /** This server's new total. */
-        Totals totalWith(int delta) {
-            return new Totals(Map.of(key(delta), totals.getOrDefault(key(delta), 0L) + size(delta)));
-        }
-
-        long size(int delta) {
-            return Math.abs((long) delta);
-        }
-
-        long value() {
-            long value = 0;
-            for (var each : totals.entrySet()) value += each.getKey().startsWith("-") ? -each.getValue() : each.getValue();
-            return value;
-        }
-
-        void learn(Totals news) {
-            var before = Map.copyOf(totals);
-            news.by().forEach(this::take);
-            if (totals.equals(before)) return;
-            save();
-            tell(news);
-        }
-
-        void take(String who, long total) {
-            totals.merge(who, total, Math::max);
-        }
-
-        void save() {
-            disk().write("totals", Map.copyOf(totals));
-            disk().sync();
-        }
-
-        void tell(Totals news) {
-            spread(news);
-        }
-
-        void added(NodeId client, int number) {
-            send(client, new AddOk(number));
-        }
-
-        @Override protected Totals localState(boolean join) {
-            return new Totals(totals);
-        }
-
-        @Override protected void merge(Totals theirs, boolean join) {
-            learn(theirs);
-        }
-    }
-
     @Mutant(value = "adds up the totals that it hears", fails = "sum", hints = {
             "A server's new total arrives, and it contains the old one. What does your server do with both?",
             "Of two totals of the same server, keep the greater one. Do not add them up."})
-    static final class MergesBySum extends Base {
+    static final class MergesBySum extends BaseCounter {
         @Override void take(String who, long total) {
             if (total > totals.getOrDefault(who, 0L)) totals.merge(who, total, Long::sum);
         }
@@ -114,7 +39,7 @@ final class GlobalCounterMutants {
             "Two clients add at the same moment, at different servers. Both servers write their sum into the same number: what is left of "
                     + "the first one?",
             "Keep a total for each server. Only the server itself raises it, and the value is the sum of all."})
-    static final class LastWriterWins extends Base {
+    static final class LastWriterWins extends BaseCounter {
         @Override void add(int delta) {
             long writes = totals.getOrDefault("writes", 0L) + 1;
             learn(new Totals(Map.of("writes", writes, "value", totals.getOrDefault("value", 0L) + delta)));
@@ -135,7 +60,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "is replica number 0, like every server that starts alone: 1 + 1 merges to 1", fails = "sum", hints = {
             "Two servers have each added something. Under which name does your map keep each total?",
             "Use id() as the name: two servers that share one lose the smaller total."})
-    static final class NumberedByArrival extends Base {
+    static final class NumberedByArrival extends BaseCounter {
         @Override String key(int delta) {
             return (delta < 0 ? "-" : "+") + "0";
         }
@@ -145,7 +70,7 @@ final class GlobalCounterMutants {
             fails = "sum", hints = {
             "Gossip brings the same message several times. What does the second one do?",
             "Spread the new total of the server, not the amount that was added: a total may arrive again, an amount may not."})
-    static final class SpreadsOperations extends Base {
+    static final class SpreadsOperations extends BaseCounter {
         private record Added(int delta) {}
 
         @Override void add(int delta) {
@@ -162,7 +87,7 @@ final class GlobalCounterMutants {
     }
 
     /** Gathers news and sends it together, every second. */
-    abstract static class Gathers extends Base {
+    abstract static class Gathers extends BaseCounter {
         private record Tell() {}
 
         Map<String, Long> pending = new TreeMap<>();
@@ -204,7 +129,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "keeps what is taken away in the same map: of the totals 5 and 3 the greater wins", fails = "signed", hints = {
             "Add 5, then add −2. Which of the two totals, 5 and 3, is the greater one, and which the later one?",
             "Keep two totals for each server that only grow: one for what was added, one for what was taken away."})
-    static final class OneMapForBoth extends Base {
+    static final class OneMapForBoth extends BaseCounter {
         @Override String key(int delta) {
             return "+" + id().name();
         }
@@ -220,7 +145,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "only spreads: what gossip said during a cut is never said again", fails = "cut", hints = {
             "spread(…) repeats news a few times and then forgets it. What if the link was cut just then?",
             "localState(…) is what another server gets now and then, and merge(…) is where it arrives there: return the whole counter."})
-    static final class OnlySpreads extends Base {
+    static final class OnlySpreads extends BaseCounter {
         @Override protected Totals localState(boolean join) {
             return null;
         }
@@ -229,7 +154,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "replaces its counter by the other’s in an exchange", fails = "cut", hints = {
             "After the partition two servers exchange their counters. What is left of the one that merge(…) finds?",
             "In merge(…), combine both counters as you do with news: the greater total for each server."})
-    static final class ReplacesInExchange extends Base {
+    static final class ReplacesInExchange extends BaseCounter {
         @Override protected void merge(Totals theirs, boolean join) {
             totals = new TreeMap<>(theirs.by());
             save();
@@ -239,14 +164,14 @@ final class GlobalCounterMutants {
     @Mutant(value = "keeps its total in memory only, and begins again at 0 under its old name", fails = "crash", hints = {
             "A server adds 7, answers its client and crashes. Where is the 7 when the server comes back under its old name?",
             "Call disk().write(…) and disk().sync() before AddOk, and disk().read(…) in begin()."})
-    static final class Forgets extends Base {
+    static final class Forgets extends BaseCounter {
         @Override void save() { }
     }
 
     @Mutant(value = "says AddOk first, and writes the sum down then", fails = "crash", hints = {
             "The server crashed between two lines of your method. The client had its AddOk; what was on the disk?",
             "Write and sync first, and send AddOk last."})
-    static final class SaysFirst extends Base {
+    static final class SaysFirst extends BaseCounter {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Add(int number, int delta)) {
                 send(from, new AddOk(number));
@@ -260,7 +185,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "spreads nothing while it considers all others dead, and exchanges only what it has spread", fails = "crash", hints = {
             "This server took an addition while it considered all others dead. What does it tell them when they are back?",
             "localState(…) returns everything that this server has counted, whether or not it has been spread."})
-    static final class SilentWhenAlone extends Base {
+    static final class SilentWhenAlone extends BaseCounter {
         private final Map<String, Long> told = new TreeMap<>();
 
         @Override void tell(Totals news) {
@@ -277,7 +202,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "counts, and never tells a client so: nothing was acknowledged that could be lost", fails = "crash", hints = {
             "The addition is counted, and its client still waits. Which message does it wait for?",
             "When the addition is on the disk, send the client AddOk with the number of its request."})
-    static final class NeverSaysSo extends Base {
+    static final class NeverSaysSo extends BaseCounter {
         @Override protected void hear(NodeId from, Object msg) {
             if (msg instanceof Add(_, int delta)) add(delta); else super.hear(from, msg);
         }
@@ -286,7 +211,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "passes on whatever it hears, known or not", fails = "quiet", hints = {
             "A server that hears news spreads it. When does that end?",
             "If a message changes nothing here, it is not news: do not spread it."})
-    static final class PassesOnForEver extends Base {
+    static final class PassesOnForEver extends BaseCounter {
         @Override protected void hear(NodeId from, Object msg) {
             super.hear(from, msg);
             if (msg instanceof Totals news) tell(news);
@@ -296,14 +221,14 @@ final class GlobalCounterMutants {
     @Mutant(value = "never spreads anything, and waits for push-pull", fails = "sum", hints = {
             "The counters are right, but late. How often do two servers exchange their whole counters, and what is faster?",
             "Call spread(…) with each addition, and with each piece of news from another server."})
-    static final class OnlyExchanges extends Base {
+    static final class OnlyExchanges extends BaseCounter {
         @Override void tell(Totals news) { }
     }
 
     @Mutant(value = "adds up in an int", fails = "sum", hints = {
             "Look at the value: it is wrong by about 4 billion. Which type does your code add up in?",
             "The sum of many int values may need a long."})
-    static final class SumsInInt extends Base {
+    static final class SumsInInt extends BaseCounter {
         @Override long value() {
             return (int) super.value();
         }
@@ -312,7 +237,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "answers only if the addition has changed something", fails = "signed", hints = {
             "A client added 0. Which line of your code keeps it from getting its AddOk?",
             "Every Add is answered. Whether it is news only decides whether you spread it."})
-    static final class AnswersOnlyNews extends Base {
+    static final class AnswersOnlyNews extends BaseCounter {
         private int delta;
 
         @Override void add(int delta) {
@@ -328,7 +253,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "answers when another server has the addition, too", fails = "cut", hints = {
             "The client waits. Which message does your server wait for, and what if no other server can be reached?",
             "Send AddOk as soon as the addition is on this server's own disk."})
-    static final class WaitsForOthers extends Base {
+    static final class WaitsForOthers extends BaseCounter {
         private record Keep(NodeId client, int number, Totals totals) {}
         private record Kept(NodeId client, int number) {}
 
@@ -351,7 +276,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "writes and never syncs", fails = "crash", hints = {
             "The server had written the addition to its disk, and it was lost in the crash. What was missing?",
             "Call disk().sync() after disk().write(…), and before you send AddOk."})
-    static final class NeverSyncs extends Base {
+    static final class NeverSyncs extends BaseCounter {
         @Override void save() {
             disk().write("totals", Map.copyOf(totals));
         }
@@ -360,7 +285,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "tells another server every second what it has", fails = "quiet", hints = {
             "All servers know everything, and yours still sends its counter every second. What for?",
             "spread(…) and push-pull already reach every server. You need no timer of your own."})
-    static final class TellsEverySecond extends Base {
+    static final class TellsEverySecond extends BaseCounter {
         private record Again() {}
 
         @Override protected void begin() {
@@ -380,7 +305,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "spreads only its own additions", fails = "sum", hints = {
             "Some servers have not heard of the addition. The first server sends it only a few times: which others could pass it on?",
             "A server that hears of an addition for the first time calls spread(…), too."})
-    static final class KeepsNewsToItself extends Base {
+    static final class KeepsNewsToItself extends BaseCounter {
         @Override void tell(Totals news) {
             if (news.by().keySet().stream().allMatch(key -> key.substring(1).equals(id().name()))) spread(news);
         }
@@ -389,7 +314,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "writes the latest news to its disk, in place of the whole counter", fails = "crash", hints = {
             "The server came back with only a part of what it had acknowledged. What exactly was on its disk?",
             "A write replaces what the key held before. Write the whole counter, not the latest news."})
-    static final class SavesOnlyNews extends Base {
+    static final class SavesOnlyNews extends BaseCounter {
         @Override void save() { }
 
         @Override void tell(Totals news) {
@@ -402,7 +327,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "spreads every state that an exchange brings", fails = "quiet", hints = {
             "All servers know everything, and one still sends an update. What happened at that server just before?",
             "Treat what merge(…) gets like any other update: spread it only if it changes your counter."})
-    static final class SpreadsAllItMerges extends Base {
+    static final class SpreadsAllItMerges extends BaseCounter {
         @Override protected void merge(Totals theirs, boolean join) {
             learn(theirs);
             spread(theirs);
@@ -412,7 +337,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "ignores news that would leave its value as it is", fails = "cut", hints = {
             "A server missed the additions 5 and -5, and an exchange brought both at once. What did your server do with them?",
             "Two counters can differ and show the same value. Ask includes(news), or compare the counters themselves."})
-    static final class ComparesValues extends Base {
+    static final class ComparesValues extends BaseCounter {
         @Override protected void merge(Totals theirs, boolean join) {
             var before = new TreeMap<>(totals);
             long shown = value();
@@ -426,7 +351,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "takes an addition for a duplicate if it has seen the number of the request", fails = "sum", hints = {
             "Three clients have each added something. Which of these additions does your server count?",
             "Each client numbers its own requests, so a number does not identify an addition. Keep a total for each server instead."})
-    static final class SkipsKnownNumbers extends Base {
+    static final class SkipsKnownNumbers extends BaseCounter {
         private final Set<Integer> numbers = new TreeSet<>();
 
         @Override protected void hear(NodeId from, Object msg) {
@@ -437,7 +362,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "has room for 32 servers", fails = "sum", hints = {
             "There are many servers in this run. Does each of them have a total of its own in your counter?",
             "Do not assume how many servers there are. Keep each total under the whole id() of its server."})
-    static final class ThirtyTwoServers extends Base {
+    static final class ThirtyTwoServers extends BaseCounter {
         @Override String key(int delta) {
             return (delta < 0 ? "-" : "+") + id().index() % 32;
         }
@@ -446,7 +371,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "remembers the value that it has shown until its own next addition", fails = "sum", hints = {
             "This server was read before. What has it heard from the others since, and does its answer include that?",
             "Work out the value from the totals for each Read."})
-    static final class RemembersItsAnswer extends Base {
+    static final class RemembersItsAnswer extends BaseCounter {
         private Long shown;
 
         @Override void add(int delta) {
@@ -463,7 +388,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "negates a negative amount as an int", fails = "signed", hints = {
             "The amount was the smallest int. What is its negative, as an int?",
             "-delta and Math.abs(delta) overflow for Integer.MIN_VALUE. Convert to long first."})
-    static final class NegatesInInt extends Base {
+    static final class NegatesInInt extends BaseCounter {
         @Override long size(int delta) {
             return Math.abs(delta);
         }
@@ -472,7 +397,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "sends its new total to the others before it is on the disk", fails = "crash", hints = {
             "The server crashed in the middle of an addition. What had the others heard by then, and what was on its disk?",
             "Sync before you send anything. Otherwise the others hold a total that the server has forgotten, which hides later additions."})
-    static final class TellsBeforeItSyncs extends Base {
+    static final class TellsBeforeItSyncs extends BaseCounter {
         @Override void add(int delta) {
             for (NodeId other : alive()) if (!other.equals(id())) send(other, totalWith(delta));
             super.add(delta);
@@ -482,7 +407,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "exchanges its state only for five minutes after it has changed", fails = "crash", hints = {
             "A server was down for a long time. What did the others tell it when it came back?",
             "A server cannot know how long another one is away. Let localState(…) always return the whole counter."})
-    static final class ExchangesOnlyRecent extends Base {
+    static final class ExchangesOnlyRecent extends BaseCounter {
         private long changed;
 
         @Override void save() {
@@ -498,7 +423,7 @@ final class GlobalCounterMutants {
     @Mutant(value = "spreads its counter whenever a client reads it", fails = "quiet", hints = {
             "All servers know everything, and one still sends an update. What happened at that server just before?",
             "A Read changes nothing, so there is nothing to spread."})
-    static final class SpreadsWhenRead extends Base {
+    static final class SpreadsWhenRead extends BaseCounter {
         @Override protected void hear(NodeId from, Object msg) {
             super.hear(from, msg);
             if (msg instanceof Read) spread(new Totals(totals));
@@ -506,14 +431,14 @@ final class GlobalCounterMutants {
     }
 
     @Right("keeps every addition under an id of its own, and spreads and exchanges these")
-    static final class KeepsOperations extends Base {
+    static final class KeepsOperations extends BaseCounter {
         @Override String key(int delta) {
             return super.key(delta) + "/" + totals.keySet().stream().filter(key -> key.startsWith(id().name() + "/", 1)).count();
         }
     }
 
     @Right("sends each new total straight to all others, once it is on the disk")
-    static final class TellsAll extends Base {
+    static final class TellsAll extends BaseCounter {
         @Override void add(int delta) {
             Totals news = totalWith(delta);
             super.add(delta);

@@ -1,7 +1,6 @@
 package distsys.exercise.paxos;
 
 import distsys.algo.paxos.Ballot;
-import distsys.algo.paxos.Member;
 import distsys.algo.paxos.Vote;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -28,96 +26,10 @@ final class PaxosMutants {
 
     private PaxosMutants() {}
 
-    /** Right, in steps of which each mutant takes one wrongly. */
-    abstract static class Base extends Member {
-        Ballot mine;
-        String wish, asked;
-        final TreeMap<NodeId, Vote> promises = new TreeMap<>();
-        final Set<NodeId> accepts = new TreeSet<>();
-
-        @Override protected void propose(String value) {
-            wish = value;
-            mine = next();
-            promise(mine);
-            asked = null;
-            promises.clear();
-            accepts.clear();
-            tellAll(new Prepare(mine));
-        }
-
-        Ballot next() {
-            Ballot last = promised();
-            return new Ballot(last == null ? 1 : last.round() + 1, id());
-        }
-
-        Ballot promised() {
-            return saved("promised", null);
-        }
-
-        void promise(Ballot ballot) {
-            save("promised", ballot);
-        }
-
-        Vote vote() {
-            return saved("vote", null);
-        }
-
-        void vote(Vote vote) {
-            save("vote", vote);
-        }
-
-        @Override protected void prepare(NodeId from, Ballot ballot) {
-            if (ballot.isBefore(promised())) return;
-            promise(ballot);
-            send(from, new Promise(ballot, vote()));
-        }
-
-        @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
-            if (!isCurrent(ballot) || asked != null) return;
-            promises.put(from, last);
-            if (promises.size() < majority()) return;
-            asked = pick(promises.values().stream().filter(Objects::nonNull).toList());
-            ask();
-        }
-
-        boolean isCurrent(Ballot ballot) {
-            return ballot.equals(mine);
-        }
-
-        void ask() {
-            tellAll(new Accept(mine, asked));
-        }
-
-        String pick(List<Vote> votes) {
-            return votes.stream().max((a, b) -> a.ballot().compareTo(b.ballot())).map(Vote::value).orElse(wish);
-        }
-
-        @Override protected void accept(NodeId from, Ballot ballot, String value) {
-            if (!heeds(ballot)) return;
-            promise(ballot);
-            vote(new Vote(ballot, value));
-            send(from, new Accepted(ballot));
-        }
-
-        boolean heeds(Ballot ballot) {
-            return !ballot.isBefore(promised());
-        }
-
-        @Override protected void accepted(NodeId from, Ballot ballot) {
-            if (!ballot.equals(mine)) return;
-            accepts.add(from);
-            if (accepts.size() == enough()) chosen(asked);
-        }
-
-        int enough() {
-            return majority();
-        }
-    }
-
     @Mutant(value = "sends Accept to itself only", fails = "works", hints = {
             "How many servers get your Accept? How many have to accept?",
             "Send Accept to all servers with tellAll(…), not only to one."})
-    static final class AsksItself extends Base {
+    static final class AsksItself extends BaseMember {
         @Override void ask() {
             send(id(), new Accept(mine, asked));
         }
@@ -126,7 +38,7 @@ final class PaxosMutants {
     @Mutant(value = "asks for its own value, whatever was accepted before", fails = "one", hints = {
             "The later proposer had a vote in one of its promises. What does that vote tell it?",
             "A value that you hear of may already be chosen. Propose your own value only if no promise contains a vote."})
-    static final class OwnValue extends Base {
+    static final class OwnValue extends BaseMember {
         @Override String pick(List<Vote> votes) {
             return wish;
         }
@@ -135,7 +47,7 @@ final class PaxosMutants {
     @Mutant(value = "asks for the value of the oldest vote that it hears of", fails = "one", hints = {
             "The promises contained two different votes. Which of the two values may already be chosen?",
             "Take the value of the vote with the highest ballot."})
-    static final class OldestVote extends Base {
+    static final class OldestVote extends BaseMember {
         @Override String pick(List<Vote> votes) {
             return votes.stream().min((a, b) -> a.ballot().compareTo(b.ballot())).map(Vote::value).orElse(wish);
         }
@@ -144,7 +56,7 @@ final class PaxosMutants {
     @Mutant(value = "looks only at the last promise of the majority", fails = "one", hints = {
             "Which promises contained a vote, and which of them did your proposer look at?",
             "Keep the votes of all promises, and take the value of the one with the highest ballot."})
-    static final class LastPromise extends Base {
+    static final class LastPromise extends BaseMember {
         private Vote last;
 
         @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
@@ -160,7 +72,7 @@ final class PaxosMutants {
     @Mutant(value = "counts promises for its older ballots, too", fails = "one", hints = {
             "Look at the ballots in the promises that your proposer counted. Are all of them for its current attempt?",
             "In promised(…), return if ballot is not the one of your current attempt."})
-    static final class OldPromises extends Base {
+    static final class OldPromises extends BaseMember {
         @Override boolean isCurrent(Ballot ballot) {
             return true;
         }
@@ -169,7 +81,7 @@ final class PaxosMutants {
     @Mutant(value = "does not forget its old promises when it tries again", fails = "one", hints = {
             "Your proposer counted promises from two attempts. What may have been accepted between them?",
             "Forget all promises at the beginning of each attempt: promises.clear()."})
-    static final class KeepsPromises extends Base {
+    static final class KeepsPromises extends BaseMember {
         @Override protected void propose(String value) {
             var old = new TreeMap<>(promises);
             super.propose(value);
@@ -180,7 +92,7 @@ final class PaxosMutants {
     @Mutant(value = "accepts what is lower than its promise, too", fails = "one", hints = {
             "An acceptor promised a ballot, and then accepted in a lower one. What had it promised?",
             "In accept(…), return if ballot is lower than the promised one."})
-    static final class Heedless extends Base {
+    static final class Heedless extends BaseMember {
         @Override boolean heeds(Ballot ballot) {
             return true;
         }
@@ -193,7 +105,7 @@ final class PaxosMutants {
     @Mutant(value = "accepts a ballot without promising it: a lower one that comes late replaces its vote", fails = "one", hints = {
             "An acceptor accepted in a ballot that it had never promised. After that, an older Accept arrived. What became of its vote?",
             "To accept a ballot is also to promise it: save it as promised in accept(…), too."})
-    static final class TakesItsLastVote extends Base {
+    static final class TakesItsLastVote extends BaseMember {
         @Override protected void accept(NodeId from, Ballot ballot, String value) {
             if (!heeds(ballot)) return;
             vote(new Vote(ballot, value));
@@ -204,7 +116,7 @@ final class PaxosMutants {
     @Mutant(value = "keeps its vote in a field, and forgets it in a crash", fails = "one", hints = {
             "An acceptor crashed and came back. What does its next promise say about its vote?",
             "Save the vote with save(…) before you send Accepted, and read it with saved(…) for the next promise."})
-    static final class ForgetsVote extends Base {
+    static final class ForgetsVote extends BaseMember {
         private Vote vote;
 
         @Override Vote vote() {
@@ -219,7 +131,7 @@ final class PaxosMutants {
     @Mutant(value = "keeps its promise in a field, and forgets it in a crash", fails = "one", hints = {
             "An acceptor crashed and came back. Does it still ignore the ballots that it had promised to ignore?",
             "Save the promised ballot with save(…) before you send Promise, and compare with saved(…)."})
-    static final class ForgetsPromise extends Base {
+    static final class ForgetsPromise extends BaseMember {
         private Ballot promised;
 
         @Override Ballot promised() {
@@ -234,7 +146,7 @@ final class PaxosMutants {
     @Mutant(value = "promises and accepts first, and writes it down then", fails = "one", hints = {
             "An acceptor crashed in the middle of a method. What had it already sent, and what had it not yet saved?",
             "Call save(…) first and send(…) afterwards, in prepare(…) and in accept(…)."})
-    static final class SaysFirst extends Base {
+    static final class SaysFirst extends BaseMember {
         @Override protected void prepare(NodeId from, Ballot ballot) {
             if (ballot.isBefore(promised())) return;
             send(from, new Promise(ballot, vote()));
@@ -252,7 +164,7 @@ final class PaxosMutants {
     @Mutant(value = "takes the round alone for a ballot: two servers may have the same", fails = "one", hints = {
             "Two servers made an attempt. Compare their ballots.",
             "Make each ballot with id(), the server's own name, so that no two servers can share one."})
-    static final class SameBallot extends Base {
+    static final class SameBallot extends BaseMember {
         @Override Ballot next() {
             return new Ballot(super.next().round(), members().getFirst());
         }
@@ -261,7 +173,7 @@ final class PaxosMutants {
     @Mutant(value = "counts its ballots in a field, and begins at 1 again after a crash", fails = "one", hints = {
             "A proposer crashed and came back. Which ballot does it use now, and has it used that one before?",
             "Take the next ballot from what is on the disk, and save it before you send Prepare."})
-    static final class CountsInAField extends Base {
+    static final class CountsInAField extends BaseMember {
         @Override Ballot next() {
             return new Ballot(mine == null ? 1 : mine.round() + 1, id());
         }
@@ -274,7 +186,7 @@ final class PaxosMutants {
     @Mutant(value = "calls a value chosen when a majority has promised", fails = "backed", hints = {
             "Your server called the value chosen. How many servers had accepted it by then?",
             "A promise is no acceptance. Call chosen(…) when a majority has replied Accepted."})
-    static final class TooEarly extends Base {
+    static final class TooEarly extends BaseMember {
         @Override void ask() {
             super.ask();
             chosen(asked);
@@ -284,7 +196,7 @@ final class PaxosMutants {
     @Mutant(value = "counts an acceptance twice that comes twice", fails = "backed", hints = {
             "One Accepted arrived twice. How many servers have accepted?",
             "Count servers, not messages: keep their names in a set."})
-    static final class CountsTwice extends Base {
+    static final class CountsTwice extends BaseMember {
         private int messages;
 
         @Override protected void accepted(NodeId from, Ballot ballot) {
@@ -298,7 +210,7 @@ final class PaxosMutants {
     @Mutant(value = "counts acceptances of its older ballots, too", fails = "backed", hints = {
             "Look at the ballots in the Accepted messages that your proposer counted. Are they all the same?",
             "In accepted(…), return if ballot is not the one of your current attempt."})
-    static final class OldAcceptances extends Base {
+    static final class OldAcceptances extends BaseMember {
         @Override protected void accepted(NodeId from, Ballot ballot) {
             if (asked != null) super.accepted(from, mine);
         }
@@ -307,7 +219,7 @@ final class PaxosMutants {
     @Mutant(value = "does not forget its old acceptances when it tries again", fails = "backed", hints = {
             "Your proposer counted acceptances from two attempts. In how many ballots were they?",
             "Forget all acceptances at the beginning of each attempt: accepts.clear()."})
-    static final class KeepsAcceptances extends Base {
+    static final class KeepsAcceptances extends BaseMember {
         @Override protected void propose(String value) {
             var old = new TreeSet<>(accepts);
             super.propose(value);
@@ -318,7 +230,7 @@ final class PaxosMutants {
     @Mutant(value = "takes half of the servers for a majority", fails = "backed", hints = {
             "How many servers are there, and how many had accepted?",
             "Of four servers, two are no majority: two others may choose another value. Use majority()."})
-    static final class HalfIsEnough extends Base {
+    static final class HalfIsEnough extends BaseMember {
         @Override int enough() {
             return (members().size() + 1) / 2;
         }
@@ -327,7 +239,7 @@ final class PaxosMutants {
     @Mutant(value = "always proposes the first server's name", fails = "backed", hints = {
             "Where does the value come from that was chosen?",
             "If no promise contains a vote, send the value that propose(value) was called with."})
-    static final class OwnInvention extends Base {
+    static final class OwnInvention extends BaseMember {
         @Override protected void propose(String value) {
             super.propose(members().getFirst().name());
         }
@@ -336,7 +248,7 @@ final class PaxosMutants {
     @Mutant(value = "tries only once", fails = "recovers", hints = {
             "propose(…) is called again as long as no value is known to be chosen. What does your server do then?",
             "Make a new attempt at each call, with a higher ballot, and forget the promises and acceptances of the old one."})
-    static final class TriesOnce extends Base {
+    static final class TriesOnce extends BaseMember {
         @Override protected void propose(String value) {
             if (mine == null) super.propose(value);
         }
@@ -345,7 +257,7 @@ final class PaxosMutants {
     @Mutant(value = "makes each attempt in the same ballot", fails = "recovers", hints = {
             "Your proposer tries again and again. Why does no acceptor reply?",
             "Each attempt needs a ballot that is higher than all that this server has promised or used."})
-    static final class SameBallotAgain extends Base {
+    static final class SameBallotAgain extends BaseMember {
         @Override Ballot next() {
             return new Ballot(1, id());
         }
@@ -358,7 +270,7 @@ final class PaxosMutants {
     @Mutant(value = "waits until all servers have accepted", fails = "recovers", hints = {
             "Some servers never came back. How many acceptances is your proposer waiting for?",
             "A majority is enough: call chosen(…) as soon as majority() servers have accepted."})
-    static final class WaitsForAll extends Base {
+    static final class WaitsForAll extends BaseMember {
         @Override int enough() {
             return members().size();
         }
@@ -367,7 +279,7 @@ final class PaxosMutants {
     @Mutant(value = "saves its ballot only when its own Prepare arrives", fails = "one", hints = {
             "A proposer crashed and came back. Which ballot does it use now, and has it used that one before?",
             "Take the next ballot from what is on the disk, and save it before you send Prepare."})
-    static final class SavesOnArrival extends Base {
+    static final class SavesOnArrival extends BaseMember {
         @Override protected void propose(String value) {
             wish = value;
             mine = new Ballot(Math.max(next().round(), mine == null ? 0 : mine.round() + 1), id());
@@ -381,7 +293,7 @@ final class PaxosMutants {
     @Mutant(value = "picks a value anew for each promise that arrives after the majority", fails = "one", hints = {
             "Look at the Accept messages of one ballot. Do they all have the same value?",
             "Pick the value once per ballot, and ignore promises that arrive after you have sent Accept."})
-    static final class AsksAgain extends Base {
+    static final class AsksAgain extends BaseMember {
         @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
             if (isCurrent(ballot)) asked = null;
             super.promised(from, ballot, last);
@@ -391,7 +303,7 @@ final class PaxosMutants {
     @Mutant(value = "counts a promise twice that comes twice", fails = "one", hints = {
             "Look at the promises that your proposer counted. From how many servers did they come?",
             "Count servers, not messages: keep the promises in a map, by sender."})
-    static final class CountsPromisesTwice extends Base {
+    static final class CountsPromisesTwice extends BaseMember {
         private int messages;
 
         @Override protected void promised(NodeId from, Ballot ballot, Vote last) {
@@ -407,7 +319,7 @@ final class PaxosMutants {
     @Mutant(value = "promises first, and writes it down then", fails = "one", hints = {
             "An acceptor crashed in the middle of a method. What had it already sent, and what had it not yet saved?",
             "Call save(…) first and send(…) afterwards, in prepare(…) and in accept(…)."})
-    static final class PromisesFirst extends Base {
+    static final class PromisesFirst extends BaseMember {
         @Override protected void prepare(NodeId from, Ballot ballot) {
             if (ballot.isBefore(promised())) return;
             send(from, new Promise(ballot, vote()));
@@ -418,7 +330,7 @@ final class PaxosMutants {
     @Mutant(value = "saves its own ballot as promised, even if it has promised a higher one", fails = "one", hints = {
             "Follow what one server has saved as promised. Does that ballot ever go down?",
             "Make the new ballot higher than the promised one, or save it under a name of its own."})
-    static final class LowersItsPromise extends Base {
+    static final class LowersItsPromise extends BaseMember {
         @Override Ballot next() {
             int round = saved("round", 0) + 1;
             save("round", round);
@@ -427,7 +339,7 @@ final class PaxosMutants {
     }
 
     @Mutant(value = "compares ballots by their rounds alone", fails = "one", hints = {TIE, WHOLE})
-    static final class RoundAlone extends Base {
+    static final class RoundAlone extends BaseMember {
         @Override protected void prepare(NodeId from, Ballot ballot) {
             if (!heeds(ballot)) return;
             promise(ballot);
@@ -440,14 +352,14 @@ final class PaxosMutants {
     }
 
     @Mutant(value = "compares rounds alone when it is asked to accept", fails = "one", hints = {TIE, WHOLE})
-    static final class AcceptsTheRound extends Base {
+    static final class AcceptsTheRound extends BaseMember {
         @Override boolean heeds(Ballot ballot) {
             return promised() == null || ballot.round() >= promised().round();
         }
     }
 
     @Mutant(value = "compares rounds alone when it is asked to promise", fails = "one", hints = {TIE, WHOLE})
-    static final class PromisesTheRound extends Base {
+    static final class PromisesTheRound extends BaseMember {
         @Override protected void prepare(NodeId from, Ballot ballot) {
             if (promised() != null && ballot.round() == promised().round()) promise(ballot);
             super.prepare(from, ballot);
@@ -455,14 +367,14 @@ final class PaxosMutants {
     }
 
     @Mutant(value = "compares the ballots of votes by their rounds alone", fails = "one", hints = {TIE, WHOLE})
-    static final class LatestRound extends Base {
+    static final class LatestRound extends BaseMember {
         @Override String pick(List<Vote> votes) {
             return votes.stream().max(Comparator.comparing(vote -> vote.ballot().round())).map(Vote::value).orElse(wish);
         }
     }
 
     @Mutant(value = "compares ballots as text, in which 100 comes before 99", fails = "one", hints = {LONG_RUN, FOR_GOOD})
-    static final class OrdersAsText extends Base {
+    static final class OrdersAsText extends BaseMember {
         @Override boolean heeds(Ballot ballot) {
             return promised() == null || padded(ballot).compareTo(padded(promised())) >= 0;
         }
@@ -473,7 +385,7 @@ final class PaxosMutants {
     }
 
     @Mutant(value = "keeps a promise for a minute only", fails = "one", hints = {LONG_RUN, FOR_GOOD})
-    static final class PromiseExpires extends Base {
+    static final class PromiseExpires extends BaseMember {
         private Duration since = now();
 
         @Override void promise(Ballot ballot) {
@@ -487,21 +399,21 @@ final class PaxosMutants {
     }
 
     @Mutant(value = "gives up after a thousand attempts", fails = "recovers", hints = {LIMIT, NO_LIMIT})
-    static final class GivesUp extends Base {
+    static final class GivesUp extends BaseMember {
         @Override protected void propose(String value) {
             if (next().round() <= 1_000) super.propose(value);
         }
     }
 
     @Mutant(value = "keeps the acceptances in the bits of an int", fails = "recovers", hints = {LIMIT, NO_LIMIT})
-    static final class AcceptsInBits extends Base {
+    static final class AcceptsInBits extends BaseMember {
         @Override protected void accepted(NodeId from, Ballot ballot) {
             super.accepted(members().get(from.index() % Integer.SIZE), ballot);
         }
     }
 
     @Right("sends Accepted to all servers, and counts rounds by the hundred")
-    static final class TellsAll extends Base {
+    static final class TellsAll extends BaseMember {
         @Override Ballot next() {
             return new Ballot(super.next().round() + 99, id());
         }
