@@ -20,6 +20,7 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -58,6 +59,8 @@ final class Customer {
     static final class Step {
         final Object request;
         final int power;
+        /** In a script: after so many operations of the recovery that follows, the power fails again. */
+        int again = NEVER;
         Event sent, heard;
         Object answer;
 
@@ -118,25 +121,30 @@ final class Customer {
             }
         }
         var near = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(2));
-        trace = run(trial, trial.settings().withLatency(near).withFaults(faults), STEP);
+        trace = run(trial, trial.settings().withLatency(near).withFaults(faults), STEP, trial.nodes());
         read();
     }
 
     Customer(Trial<Tablet> trial, Script script) {
         steps.addAll(script.steps);
         var faults = new ArrayList<Fault>();
+        var failures = new TreeMap<Duration, Integer>();
         for (int i = 0; i < steps.size(); i++) {
-            Duration begins = script.pace.multipliedBy(i + 1L);
-            if (steps.get(i).crashes()) faults.add(new Fault.Crash(begins.plusMillis(6), begins.plusMillis(7), TABLET));
+            Duration begins = script.pace.multipliedBy(i + 1L), restart = begins.plusMillis(7);
+            if (steps.get(i).crashes()) faults.add(new Fault.Crash(begins.plusMillis(6), restart, TABLET));
+            if (steps.get(i).again == NEVER) continue;
+            failures.put(restart, steps.get(i).again);
+            faults.add(new Fault.Crash(restart.plusMillis(1), restart.plusMillis(2), TABLET));
         }
+        Supplier<Node<?>> tablets = trial.nodes();
         // Reading the fields after each event would take time in proportion to the number of keys.
         trace = run(trial, trial.settings().withLatency(Distribution.constant(Duration.ofNanos(1_000))).withFaults(faults)
-                .withKeep(Settings.KEEP, false), script.pace);
+                .withKeep(Settings.KEEP, false), script.pace, failures.isEmpty() ? tablets : () -> new Interrupted(tablets.get(), failures));
         read();
     }
 
-    private Trace run(Trial<Tablet> trial, Settings settings, Duration pace) {
-        List<Supplier<? extends Node<?>>> nodes = List.of(trial.nodes(), () -> new Client(steps, pace));
+    private Trace run(Trial<Tablet> trial, Settings settings, Duration pace, Supplier<Node<?>> tablets) {
+        List<Supplier<? extends Node<?>>> nodes = List.of(tablets, () -> new Client(steps, pace));
         return trial.<Node<?>>run(1, settings.withFifo(true), nodes).trace();
     }
 

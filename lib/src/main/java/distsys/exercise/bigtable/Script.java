@@ -50,6 +50,20 @@ final class Script {
         return script;
     }
 
+    /** The power fails in a write, and again at each point of the recovery. Chance decides what survives, so each point comes twice. */
+    static Script recoveries() {
+        var script = new Script(Duration.ofSeconds(1));
+        int keys = 3, points = 12;
+        for (int key = 0; key < keys; key++) script.write(key(key), "v" + key);
+        for (int i = 0; i < 2 * points; i++) {
+            var unsynced = new Step(new Write(key(keys), "w" + i), 2);
+            unsynced.again = 1 + i % points;
+            script.steps.add(unsynced);
+            for (int key = 0; key < keys; key++) script.read(key(key));
+        }
+        return script;
+    }
+
     /** One large file and many small ones, which a major compaction merges. */
     static Script manyFiles() {
         var script = new Script(SLOW);

@@ -74,10 +74,14 @@ public final class TabletExercise implements Exercise {
             @Rule(value = "When write returns, the version is safe", mutant = "NeverSyncs"),
             @Rule(value = "It is safe however long the log is", mutant = "EndOfLog"),
             @Rule(value = "What was not synced may be there, record by record", mutant = "NoHoles"),
-            @Rule(value = "The power may fail even while the server recovers", mutant = "RewritesLog")})
+            @Rule(value = "The power may fail even while the server recovers", mutant = "RewritesLog"),
+            @Rule(value = "Then, too, any part of what was not synced may survive", mutant = "RewritesLogInOneSync")})
     @DisplayName("A write that was acknowledged survives a crash")
     void survives(Trials<Tablet> trials) {
-        trials.ifNever(NO_READ).andOnce(trial -> reads(trial, Script.longLog())).each(trial -> reads(trial, World.CRASHES));
+        trials.ifNever(NO_READ).andOnce(trial -> {
+            reads(trial, Script.longLog());
+            reads(trial, Script.recoveries());
+        }).each(trial -> reads(trial, World.CRASHES));
     }
 
     @Order(4)
@@ -160,6 +164,7 @@ public final class TabletExercise implements Exercise {
 
     /** A compaction without an answer is one in whose middle the power failed. */
     private static String crash(Step step) {
+        if (step.again != Customer.NEVER) return " Then the power failed, and it failed again during recover().";
         if (!(step.request instanceof Compact(boolean all)) || Customer.done(step)) return " Then the power failed.";
         return " Then the power failed in a " + (all ? "major" : "minor") + " compaction, at " + Times.text(step.sent.time()) + ".";
     }

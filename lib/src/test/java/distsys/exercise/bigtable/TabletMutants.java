@@ -4,6 +4,7 @@ import distsys.algo.bigtable.Tablet;
 import distsys.algo.bigtable.Version;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.exercise.Right;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -428,6 +429,32 @@ final class TabletMutants {
             for (Version version : versions) files().append(unfinished, version);
             files().sync();
             if (!versions.isEmpty()) files().rename(unfinished, name());
+            files().sync();
+        }
+    }
+
+    @Mutant(value = "deletes the log and writes it again when it starts, with one sync for both", fails = "survives", hints = {
+            "The power failed a second time, while your server was recovering. What if only the first of its changes reached the disk?",
+            "Let recover() only read. If you want to clean up the log, write a new file and sync it before you delete the old one."})
+    static final class RewritesLogInOneSync extends Base {
+        @Override protected void recover() {
+            super.recover();
+            files().delete("log");
+            for (Version version : memory.values()) files().append("log", version);
+            files().sync();
+        }
+    }
+
+    @Right("writes the log again when it starts, under another name until it is synced")
+    static final class RenewsLog extends Base {
+        @Override protected void recover() {
+            super.recover();
+            files().delete("new");
+            files().sync();
+            if (memory.isEmpty()) return;
+            for (Version version : memory.values()) files().append("new", version);
+            files().sync();
+            files().rename("new", "log");
             files().sync();
         }
     }
