@@ -68,7 +68,8 @@ public final class LockExercise implements Exercise {
             @Rule(value = "That also holds when the stamps have grown large", mutant = "BoxedStamps"),
             @Rule(value = "That also holds among more than 64 processes", mutant = "HeardBits"),
             @Rule(value = "That also holds however long a message or an owner takes", mutant = "LosesPatience"),
-            @Rule(value = "That also holds however many processes are waiting", mutant = "ShortQueue")})
+            @Rule(value = "That also holds however many processes are waiting", mutant = "ShortQueue"),
+            @Rule(value = "The smaller stamp comes first, however large the number of its process is", mutant = "PackedOrder")})
     @DisplayName("At most one process is inside")
     void exclusive(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(trial -> {
@@ -76,6 +77,7 @@ public final class LockExercise implements Exercise {
             oneInside(trial, longRun(trial).trace(), "In a long run, two processes are inside at the same time.");
             oneInside(trial, Scripted.duel(trial, true).trace(), "Among many processes, two are inside at the same time.");
             oneInside(trial, Scripted.crowd(trial).trace(), "While many processes wait, two are inside at the same time.");
+            oneInside(trial, Scripted.follower(trial).trace(), "Among many processes, one enters although an earlier one is inside.");
         }).each(trial -> oneInside(trial, run(trial).trace(), TWO_INSIDE));
     }
 

@@ -67,6 +67,15 @@ final class Scripted extends Node<Object> {
         });
     }
 
+    /** The last of many processes keeps the resource for a while. The first asks as soon as it has heard, with a slightly later stamp. */
+    static Outcome<Node<?>> follower(Trial<Lock<?>> trial) {
+        Duration at = Duration.ofSeconds(1);
+        return run(trial, MANY, List.of(), index -> {
+            if (index == MANY - 1) return List.of(new Visit(at, Duration.ofSeconds(1)));
+            return index == 0 ? List.of(new Visit(at.plus(LATENCY).plusMillis(1))) : List.of();
+        });
+    }
+
     private static Outcome<Node<?>> run(Trial<Lock<?>> trial, int size, List<Fault> faults, IntFunction<List<Visit>> script) {
         Supplier<Node<?>> locks = trial.nodes();
         var settings = trial.settings().withFifo(true).withLatency(Distribution.constant(LATENCY)).withFaults(faults)

@@ -440,4 +440,13 @@ final class LockMutants {
             if (queue.size() < 16) super.asked(stamp, from);
         }
     }
+
+    @Mutant(value = "orders its queue by ten times the stamp plus the number of the process", fails = "exclusive", hints = {
+            "Look at the stamps of the two requests, and at the numbers of their processes. Which request does your queue put first?",
+            "Do not pack both into one number: there can be any number of processes. Compare the stamps, and only then the processes."})
+    static final class PackedOrder extends Base {
+        @Override Asked first() {
+            return queue.stream().min(Comparator.comparingLong(asked -> 10 * asked.stamp() + asked.by().index())).orElseThrow();
+        }
+    }
 }
