@@ -47,7 +47,8 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "A process that has just been heard from is not suspected", mutant = "Grudging"),
             @Rule(value = "Until it has seen ten gaps, the detector suspects no process", mutant = "Hurried"),
             @Rule(value = "That holds however long the silence is", mutant = "NineGaps"),
-            @Rule(value = "A heartbeat helps after any silence", mutant = "GivesUpAtLast")})
+            @Rule(value = "A heartbeat helps after any silence", mutant = "GivesUpAtLast"),
+            @Rule(value = "A heartbeat helps however long the machine has been running", mutant = "IntTime")})
     @DisplayName("A process is not suspected when it has just been heard from, nor before ten gaps are known")
     void takenBack(Trials<Detector> trials) {
         trials.ifNever(SUSPECTED).andOnce(Rehearsal::returns).each(trial -> {
@@ -134,6 +135,7 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "A crash is suspected within twice the ideal timeout", mutant = "Longest"),
             @Rule(value = "The ideal timeout depends on the budget", mutant = "AlwaysFive"),
             @Rule(value = "This holds as soon as the detector has seen ten gaps", mutant = "WaitsForForty"),
+            @Rule(value = "This holds if the first heartbeat arrives at time 0", mutant = "ZeroIsNone"),
             @Rule(value = "This holds for heartbeats at any pace", mutant = "AtLeast"),
             @Rule(value = "This holds after an outage, too", mutant = "StartsAfresh"),
             @Rule(value = "A crashed process stays suspected", mutant = "IntSilence")})

@@ -478,4 +478,30 @@ final class DetectorMutants {
             return Math.abs(wall - now.steady()) < 60_000 ? wall : now.steady();
         }
     }
+
+    @Mutant(value = "takes a heartbeat at time 0 for no heartbeat", fails = "inTime", hints = {
+            "Look at the time of the first heartbeat. How many gaps has your detector counted since then?",
+            "The steady clock may show 0. Mark “no heartbeat yet” in another way, for example with -1."})
+    static final class ZeroIsNone extends Base {
+        ZeroIsNone(double budget) {
+            super(budget);
+        }
+
+        @Override boolean counts(long gap) {
+            return last > 0;
+        }
+    }
+
+    @Mutant(value = "keeps the time of the last heartbeat in an int", fails = "takenBack", hints = {
+            "The machine has been running for weeks. Can your variables hold what now.steady() returns?",
+            "An int holds less than 25 days in milliseconds. Keep times in longs."})
+    static final class IntTime extends Base {
+        IntTime(double budget) {
+            super(budget);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            return gaps.size() >= 10 && time(now) - (int) last > timeout();
+        }
+    }
 }
