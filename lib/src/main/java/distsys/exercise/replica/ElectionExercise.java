@@ -56,10 +56,11 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "Election timeouts are random", mutant = "AllAlike"),
             @Rule(value = "A candidate that neither wins nor hears of a leader holds another election", mutant = "AsksOnce"),
             @Rule(value = "In a new term a server can vote again", mutant = "KeepsItsVote"),
-            @Rule(value = "Terms are compared as numbers, however many there were", mutant = "ComparesObjects")})
+            @Rule(value = "Terms are compared as numbers, however many there were", mutant = "ComparesObjects"),
+            @Rule(value = "The timeout stays short, however long the outage was", mutant = "BacksOffWithoutLimit")})
     @DisplayName("There is a leader within 2 s, even if every server was isolated before")
     void soon(Trials<Node<?>> trials) {
-        trials.each(Elections::soon);
+        trials.andOnce(Elections::afterMinutes).each(Elections::soon);
     }
 
     @Order(3)

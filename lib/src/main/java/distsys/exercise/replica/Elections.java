@@ -17,6 +17,8 @@ final class Elections {
 
     /** So long servers are alone that more than 127 elections are held: from there on equal numbers may be different objects. */
     private static final int LONG = 32_000;
+    /** In so many milliseconds, a timeout that grows a little with each lost election comes to exceed 2 s. */
+    private static final int MINUTES = 300_000;
     /** A leader that gives up when nobody answers, and then stands for election, needs longer than this for both. */
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final String FIRST = "Nobody wins the first election.", REPLACED = "Nobody takes over.";
@@ -142,6 +144,20 @@ final class Elections {
                 : new Play(trial, trial.size(), trial.settings().withEvents(100_000)).cutAll().pass(LONG);
         alone.heal();
         led("Nobody leads after an outage.", alone, alone.leader(), "since the servers can reach each other again");
+    }
+
+    /** Three servers are isolated for minutes. If all of them are ever silent for 2 s, the outage ends just as that silence begins. */
+    static void afterMinutes(Trial<Node<?>> trial) {
+        Settings settings = trial.settings().withEvents(20_000);
+        List<Event> sent = new Play(trial, 3, settings).cutAll().pass(MINUTES).seen().sent(Duration.ZERO);
+        for (int i = sent.size() - 1; i > 0; i--) {
+            Duration last = Duration.ofNanos(sent.get(i - 1).time());
+            if (sent.get(i).time() <= last.plus(Play.PATIENCE).plusMillis(100).toNanos()) continue;
+            // By then the last requests are lost. There are more events now, so that the run cannot end for lack of them.
+            Play play = new Play(trial, 3, settings.withEvents(40_000)).cutAll().pass((int) last.toMillis() + 50).heal();
+            led("Nobody leads after a long outage.", play, play.leader(), "since the servers can reach each other again");
+            return;
+        }
     }
 
     static void crash(Trial<Node<?>> trial) {

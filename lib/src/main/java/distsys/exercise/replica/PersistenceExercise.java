@@ -30,13 +30,15 @@ public final class PersistenceExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The vote survives a crash", mutant = "ForgetsItsVote"),
             @Rule(value = "So does the term", mutant = "ForgetsItsTerm"),
-            @Rule(value = "Both are on disk before the reply is sent", mutant = "VotesFirst")})
+            @Rule(value = "Both are on disk before the reply is sent", mutant = "VotesFirst"),
+            @Rule(value = "A vote is saved even if the server knew the term before", mutant = "SavesVotesWithTerms")})
     @DisplayName("No term has two leaders, though servers crash and come back")
     void oneLeader(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers call leads(…)").each(trial -> {
             Claims.oneLeader(ElectionExercise.once(trial, "voter", Crashes::voter));
             Claims.oneLeader(ElectionExercise.once(trial, "voting", Crashes::voting));
             Claims.oneLeader(ElectionExercise.once(trial, "candidate", Crashes::candidate));
+            if (trial.size() == 3) Claims.oneLeader(ElectionExercise.once(trial, "late vote", LateVote::run));
             Claims.oneLeader(LogExercise.once(trial, "weather", Crashes::weather));
         });
     }

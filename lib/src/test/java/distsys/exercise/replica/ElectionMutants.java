@@ -313,4 +313,16 @@ final class ElectionMutants {
             if (++beats <= 1_000) super.heartbeat();
         }
     }
+
+    @Mutant(value = "waits 20 ms longer after each election that it has lost, without a limit", fails = "soon", hints = {
+            "The servers were isolated for minutes. How long is their election timeout by then?",
+            "An outage can end at any moment, and then a leader is due within 2 s. Draw every timeout from the same range."})
+    static class BacksOffWithoutLimit extends Right {
+        private int lost;
+
+        @Override void waitForLeader() {
+            lost = role == Role.CANDIDATE ? lost + 1 : 0;
+            after(patience().plusMillis(20L * lost), new ElectionTimeout());
+        }
+    }
 }

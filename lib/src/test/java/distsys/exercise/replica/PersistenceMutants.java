@@ -281,4 +281,20 @@ final class PersistenceMutants {
             disk().sync();
         }
     }
+
+    @Mutant(value = "saves a vote only if the request also brings a new term", fails = "oneLeader",
+            hints = {PROMISED, VOTE, IN_TIME})
+    static class SavesVotesWithTerms extends LogMutants.Whole {
+        private boolean knewTerm;
+
+        @Override protected void hear(NodeId from, Msg msg) {
+            knewTerm = msg instanceof RequestVote && msg.term() == currentTerm;
+            super.hear(from, msg);
+            knewTerm = false;
+        }
+
+        @Override void save() {
+            if (!knewTerm) super.save();
+        }
+    }
 }
