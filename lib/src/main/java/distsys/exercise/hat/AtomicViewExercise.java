@@ -93,6 +93,7 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "Of two writes of a key, the one with the larger transaction number is the later one", mutant = "LastToCome"),
             @Rule(value = "A transaction can write any number of keys", mutant = "ComparesBoxes"),
             @Rule(value = "Any number of transactions can be incomplete at the same time", mutant = "KeepsAHundred"),
+            @Rule(value = "There may be several hundred of them", mutant = "Keeps256"),
             @Rule(value = "A store may have only one server", mutant = "NeedsAnother"),
             @Rule(value = "Eventually every server shows the latest write of each key", mutant = "AllOrNothing")})
     @DisplayName("Eventually every server shows the latest write of each key")

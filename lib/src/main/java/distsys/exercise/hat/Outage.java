@@ -37,7 +37,7 @@ record Outage(int servers, int transactions, int width, int step) {
 
     /** The least of everything, and then each size in turn beyond the limits of a bit mask, a byte, a short or a round number. */
     static final List<Outage> ALL = List.of(new Outage(1, 3, 2, 1), new Outage(5, 4, 5, 33_000), new Outage(2, 2, 130, 1),
-            new Outage(2, 140, 3, 1), new Outage(66, 1, 2, 1));
+            new Outage(2, 300, 2, 1), new Outage(66, 1, 2, 1));
 
     private static final Duration AUDIT = Duration.ofMinutes(55), FREE = Duration.ofHours(1), LAST = FREE.plusMinutes(1);
 

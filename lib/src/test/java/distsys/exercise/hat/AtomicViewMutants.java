@@ -293,6 +293,16 @@ final class AtomicViewMutants {
         }
     }
 
+    @Mutant(value = "keeps the writes of only 256 transactions", fails = "shows", hints = {
+            "Many transactions were incomplete at the same time. Does your server still have the writes of the oldest?",
+            "Each write arrives only once. Keep it until its transaction is shown, however many are waiting."})
+    static final class Keeps256 extends Base {
+        @Override protected void arrived(Write write) {
+            super.arrived(write);
+            if (here.size() > 256) here.remove(here.keySet().iterator().next());
+        }
+    }
+
     @Mutant(value = "shows a transaction only when it hears from another server", fails = "shows", hints = {
             "How many servers does this run have? Which call would make your server show the transaction?",
             "Your own call of tellAll may be the last one, or the only one. In complete(…), treat it like those of the other servers."})
