@@ -115,6 +115,7 @@ public final class CommitWaitExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A read at t waits until t is over", mutant = "OnlyOpen"),
+            @Rule(value = "While latest() is t, a new transaction can still get the timestamp t", mutant = "AnswersAtLatest"),
             @Rule(value = "It also waits for each transaction that may still get a timestamp up to t", mutant = "OnlyTime"),
             @Rule(value = "It does so however long the coordinator's reply takes", mutant = "PromisesExpire"),
             @Rule(value = "What prepare(…) returns is a promise, and the timestamp is not smaller", mutant = "BelowPromise"),

@@ -79,7 +79,11 @@ final class Day {
         opens = OPENS.plus(apart).plus(draws.pick(List.of(Duration.ZERO, AGES, Duration.ofDays(400))));
         ask(opens, 0, new ReadAt(0));
         ask(opens, 0, new Commit("c1"));
-        readAtStamps(opens.plus(MICROSECOND), 0);
+        readAtStamps(opens.plus(MICROSECOND), opens.plus(MICROSECOND), 0);
+        // When all is quiet, reads arrive just before a commit, in the same microsecond: it may still get their time as its timestamp.
+        Duration quiet = opens.plus(apart.plusMillis(10).multipliedBy(50));
+        readAtStamps(quiet, quiet.plus(MICROSECOND), 0);
+        ask(quiet, 0, new Commit("c2"));
     }
 
     /** For a moment, all that one leader sends to the others is late by this much. Reads wait for it, or for a time after that. */
@@ -107,13 +111,14 @@ final class Day {
         for (int i = 0; i < crowd; i++) ask(second.plus(MICROSECOND.multipliedBy(i / 2)), 0, new Commit("c" + (i + 1), 1));
         // The participant holds all its promises until the reads are due.
         faults.add(new Fault.Lag(second.plusMillis(1), second.plusMillis(40), List.of(0), List.of(1), Duration.ofMillis(30)));
-        readAtStamps(second.plus(MICROSECOND.multipliedBy(200)), 1);
+        Duration prepared = second.plus(MICROSECOND.multipliedBy(200));
+        readAtStamps(prepared, prepared, 1);
         ask(second.plusMillis(1), 1, new ReadAt(micros(second.plusMillis(20))));
     }
 
     /** Reads at exactly what latest() is at this moment, on the slowest and on the fastest clock. */
-    private void readAtStamps(Duration moment, int group) {
-        for (Duration ahead : List.of(Duration.ZERO, apart)) ask(moment, group, new ReadAt(micros(moment.plus(ahead)) + 1));
+    private void readAtStamps(Duration sent, Duration moment, int group) {
+        for (Duration ahead : List.of(Duration.ZERO, apart)) ask(sent, group, new ReadAt(micros(moment.plus(ahead)) + 1));
     }
 
     private void ask(Duration at, int group, Object request) {

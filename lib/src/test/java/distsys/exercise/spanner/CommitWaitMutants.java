@@ -383,4 +383,13 @@ final class CommitWaitMutants {
             for (Read read : reads) if (read.at() >= earliest()) lookAgain(read.at() - earliest());
         }
     }
+
+    @Mutant(value = "answers a read as soon as latest() has reached its time", fails = "past", hints = {
+            "Compare the time of the read with the timestamp. What was latest() when your leader answered?",
+            "A transaction that arrives in the same microsecond can still get that timestamp. Wait until the read's time is over."})
+    static final class AnswersAtLatest extends Base {
+        @Override boolean isSafe(long at) {
+            return latest() >= at && coming.values().stream().allMatch(least -> least > at);
+        }
+    }
 }
