@@ -30,6 +30,7 @@ public final class KvReadsExercise implements Exercise {
             @Rule(value = "A new leader may not have applied every acknowledged write yet", mutant = "ReadsTooEarly"),
             @Rule(value = "A read that arrives again may not have been committed yet", mutant = "ReadsRepeats"),
             @Rule(value = "Another client's read may have been committed before this one began", mutant = "ReadsAlong"),
+            @Rule(value = "A majority that confirms one read says nothing about a later one", mutant = "OneReadFreesAll"),
             @Rule(value = "Another command may be committed at the index of a read", mutant = "ReadsForAnother")})
     @DisplayName("Reads and writes of all clients are linearizable, even while a leader is cut off")
     void linearizable(Trials<Node<?>> trials) {
@@ -52,6 +53,7 @@ public final class KvReadsExercise implements Exercise {
 
     private static void longRuns(Trial<Node<?>> trial) {
         Claims.linearizable(trial, LongRuns.stranded(trial));
+        Claims.linearizable(trial, Serving.confirmedLate(trial));
         Claims.once(trial, LongRuns.crowd(trial, false));
     }
 }

@@ -131,6 +131,23 @@ final class Serving {
         });
     }
 
+    /**
+     * The acknowledgements for one customer's read reach the leader only after it has been replaced, and it hears nothing else. By then
+     * a newer write is done, and a second customer's read is waiting, about which those acknowledgements say nothing.
+     */
+    static Serving confirmedLate(Trial<Node<?>> trial) {
+        int servers = trial.size(), old = leader(trial);
+        List<Integer> rest = IntStream.range(0, servers).filter(server -> server != old).boxed().toList();
+        Duration cut = QUIET.plusMillis(80), late = Duration.ofMillis(1_400), healed = cut.plus(late).plusMillis(100);
+        var writer = List.of(new Errand(QUIET.minusMillis(150), new Put("x", "a0"), old),
+                new Errand(QUIET.plusMillis(400), new Put("x", "a1"), rest.getFirst()));
+        var second = List.of(new Errand(QUIET.plus(late).minusMillis(40), new Get("x"), old));
+        List<Fault> faults = List.of(new Fault.Lag(QUIET, healed, rest, List.of(old), late),
+                new Fault.Cut(cut, healed, List.of(old), rest, true), new Fault.Cut(QUIET, healed, List.of(servers), List.of(old), false));
+        return new Serving(trial, servers, trial.settings().withFaults(faults),
+                List.of(writer, second, List.of(new Errand(QUIET, new Get("x"), old))));
+    }
+
     /** No reply reaches a customer, so it keeps repeating its put. Meanwhile another one reads the value, and appends to it. */
     static Serving overtaken(Trial<Node<?>> trial) {
         return trial.once("overtaken", () -> {

@@ -178,6 +178,16 @@ final class KvReadsMutants {
         }
     }
 
+    @Mutant(value = "answers all open reads when a read that it has proposed itself is applied", fails = "linearizable", hints = {
+            STALE,
+            "Acknowledgements can be slow. They show that a majority followed this leader when they were sent, not that it still does.",
+            LOG})
+    static class OneReadFreesAll extends ReadsAlong {
+        @Override void answer(Wanted asked, Wanted done) {
+            if (done.equals(asked)) super.answer(asked, done);
+        }
+    }
+
     @Mutant(value = "reads from memory if a read has waited for a minute", fails = "linearizable", hints = {
             STALE,
             "A leader that is cut off does not know that it has been replaced.",
