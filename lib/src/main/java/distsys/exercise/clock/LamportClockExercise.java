@@ -15,7 +15,6 @@ import distsys.trace.Causality;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -107,9 +106,8 @@ public final class LamportClockExercise implements Exercise {
             @Rule(value = "An event counts one, however large the stamps are", mutant = "Doubles")})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
-        var lags = new AtomicBoolean();
         trials.andOnce(trial -> {
-            if (!lags.get()) LongLife.countsOne(trial.make());              // otherwise another property has said so
+            if (!LongLife.lags(trial.make())) LongLife.countsOne(trial.make());
         }).each(trial -> {
             var talk = talk(trial);
             Causality truth = Causality.of(talk.trace());
@@ -117,21 +115,17 @@ public final class LamportClockExercise implements Exercise {
             for (Conversation.Stamped<Long> b : events) {
                 long past = events.stream().filter(a -> truth.before(a.event(), b.event())).count();
                 if (past < events.indexOf(b)) trial.saw("concurrent events");
-                if (!countsOne(talk, b)) lags.set(true);
+                countsOne(talk, b);
             }
         });
     }
 
-    /**
-     * Step by step: the number of earlier events is a bound, too, but concurrent events leave room below it for a step of two.
-     *
-     * @return false if the clock moved too little
-     */
-    private static boolean countsOne(Conversation<Long> talk, Conversation.Stamped<Long> event) {
+    /** Step by step: the number of earlier events is a bound, too, but concurrent events leave room below it for a step of two. */
+    private static void countsOne(Conversation<Long> talk, Conversation.Stamped<Long> event) {
         Conversation.Stamped<Long> previous = talk.previous(event), sending = talk.sendingOf(event);
         long own = previous == null ? 0 : previous.stamp();
         long most = (sending == null ? own : Math.max(own, sending.stamp())) + 1;
-        if (event.stamp() <= most) return event.stamp() == most;
+        if (event.stamp() <= most) return;
         String before = previous == null ? "It was its first event" : "Its previous event was stamped " + own;
         throw broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
                 + Times.text(event.event().time()) + " with " + event.stamp() + ". " + before

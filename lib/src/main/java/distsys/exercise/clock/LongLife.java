@@ -19,6 +19,12 @@ final class LongLife {
         this.clock = clock;
     }
 
+    /** Whether the clock moves too little even with small stamps. Other properties take points for that mistake. */
+    static boolean lags(LogicalClock clock) {
+        return clock.tick() < 1 || clock.tick() < 2 || clock.receive(5) < 6 || clock.receive(2) < 7 || clock.receive(7) < 8
+                || clock.tick() < 9;
+    }
+
     /** Each event must add exactly one. The clock crosses every power of two, since that is where a narrower type gives out. */
     static void countsOne(LogicalClock clock) {
         var life = new LongLife(clock);
