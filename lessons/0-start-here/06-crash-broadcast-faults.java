@@ -428,7 +428,7 @@ claims
 // - no matter which messages are lost or duplicated, every node eventually has every value that was acknowledged to a client;
 // - everything is repaired within 1.5 s after an outage of half a second, and within 5 s after an outage of twelve seconds (the check
 //   measures only these deadlines, not your exact waits; for example, you can start at 250 ms in each outage and double the wait after
-//   every retry, up to 4 s);
+//   every retry, up to 4 s); before each of these outages, every earlier value has been acknowledged;
 // - a repair must not be delayed by new values or by a neighbour that is gone, so each neighbour needs its own wait;
 // - on a healthy network, a value crosses each link at most once in each direction, with one acknowledgement (if you use digests, each node
 //   may send at most two per second);

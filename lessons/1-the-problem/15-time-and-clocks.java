@@ -746,7 +746,7 @@ grade("15-vector-clock", VectorClock.class)
 //
 // What must hold: there are never two owners. This must not depend on luck: a process enters only after it has been told, directly or
 // through others, that the previous owner has left. A request that happened before another is served before it. Every request is served.
-// Among N processes, an entry costs at most 3(N − 1) messages.
+// There are N processes, at least two, and an entry costs at most 3(N − 1) messages.
 
 // %%
 class QueueLock extends Lock<QueueLock.Msg> {
