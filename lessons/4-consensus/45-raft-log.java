@@ -292,7 +292,7 @@ outline(raft.spaceTime("figure 8 (e)").relabel("commits it with a new entry"))
 //   returned so far.
 //
 // The check runs your rule in clusters of three to five servers, while servers crash, links fail and a client writes. It also tries all
-// small cases. You fail if you commit too much or too little, or if the commit index ever decreases.
+// small cases for these sizes. You fail if you commit too much or too little, or if the commit index ever decreases.
 //
 // **Before you write,** try to answer these questions.
 //
