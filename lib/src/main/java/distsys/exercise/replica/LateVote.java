@@ -36,7 +36,9 @@ final class LateVote {
             int first = order.get(0), second = order.get(1), voter = order.get(2);
             Duration both = stands.get(second).get(i), over = both.plus(NEEDED);
             if (stands.get(voter).get(i - 1).compareTo(both) > 0 || stands.get(voter).get(i).compareTo(over) < 0
-                    || stands.get(first).get(i + 1).compareTo(over) < 0) continue;
+                    || stands.get(first).get(i + 1).compareTo(over) < 0) {
+                continue;
+            }
             Play play = new Play(trial, 3, settings).cut(List.of(first), List.of(second), false);
             only(play, voter, first, stands.get(voter).get(i - 1), both);
             only(play, first, voter, stands.get(first).get(i), both.plusMillis(4));

@@ -1,7 +1,6 @@
 package distsys.exercise.commit;
 
 import distsys.algo.commit.Party;
-import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.util.Set;
 import java.util.TreeSet;

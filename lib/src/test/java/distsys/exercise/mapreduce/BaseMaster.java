@@ -10,7 +10,6 @@ import distsys.algo.mapreduce.Protocol.Rename;
 import distsys.algo.mapreduce.Protocol.Started;
 import distsys.algo.mapreduce.Protocol.Submit;
 import distsys.algo.mapreduce.Protocol.Task;
-import distsys.exercise.Right;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;

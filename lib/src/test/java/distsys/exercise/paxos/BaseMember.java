@@ -3,7 +3,6 @@ package distsys.exercise.paxos;
 import distsys.algo.paxos.Ballot;
 import distsys.algo.paxos.Member;
 import distsys.algo.paxos.Vote;
-import distsys.exercise.Right;
 import distsys.model.NodeId;
 import java.util.List;
 import java.util.Objects;
