@@ -19,8 +19,8 @@ import java.util.function.Function;
 /** A node's card at one width. It reserves room for all that nodes of its class ever show, so nothing moves while a view plays. */
 final class Card {
 
-    /** A place on the card, from its top left corner, and what is there. */
-    record Slot(int x, int y, Function<Face, Piece> piece) {}
+    /** A place on the card, from its top left corner, the field that it shows (or an empty string), and what is there. */
+    record Slot(int x, int y, String field, Function<Face, Piece> piece) {}
 
     /** What the cards of one class need, in pixels; {@code entries} is the length of the longest log, or -1 without a log. */
     record Needs(int word, int badge, int row, int rows, int cell, long entries) {
@@ -69,31 +69,33 @@ final class Card {
     Card(Playback run, NodeId node, Needs needs, int width, boolean hasHead) {
         this.width = width;
         int left = width < TIGHT ? 5 : PADDING, inner = width - 2 * left, y = 5;
+        CardPlan.Origins fields = run.plans.get(node).origins();
         if (hasHead) {
             int badge = Math.min(needs.badge(), inner - Math.min(inner / 2, Math.max(needs.word(), 40)) - 4);
-            slots.add(new Slot(left, y, face -> new Piece.Word(word(run, node, face), tone(run, face),
+            slots.add(new Slot(left, y, fields.word(), face -> new Piece.Word(word(run, node, face), tone(run, face),
                     inner - (face.badge().isEmpty() ? 0 : Math.min(badge, SHEET.width("value", face.badge())) + 3))));
-            slots.add(new Slot(left + inner - badge, y, face -> new Piece.Row(new Face.Line("", face.badge(), "", false), badge)));
+            slots.add(new Slot(left + inner - badge, y, fields.badge(),
+                    face -> new Piece.Row(new Face.Line("", face.badge(), "", false), badge)));
             y += LINE + 1;
         }
         if (needs.entries() >= 0) {
-            strip(needs, left, y + 1, inner);
+            strip(needs, fields.log(), left, y + 1, inner);
             y += STRIP + 1;
         }
         for (int i = 0; i < needs.rows(); i++, y += LINE) {
             int index = i;
-            slots.add(new Slot(left, y, face -> new Piece.Row(face.row(index), inner)));
+            slots.add(new Slot(left, y, fields.rows().get(i), face -> new Piece.Row(face.row(index), inner)));
         }
         height = slots.isEmpty() ? 0 : y + 5;
     }
 
     /** A log that outgrows its strip shows its end, after a count of the rest. */
-    private void strip(Needs needs, int left, int y, int inner) {
+    private void strip(Needs needs, String field, int left, int y, int inner) {
         int count = Math.clamp(Math.min(inner / needs.cell(), Math.max(3, needs.entries())), 2, CardPlan.MOST_CELLS);
         int cell = Math.min(inner / count, Math.max(needs.cell(), 44));
         for (int i = 0; i < count; i++) {
             int index = i;
-            slots.add(new Slot(left + i * cell, y, face -> {
+            slots.add(new Slot(left + i * cell, y, field, face -> {
                 long total = face.log() == null ? 0 : face.log().total(), kept = face.log() == null ? 0 : face.log().last().size();
                 long earlier = total <= count && kept == total ? 0 : total - Math.min(kept, count - 1);
                 if (earlier > 0 && index == 0) return new Piece.Earlier(earlier, cell);

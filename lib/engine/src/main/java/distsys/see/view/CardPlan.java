@@ -178,6 +178,19 @@ final class CardPlan {
         return value.isList() ? value : value.parts().stream().map(Value.Part::value).filter(Value::isList).findFirst().orElse(null);
     }
 
+    /** The field behind each part of a card; an empty string where there is none. */
+    record Origins(String word, String badge, String log, List<String> rows) {}
+
+    Origins origins() {
+        return new Origins(state != null ? state : origin(colour), origin(badge), origin(log == null ? null : log.list()),
+                rows.stream().map(row -> origin(row.value())).toList());
+    }
+
+    private String origin(Template template) {
+        return template == null ? ""
+                : template.paths().stream().map(Template.Path::field).filter(fields::containsKey).findFirst().orElse("");
+    }
+
     /** Whether its log tells committed entries from others. */
     boolean knowsCommits() {
         return log != null && log.committed() != null;

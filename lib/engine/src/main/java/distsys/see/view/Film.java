@@ -1,10 +1,12 @@
 package distsys.see.view;
 
+import static distsys.see.view.Json.columns;
+
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Legend;
 import distsys.see.canvas.SvgCanvas;
-import distsys.see.text.Markup;
+import distsys.see.view.Json.Index;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -17,7 +19,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The animation as JSON for {@code live/film.js}, which names the columns of each list. All that is drawn is SVG from here. Steps and
@@ -27,19 +28,6 @@ final class Film {
 
     /** The width of the track in its own units. */
     private static final int TRACK = 1000, LANE = 6;
-
-    /** Numbers things in the order in which they first occur. */
-    private static final class Index<T> {
-        private final Map<T, Integer> numbers = new LinkedHashMap<>();
-
-        int of(T thing) {
-            return numbers.computeIfAbsent(thing, _ -> numbers.size());
-        }
-
-        <R> List<R> map(Function<T, R> how) {
-            return numbers.keySet().stream().map(how).toList();
-        }
-    }
 
     private static final Set<Kind> FAULTS = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT, Kind.FAIL);
 
@@ -74,22 +62,19 @@ final class Film {
 
     /** Takes time linear in the number of steps. */
     static String json(Playback run) {
-        var out = new StringBuilder();
-        write(out, new Film(run).parts());
-        return out.toString();
+        return Json.of(new Film(run).parts());
     }
 
     private Map<String, Object> parts() {
         var film = new LinkedHashMap<String, Object>();
-        var seating = new Seating(run);
-        Stage wide = seating.wide();
+        Stage wide = run.stages().getFirst();
         film.put("nodes", nodes.stream().map(node -> List.of(node.name(), node.index(), history(node, face -> face.status().ordinal())))
                 .toList());
         film.put("steps", columns(steps()));
         film.put("flights", columns(flights(wide.hasDots())));
         film.put("timers", wide.hasDots() ? List.of() : columns(timers()));
         film.put("links", links.map(link -> link.stream().map(numbers::get).toList()));
-        film.put("stages", List.of(stage(wide), stage(seating.narrow())));
+        film.put("stages", List.of(stage(wide), stage(run.stages().getLast())));
         film.put("histories", histories.map(history -> history));
         film.put("pills", pills.map(pill -> List.of(pill.svg(), pill.width(), pill.tone())));
         film.put("texts", texts.map(text -> text));
@@ -101,17 +86,16 @@ final class Film {
         return film;
     }
 
-    /** A table by columns, in which like numbers are neighbours. */
-    private static List<?> columns(List<List<?>> rows) {
-        return IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size()).mapToObj(i -> rows.stream().map(row -> row.get(i)).toList())
-                .toList();
-    }
-
     private Step opening() {
         Predicate<Event> wanted = run.description.focus().opening();
         Step asked = wanted == null ? run.violation() : run.steps.stream().filter(step -> step.event != null
                 && (wanted.test(step.event) || step.sent.stream().anyMatch(flight -> wanted.test(flight.send)))).findFirst().orElse(null);
-        return asked != null ? asked : run.steps.stream().filter(step -> step.isStop).findFirst().orElse(run.steps.getLast());
+        if (asked != null) return asked;
+        // Cards are blank until their nodes have started, and a fault may come before that.
+        int started = run.steps.stream().takeWhile(step -> step.kind() != Kind.DELIVER && step.kind() != Kind.FIRE)
+                .filter(step -> step.kind() == Kind.START).mapToInt(step -> step.index).max().orElse(0);
+        return run.steps.stream().filter(step -> step.isStop && step.at >= run.steps.get(started).at).findFirst()
+                .orElse(run.steps.getLast());
     }
 
     private List<List<?>> steps() {
@@ -287,26 +271,5 @@ final class Film {
         var canvas = new SvgCanvas(Piece.SHEET).keepingWidths();
         drawing.accept(canvas);
         return canvas.shapes();
-    }
-
-    /** Not with Jackson, which a browser tab would have to download for a lesson's first picture. */
-    private static void write(StringBuilder out, Object value) {
-        switch (value) {
-            case String text -> Markup.json(out, text);
-            case List<?> list -> {
-                out.append('[');
-                for (int i = 0; i < list.size(); i++) write(out.append(i == 0 ? "" : ","), list.get(i));
-                out.append(']');
-            }
-            case Map<?, ?> map -> {
-                String separator = "{";
-                for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    write(out.append(separator).append('"').append(entry.getKey()).append("\":"), entry.getValue());
-                    separator = ",";
-                }
-                out.append('}');
-            }
-            default -> out.append(value);
-        }
     }
 }

@@ -37,6 +37,8 @@ final class Playback {
     }
 
     final Trace trace;
+    /** The events of this part. */
+    final List<Event> shown;
     final Description description;
     final Members members;
     final List<Step> steps = new ArrayList<>();
@@ -58,11 +60,13 @@ final class Playback {
     private final Map<Long, Flight> sends = new HashMap<>();
     private final Set<Long> delivered = new HashSet<>();
     private final MessageName.Counter counter = new MessageName.Counter();
+    private List<Stage> stages;
 
     /** Reads the events at the positions from {@code begin} up to {@code end}, which is excluded. */
     Playback(Trace trace, Description description, int begin, int end) {
         this.trace = trace;
         this.description = description;
+        shown = trace.events().subList(begin, end);
         isWhole = begin == 0 && end == trace.events().size();
         details = TraceDetails.of(trace);
         members = new Members(trace, details, description.places());
@@ -75,7 +79,7 @@ final class Playback {
         steps.getFirst().sent.clear();
         for (NodeId node : members.all) first.put(node, refreshed(node));
         var marks = new ArrayList<>(description.marks());
-        for (Event e : trace.events().subList(begin, end)) {
+        for (Event e : shown) {
             if (!continuesStep(e)) {
                 steps.add(new Step(steps.size(), e, e.time()));
                 steps.getLast().partitions = steps.get(steps.size() - 2).partitions;
@@ -236,6 +240,15 @@ final class Playback {
         List<String> first = initial.keySet().stream().filter(node -> coloured.contains(node) || !initial.get(node).isEmpty())
                 .map(initial::get).toList();
         return new Palette("", first, List.copyOf(all), Map.of());
+    }
+
+    /** The wide stage and the narrow one. */
+    List<Stage> stages() {
+        if (stages == null) {
+            var seating = new Seating(this);
+            stages = List.of(seating.wide(), seating.narrow());
+        }
+        return stages;
     }
 
     /** Whether this copy of the message, or another one, has reached its receiver. */

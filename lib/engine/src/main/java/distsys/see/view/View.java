@@ -1,5 +1,7 @@
 package distsys.see.view;
 
+import distsys.run.tape.Recording;
+import distsys.run.tape.Replay;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
@@ -28,6 +30,10 @@ public final class View {
     public static final int MOST_EVENTS = 20_000;
     /** An output has 200 KB: the film, the diagram in three sizes, the PNG, and this much of script and card. */
     private static final int MOST_BYTES = 196_000, SCRIPT_BYTES = 16_000, LEAST_EVENTS = 16;
+    /** A view that opens with the code shows at most this many events. */
+    private static final int MOST_DEBUGGED = 5_000;
+    /** If a recording is full before the violation, another one begins this many events before it. */
+    private static final int LEAD_UP = 200;
     private static final Scripts.Script SCRIPT = Scripts.script(Sheet.VIEW.css() + Sheet.resource("live/view.css"), "live/elements",
             "live/film", "live/stage", "live/inspector", "live/view");
 
@@ -39,6 +45,12 @@ public final class View {
     private Playback run;
     private String film, packed, still;
     private Architecture diagram;
+    /** Null if the nodes' source is not known. */
+    private Replay replay;
+    private boolean opensWithCode;
+    /** What a view that opens with the code carries. */
+    private Recording recording;
+    private String packedCode = "";
 
     /** Nothing is computed until it is shown. */
     public View(Trace trace, Description description) {
@@ -47,6 +59,62 @@ public final class View {
         List<Event> events = trace.events();
         from = (int) events.stream().takeWhile(e -> e.time() < description.focus().from()).count();
         to = Math.max(from, (int) events.stream().takeWhile(e -> e.time() <= description.focus().to()).count());
+    }
+
+    /** The same view with a Code button, which needs an engine. Nothing is recorded until it is clicked. */
+    public View offering(Replay lines) {
+        var view = new View(trace, description);
+        view.replay = lines;
+        return view;
+    }
+
+    /** The same view, opened with the code. Its HTML carries the recording, and needs no engine. */
+    public View debugging(Replay lines) {
+        View view = offering(lines);
+        view.opensWithCode = true;
+        return view;
+    }
+
+    /** Whether it has been given a replay. */
+    public boolean hasCode() {
+        return replay != null;
+    }
+
+    /** Records the part that is shown, and returns it as JSON for {@link CodePane#script}. It must {@link #hasCode have code}. */
+    public String code() {
+        return code(replay);
+    }
+
+    /** The same from this replay of its run. */
+    public String code(Replay lines) {
+        run();
+        return Code.json(record(lines), run);
+    }
+
+    private Recording record(Replay lines) {
+        long first = run.shown.getFirst().seq(), last = run.shown.getLast().seq();
+        Recording all = lines.record(first, last);
+        Step wrong = run.violation();
+        if (wrong == null || all.coverage() != Recording.Coverage.CUT || all.handlers().isEmpty()) return all;
+        long reached = all.handlers().getLast().event(), near = wrong.event.seq() - LEAD_UP;
+        if (near <= first || reached >= run.steps.get(Math.max(1, wrong.index - 1)).event.seq()) return all;
+        Recording late = lines.record(near, last);
+        return late.handlers().isEmpty() ? all : new Recording(late.files(), late.handlers(), Recording.Coverage.CUT,
+                "Too many lines ran to record them all, so the recording begins shortly before the violation.");
+    }
+
+    private void carry(Recording lines) {
+        recording = lines;
+        packedCode = CodePane.packed(Code.json(lines, run));
+    }
+
+    /** The bytes of all that grows with the number of events. */
+    private int dataBytes() {
+        return packed.length() + packedCode.length();
+    }
+
+    private int scriptBytes() {
+        return SCRIPT_BYTES + (opensWithCode ? CodePane.SCRIPT_BYTES : 0);
     }
 
     /** Why there is nothing to draw, in one sentence; empty if there is something. */
@@ -63,7 +131,7 @@ public final class View {
     private Playback run() {
         if (run != null) return run;
         int wrong = IntStream.range(from, to).filter(i -> isWrong(trace.events().get(i))).findFirst().orElse(from);
-        for (int count = Math.min(to - from, MOST_EVENTS); ; ) {
+        for (int count = Math.min(to - from, opensWithCode ? MOST_DEBUGGED : MOST_EVENTS); ; ) {
             begin = Math.clamp(wrong + count / 10 + 1 - count, from, to - count);
             end = begin + count;
             run = new Playback(trace, description, begin, end);
@@ -72,9 +140,15 @@ public final class View {
             diagram = null;
             still = null;
             // A PNG's bytes differ between machines, so they are estimated from those of the diagram.
-            int room = MOST_BYTES - SCRIPT_BYTES - still().length() * 8 / 5;
-            if (packed.length() <= room || count <= LEAST_EVENTS) return run;
-            count = Math.max(LEAST_EVENTS, (int) (count * 0.95 * room / packed.length()));
+            int room = MOST_BYTES - scriptBytes() - still().length() * 8 / 5;
+            if (opensWithCode) {
+                carry(record(replay));
+                if (count <= LEAST_EVENTS && dataBytes() > room) carry(Code.shortened(recording));
+                if (count <= LEAST_EVENTS && dataBytes() > room) carry(Code.TOO_LARGE);
+            }
+            if (dataBytes() <= room || count <= LEAST_EVENTS) return run;
+            // Each try at a recording is a replay, so it aims lower.
+            count = Math.max(LEAST_EVENTS, (int) (count * (opensWithCode ? 0.8 : 0.95) * room / dataBytes()));
         }
     }
 
@@ -89,7 +163,7 @@ public final class View {
 
     /** The author's title, or else a neutral one. */
     public String title() {
-        return description.title() != null ? description.title() : "Who knows what, step by step";
+        return description.title() != null ? description.title() : opensWithCode ? "The run, line by line" : "Who knows what, step by step";
     }
 
     /** What was run, and what is left out. */
@@ -104,7 +178,13 @@ public final class View {
     /** All that the diagram says, and a hash of the rest. */
     public String text() {
         if (!refusal().isEmpty()) return refusal();
-        return "cluster view: " + words() + " data " + Hash.of(film());
+        if (!opensWithCode) return "cluster view: " + words() + " data " + Hash.of(film());
+        run();
+        // Recorded values stay out of the hash: what a handler prints may differ from one JVM to the next.
+        List<String> names = recording.files().stream().map(Recording.File::name).toList();
+        return "debugger: " + words() + (names.isEmpty() ? "" : " Code: " + Narrator.list(names) + ".")
+                + (recording.notice().isEmpty() ? "" : " " + recording.notice()) + " data "
+                + Hash.of(film(), String.join("\n", recording.files().stream().map(Recording.File::text).toList()));
     }
 
     private String words() {
@@ -115,13 +195,16 @@ public final class View {
     /** The diagram, which a script replaces with the animation. */
     public String html() {
         if (!refusal().isEmpty()) return HtmlCard.sentence(refusal());
-        String id = "dv" + Hash.of(text(), Boolean.toString(description.focus().still()));
-        return new HtmlCard("ds-view " + id).title(title()).subtitle(subtitle()).add("<div class=\"ds-still\">" + still() + "</div>").html()
-                + SCRIPT.element(id, packed, "{\"still\":" + description.focus().still() + "}");
+        String id = "dv" + Hash.of(text(), description.focus().still() + packedCode);
+        return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).title(title()).subtitle(subtitle())
+                .add("<div class=\"ds-still\">" + still() + "</div>").html()
+                + SCRIPT.element(id, packed, "{\"still\":" + description.focus().still() + "}")
+                + (opensWithCode ? CodePane.element(id, packedCode) : "");
     }
 
     /** A document that needs nothing else. */
     public String page() {
+        if (opensWithCode) return CodePane.page(title(), html());
         return Page.document(title(), "body{margin:16px}main{max-width:1010px;margin:auto}\n", html());
     }
 
@@ -141,7 +224,7 @@ public final class View {
     public byte[] png() {
         if (!refusal().isEmpty()) return null;
         int height = diagram().draw(new SvgCanvas(Sheet.VIEW), Sizes.WIDE, 70) + 12;
-        boolean hasRoom = SCRIPT_BYTES + packed.length() + 3 * still().length() <= MOST_BYTES;
+        boolean hasRoom = scriptBytes() + dataBytes() + 3 * still().length() <= MOST_BYTES;
         return PixelCanvas.longPng(Sheet.VIEW, hasRoom ? height : 0, canvas -> {
             HtmlCard.draw(canvas, title(), subtitle(), height);
             diagram().draw(canvas, Sizes.WIDE, 70);
