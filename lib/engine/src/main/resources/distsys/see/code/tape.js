@@ -1,0 +1,112 @@
+// Reads what distsys.see.view.Code writes: files with lines, steps with visits, events, and the history of each field.
+// Steps have the numbers of the film's steps. Without a run, each call is a step. Step 0 is what came before.
+
+const tableOf = (columns = []) => (columns[0] ?? []).map((_, row) => columns.map(column => column[row]));
+const isOnDisk = name => name.startsWith('disk["');
+
+function readFile([name, text, firstLine, methods, runnable], number) {
+  const file = {name, text, number, methods: methods.map(([name, first, last]) => ({name, first, last}))}, canRun = new Set(runnable);
+  let next = 0;
+  file.lines = text.trimEnd().split("\n").map((source, index) => {
+    const at = next, around = file.methods.filter(m => m.first <= index + 1 && index < m.last).sort((a, b) => b.first - a.first);
+    next += source.length + 1;
+    return {file, index, at, number: firstLine + index, text: source.trimEnd(), canRun: canRun.has(index + 1), method: around[0],
+      passes: []};
+  });
+  return file;
+}
+
+function Tape(json) {
+  const data = JSON.parse(json), {texts, coverage} = data, files = data.files.map(readFile), hasRun = "events" in data;
+  const steps = [], visits = [], events = new Map(), fields = new Map();
+  const addStep = event => steps[steps.length] = {index: steps.length, event, node: event?.node ?? "", visits: [], passes: [], ends: []};
+
+  function readEvents() {
+    let seq = 0;
+    for (const [later, beginsStep, ...rest] of tableOf(data.events)) {
+      const [kind, node, from, to, payload] = rest.map(k => texts[k]), back = rest[5];
+      const event = {seq: seq += later, kind, node, from, to, payload, cause: back ? events.get(seq - back) : null, effects: []};
+      event.step = beginsStep ? addStep(event) : steps.at(-1);
+      event.cause?.effects.push(event);
+      events.set(seq, event);
+    }
+  }
+
+  function readNote([kind, first, second, values, skipped], seq) {
+    if (kind === "caused") return {kind, event: events.get(seq + first)};
+    if (kind === "tested" || kind === "decided") return {kind, truth: first, range: second, values: texts[values], skipped};
+    const name = texts[second];
+    return {kind, value: texts[first], name: kind === "disk" && !isOnDisk(name) ? `disk["${name}"]` : name};
+  }
+
+  /** A pass over a line is a visit together with those that resume it after calls. */
+  function readHandler(step, seq, gapAt, omitted, own) {
+    let open = [];
+    own.forEach((k, position) => {
+      const [file, number, depth, resumes, ...notes] = data.visits[k], line = files[file].lines[number - 1];
+      if (omitted && position === gapAt) open = [];
+      if (!line) return;
+      if (!resumes || open[depth]?.line !== line) {
+        open[depth] = {line, step, order: step.passes.length + 1, visits: []};
+        step.passes.push(open[depth]);
+        line.passes.push(open[depth]);
+      }
+      const visit = {index: visits.length, step, line, pass: open[depth],
+        notes: notes.map(note => readNote(note, seq)).filter(note => note.kind !== "caused" || note.event)};
+      for (const {event} of visit.notes) if (event) event.visit = visit;
+      for (const list of [visits, step.visits, visit.pass.visits]) list.push(visit);
+    });
+    if (omitted) step.gap = {omitted, before: visits.length - own.length + gapAt};
+  }
+
+  /** A write is {step, value}, with a visit if a recorded line made it. The trace adds the value at the end of a step. */
+  function readFields() {
+    const fieldsOf = node => fields.get(node) ?? fields.set(node, new Map()).get(node);
+    const field = (node, name) => fieldsOf(node).get(name) ?? fieldsOf(node).set(name, {name, node, writes: []}).get(name);
+    let index = 0;
+    for (const [later, node, name, value] of tableOf(data.fields)) {
+      steps[index += later].ends.push([field(texts[node], texts[name]), texts[value]]);
+    }
+    for (const step of steps) {
+      for (const visit of step.visits) {
+        for (const {kind, name, value} of visit.notes) {
+          if (kind === "field" || kind === "disk") field(step.node, name).writes.push({step, visit, value});
+        }
+      }
+      const kind = step.event?.kind, ends = new Map(step.ends);
+      for (const [one, value] of ends) one.traced = value;
+      for (const one of kind === "crash" || kind === "restart" ? fieldsOf(step.node).values() : []) {
+        if (kind === "crash") ends.set(one, isOnDisk(one.name) ? one.traced : undefined);
+        // A trace lists only what differs from the values before the crash.
+        else if ("traced" in one && !isOnDisk(one.name)) ends.set(one, one.traced);
+      }
+      for (const [one, value] of ends) one.writes.push({step, value});
+    }
+  }
+
+  addStep(null);
+  readEvents();
+  let seq = 0;
+  for (const [later, ...rest] of tableOf(data.handlers)) {
+    seq += later;
+    const step = hasRun ? events.get(seq)?.step : addStep(null);
+    if (step) readHandler(step, seq, ...rest);
+  }
+  readFields();
+  seq = 0;
+  return {files, steps, visits, fields, hasRun, coverage, notice: data.notice, failure: data.failure, slots: data.slots,
+    sends: data.sends?.map(later => events.get(seq += later)),
+    prints: visits.flatMap(visit => visit.notes.filter(note => note.kind === "printed").map(note => ({visit, note})))};
+}
+
+/** Where the event of a step came from, as {step, visit}; null if that is not in the part that is shown. */
+function causeOf(step) {
+  const origin = step.event?.visit ? step.event : step.event?.cause, from = origin?.visit?.step ?? origin?.step;
+  return from?.index && from.index < step.index ? {step: from, visit: origin.visit} : null;
+}
+
+/** This step if it ran recorded lines; else the nearest cause that did, the last earlier step that did, or the first later one. */
+function decisive(tape, step) {
+  for (let cause = step; cause; cause = causeOf(cause)?.step) if (cause.visits.length) return cause;
+  return (tape.visits.findLast(visit => visit.step.index < step.index) ?? tape.visits[0])?.step ?? step;
+}

@@ -87,7 +87,7 @@ function Film(json) {
   }
 
   const stops = [...new Set([...steps.filter(step => step.isStop).map(positionOf), length])];
-  return {data, nodes, steps, length, stops, stepAt, timeAt, progress, flying, rings, positionOf};
+  return {data, nodes, steps, flights, length, stops, stepAt, timeAt, progress, flying, rings, positionOf};
 }
 
 function timeInWords(nanos) {

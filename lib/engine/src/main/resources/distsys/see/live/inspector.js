@@ -6,7 +6,7 @@ const MOST_CAUSES = 8;
 
 /** `player` is that of view.js. Where an engine can change the run, touch/view.js has set `root.changer`. */
 function Inspector(root, player) {
-  const menu = make("select", {"aria-label": "Inspect a node or a message", ...OURS});
+  const menu = make("select", {"class": "ds-inspect", "aria-label": "Inspect a node or a message", ...OURS});
   const panel = make("div", {"class": "ds-panel", role: "group", "aria-label": "What you have chosen"});
   let choices = [];
   const named = flight => `“${flight.label}” from ${flight.from.name} to ${flight.to.name}`;

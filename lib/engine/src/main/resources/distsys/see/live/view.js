@@ -5,7 +5,9 @@
 const NARROW = 660;
 
 function enliven(root, json) {
-  const player = root.player = {original: Film(json), load, choose, visit, play, seek, refresh, read: Film, position: 0};
+  const player = root.player = {original: Film(json), load, choose, visit, play, seek, refresh, read: Film, position: 0,
+    showCode, timeInWords, wantsCode: false, hasMoved: () => player.film !== player.original || player.position !== opening};
+  const opening = player.original.positionOf(player.original.steps[player.original.data.opening]);
   const still = root.querySelector(".ds-still"), inspector = Inspector(root, player);
   const [scene, signs, lanes] = [0, 1, 2].map(() => make("div", {}));
   const [caption, detail] = ["ds-caption", "ds-note"].map(name => make("div", {"class": name})),
@@ -17,11 +19,16 @@ function enliven(root, json) {
   const back = button("←", () => stop(-1), {"aria-label": "Previous step"}), next = button("→", () => stop(1), {"aria-label": "Next step"});
   const track = make("div", {"class": "ds-track"}, lanes, slider), moving = [back, next, speed, inspector.menu, clock, track];
   const film = make("div", {"class": "ds-film"}, scene, words), below = make("div", {"class": "ds-film"}, inspector.panel, signs);
-  let request = 0, choice = null;
+  const code = button("Code", () => showCode(), {"class": "ds-show-code"});
+  const controls = make("div", {"class": "ds-bar ds-controls"}, toggle, mode, code, ...moving);
+  // pane is the debugger (code/pane.js) while it is open. It takes player.parts into its own layout.
+  let request = 0, choice = null, pane = null;
+  player.parts = [film, controls];
   speed.value = 1;
-  root.append(make("style", {}, CSS), film, make("div", {"class": "ds-bar ds-controls"}, toggle, mode, ...moving), below);
+  root.append(make("style", {}, CSS), film, controls, below);
 
   function load(other, position) {
+    pane?.wait();
     player.film = other;
     player.stage = choice = null;
     slider.max = other.length;
@@ -30,29 +37,58 @@ function enliven(root, json) {
     player.position = position;
     fit();
     choose(null);
+    if (player.wantsCode) showCode();
+  }
+
+  /** Opens or closes the debugger. Unless the output carries it, root.fetchCode (touch/view.js) gets it from the engine. */
+  async function showCode(wanted = true) {
+    const shown = player.film, wasOpen = Boolean(pane);
+    player.wantsCode = wanted;
+    if (wanted && !shown.code) {
+      if (!root.fetchCode) return void root.dispatchEvent(new Event("ds-engine-wanted", {bubbles: true}));
+      await (shown.fetching ??= root.fetchCode(shown).finally(() => { shown.fetching = null; }));
+      if (shown !== player.film) return;
+    }
+    const hadFocus = root.contains(document.activeElement);
+    player.wantsCode &&= Boolean(shown.code);
+    if (player.wantsCode) {
+      stand(false);
+      inspector.show(choice = null, 0);
+      (pane = root.codePane).open(shown.code);
+    } else {
+      pane?.close();
+      pane = null;
+    }
+    words.told = null;
+    fit();
+    seek(player.position);
+    if (hadFocus && (wasOpen !== Boolean(pane) || !root.contains(document.activeElement))) (pane ?? code).focus();
   }
 
   function fit() {
-    const layout = player.film.data.stages[root.clientWidth && root.clientWidth < NARROW ? 1 : 0];
+    const layout = player.film.data.stages[pane || root.clientWidth && root.clientWidth < NARROW ? 1 : 0];
     if (player.stage?.layout === layout) return;
-    player.stage = Stage(player.film, layout, choose);
+    player.stage = Stage(player.film, layout, chosen => choose(chosen, true));
     scene.replaceChildren(player.stage.svg);
     signs.replaceChildren(player.stage.legend);
     seek(player.position);
   }
 
   function seek(position) {
-    const {film, stage} = player, at = player.position = Math.max(0, Math.min(film.length, position)), told = film.stepAt(at).told;
-    stage.show(at, choice);
+    const {film, stage} = player, at = player.position = Math.max(0, Math.min(film.length, position));
+    const debugged = pane?.follow(), told = debugged?.step ?? film.stepAt(at).told;
+    stage.show(at, debugged?.marked ?? choice);
     if (words.told !== told) {
       words.told = told;
-      caption.replaceChildren(told.caption, ...told.mark ? [make("b", {"class": told.isWrong ? "ds-wrong" : ""}, " " + told.mark)] : []);
+      caption.replaceChildren(pane ? told.sentence : told.caption,
+        ...told.mark ? [make("b", {"class": told.isWrong ? "ds-wrong" : ""}, " " + told.mark)] : []);
       detail.textContent = told.detail;
     }
     clock.textContent = film.data.isTimed ? timeInWords(film.timeAt(at)) : "step " + Math.round(told.time / 1e6);
     slider.value = at;
     slider.setAttribute("aria-valuetext", clock.textContent + ": " + told.caption);
-    if (!request) inspector.list(choice, at);
+    if (!request) inspector.list(debugged?.choice ?? choice, at);
+    root.dispatchEvent(new Event("ds-seek"));
   }
 
   function play(wanted) {
@@ -77,7 +113,8 @@ function enliven(root, json) {
 
   function go(position) {
     player.position = position;
-    choose(choice?.node ? choice : null);
+    if (pane) play(false);
+    else choose(choice?.node ? choice : null);
   }
 
   function stop(direction) {
@@ -90,9 +127,10 @@ function enliven(root, json) {
     play(false);
   }
 
-  function choose(chosen) {
-    choice = chosen;
+  function choose(chosen, isClick) {
+    choice = pane ? null : chosen;
     play(false);
+    pane?.choose(chosen, isClick);
     refresh();
   }
 
@@ -116,7 +154,7 @@ function enliven(root, json) {
     else return;
     e.preventDefault();
   });
-  load(player.original, player.original.positionOf(player.original.steps[player.original.data.opening]));
+  load(player.original, opening);
   stand(options.still || matchMedia("(prefers-reduced-motion: reduce)").matches);
   new ResizeObserver(() => requestAnimationFrame(fit)).observe(root);
   root.dispatchEvent(new Event("ds-ready"));

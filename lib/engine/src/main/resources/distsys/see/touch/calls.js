@@ -1,0 +1,18 @@
+// The Code button of a report that has no run. The engine answers with the whole debugger.
+
+const status = statusLine(), place = make("div", {hidden: ""});
+let isWaiting = false;
+const toggle = button("Code", async () => {
+  if (isWaiting) return;
+  if (!place.firstChild) {
+    isWaiting = true;
+    const answer = await ask({code: true}, status);
+    isWaiting = false;
+    if (!answer) return;
+    place.append(fragment(answer.html));
+  }
+  place.hidden = !place.hidden;
+  toggle.setAttribute("aria-expanded", !place.hidden);
+}, {"aria-expanded": false});
+
+host.append(make("div", {"class": "ds-opener"}, toggle, status), place);

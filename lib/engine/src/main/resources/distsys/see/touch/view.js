@@ -87,7 +87,25 @@ async function drawStill(still) {
 
 const INVITATION = "Click a node to crash, restart or isolate it, or a message to lose it.";
 
+/** Gives the film of the current run its recording. The debugger's script comes with the first one. */
+async function fetchCode(film) {
+  const answer = await ask({changes: tried.at(-1).changes, code: true, script: !root.codePane}, status);
+  if (!answer) return;
+  if (!root.codePane) (0, eval)(answer.script)(root);
+  film.code = answer.code;
+}
+
 function begin() {
+  if (hello.hasCode) {
+    root.fetchCode = fetchCode;
+    root.classList.add("ds-code-ready");
+    if (root.player.wantsCode && !root.player.film.code) root.player.showCode();
+  }
+  if (hello.isChangeable) offerChanges();
+  else root.append(status);
+}
+
+function offerChanges() {
   root.changer = {drawStill, offers, change, retreat,
     buttons: (choice, step) => offers(choice, step).map(([label, ...how]) => button(label, () => change(...how)))};
   // On a phone, the buttons for what has been clicked may be a screen further down.
