@@ -191,7 +191,11 @@ function Pane(root, player) {
     root.dispatchEvent(new CustomEvent("ds-lines", {bubbles: true, detail: {step: step.index, node: step.node, lines, fields}}));
   }
 
-  const stepAtPosition = () => tape.steps[Math.max(1, player.film.stepAt(player.position).index)];
+  /** Routine steps pass too quickly to be read while the run plays. */
+  function stepAtPosition() {
+    const now = player.film.stepAt(player.position);
+    return tape.steps[Math.max(1, (player.isPlaying() ? now.told : now).index)];
+  }
 
   /** For the player, whenever it seeks: the film's step, what the reader has chosen, and what the stage should point at. */
   function follow() {
@@ -211,7 +215,7 @@ function Pane(root, player) {
     return tape.steps[Math.max(1, player.hasMoved() ? film.stepAt(player.position).told.index : film.data.opening)];
   }
 
-  /** Shows the recording of the player's film. If the pane is already open, the player stays where it is. */
+  /** Shows the recording of the player's film. The player stays where it is if it is playing, or if the pane is open. */
   function open(json) {
     const wasOpen = root.contains(element);
     tape = Tape(json);
@@ -232,7 +236,7 @@ function Pane(root, player) {
       cluster.append(one);
     }
     root.classList.add("ds-debugging");
-    return go(decisive(tape, opening()));
+    return player?.isPlaying() ? player.seek(player.position) : go(decisive(tape, opening()));
   }
 
   /** The player has another film, whose recording is still to come. */

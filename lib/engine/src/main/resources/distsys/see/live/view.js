@@ -6,7 +6,8 @@ const NARROW = 660;
 
 function enliven(root, json) {
   const player = root.player = {original: Film(json), load, choose, visit, play, seek, refresh, read: Film, position: 0,
-    showCode, timeInWords, wantsCode: false, hasMoved: () => player.film !== player.original || player.position !== opening};
+    showCode, timeInWords, wantsCode: false, isPlaying: () => request !== 0,
+    hasMoved: () => player.film !== player.original || player.position !== opening};
   const opening = player.original.positionOf(player.original.steps[player.original.data.opening]);
   const still = root.querySelector(".ds-still"), inspector = Inspector(root, player);
   const [scene, signs, lanes] = [0, 1, 2].map(() => make("div", {}));
@@ -18,7 +19,8 @@ function enliven(root, json) {
   const toggle = button("Play", () => play(!request), {"class": "ds-play"}), mode = button("", () => stand(still.hidden));
   const back = button("←", () => stop(-1), {"aria-label": "Previous step"}), next = button("→", () => stop(1), {"aria-label": "Next step"});
   const track = make("div", {"class": "ds-track"}, lanes, slider), moving = [back, next, speed, inspector.menu, clock, track];
-  const film = make("div", {"class": "ds-film"}, scene, words), below = make("div", {"class": "ds-film"}, inspector.panel, signs);
+  const film = make("div", {"class": "ds-film"}, scene, words);
+  const below = make("div", {"class": "ds-film"}, inspector.panel, signs);
   const code = button("Code", () => showCode(), {"class": "ds-show-code"});
   const controls = make("div", {"class": "ds-bar ds-controls"}, toggle, mode, code, ...moving);
   // pane is the debugger (code/pane.js) while it is open. It takes player.parts into its own layout.
