@@ -60,9 +60,8 @@ def execute(notebook: NotebookNode, folder: Path, on_cell: Callable[[int, int], 
                             resources={"metadata": {"path": str(folder)}})
     _running.add(client)
     LOGS.mkdir(parents=True, exist_ok=True)
-    if jvm_options:
-        client.create_kernel_manager()
-        client.km.kernel_spec.argv[1:1] = jvm_options
+    client.create_kernel_manager()
+    client.km.kernel_spec.argv[1:1] = ["-Ddistsys.batch=true", *jvm_options]  # no index for completion: see ShortcutHooks.java
     try:
         with (LOGS / "kernel.log").open("ab") as log:  # the JVM's own remarks; what cells print goes into the notebook
             client.execute(stdout=log, stderr=log, env=environment)

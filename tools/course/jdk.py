@@ -15,6 +15,7 @@ from .paths import COMMAND, ROOT
 NEEDED = 25
 # For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
 SHORT_LIVED = "-XX:TieredStopAtLevel=1"
+HUGE_PAGES = Path("/sys/kernel/mm/transparent_hugepage/enabled")  # Linux only
 OWN = ROOT / ".course" / "jdk"  # what ./course setup --fetch-jdk has fetched, for all courses
 REMEDY = (f"install one (Temurin {NEEDED}: https://adoptium.net) or set DISTSYS_JAVA_HOME to its folder, then run this again.")
 
@@ -96,3 +97,13 @@ def find() -> Jdk:
     newest = max(seen, key=lambda jdk: jdk.major, default=None)
     found = f"the newest found is {newest.version} in {newest.home}" if newest else "no Java was found"
     raise Missing(f"a JDK {NEEDED} or newer is needed, but {found}")
+
+
+def batch_options() -> list[str]:
+    """For a short-lived JVM that loads thousands of classes and allocates much, such as a lesson's kernel."""
+    # SHORT_LIVED shrinks the code cache from 240 to 48 MB. A small code cache or metaspace triggers full collections as it fills.
+    options = [SHORT_LIVED, "-XX:ReservedCodeCacheSize=240m", "-XX:MetaspaceSize=128m"]
+    # In this mode a process must ask for huge pages, which save page faults: https://docs.kernel.org/admin-guide/mm/transhuge.html
+    if os.access(HUGE_PAGES, os.R_OK) and "[madvise]" in HUGE_PAGES.read_text():
+        options.append("-XX:+UseTransparentHugePages")
+    return options

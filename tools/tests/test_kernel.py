@@ -153,6 +153,15 @@ class Definitions(KernelCase):
         reply = self.client.complete("Steps.CELL_B", reply=True, timeout=60)
         self.assertEqual(reply["content"]["matches"], ["CELL_BUDGET"])
 
+    def test_completion_knows_earlier_cells(self) -> None:
+        self.cell("int rarelyNamed = 1;")
+        self.assertEqual(self.client.complete("rarelyN", reply=True, timeout=60)["content"]["matches"], ["rarelyNamed"])
+
+    def test_a_snippet_finds_what_it_uses_without_spelling_its_name(self) -> None:
+        self.cell("record Unnamed(int n) {} var holder = new Object() { Unnamed one = new Unnamed(7); }; var held = List.of(holder.one);")
+        self.assertEqual(self.cell("holder.one.n() + held.getFirst().n()").value, "14")
+        self.assertEqual(self.cell(r"h\u0065ld.size()").value, "1")
+
 
 class Redefinitions(KernelCase):
     """What a learner changed is what runs."""

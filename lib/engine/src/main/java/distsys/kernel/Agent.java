@@ -32,6 +32,7 @@ public final class Agent {
             }
         }
         hooks.check();
+        ShortcutHooks.install(instrumentation);
     }
 
     /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /**
  * Doors in the kernel's classes that its extension API lacks: around the evaluation of a cell, at the formatting of an error, at
  * the stop button, where requests must wait until the {@linkplain WarmUp warm-up} is over, before a picture is shown, where the kernel
- * begins to listen, where a stack trace goes to JShell, and in the header of a message. They depend on JJava's private code, so each
+ * listens, where a stack trace goes to JShell, and in the header of a message. They depend on JJava's private code, so each
  * must find its place: if one doesn't, {@link Agent} stops the kernel.
  */
 final class KernelHooks implements ClassFileTransformer {
@@ -28,6 +28,7 @@ final class KernelHooks implements ClassFileTransformer {
     static final String KERNEL = "org/dflib/jjava/kernel/JavaKernel";
     static final String PICTURES = "org/dflib/jjava/jupyter/kernel/DisplayStream";
     static final String CONNECTION = "org/dflib/jjava/jupyter/channels/JupyterConnection";
+    static final String LOOP = "org/dflib/jjava/jupyter/channels/Loop";
     static final String HEADER = "org/dflib/jjava/jupyter/messages/Header";
     static final String EXECUTION = "org/dflib/jjava/kernel/execution/JJavaExecutionControl";
     /** Whether the doors of {@link #KERNEL} are in place. */
@@ -37,6 +38,7 @@ final class KernelHooks implements ClassFileTransformer {
 
     private static final ClassDesc EVALUATION = ClassDesc.of(Evaluation.class.getName());
     private static final ClassDesc REQUESTS = ClassDesc.of(Requests.class.getName());
+    private static final ClassDesc POLLING = ClassDesc.of("distsys.kernel.speed.Polling");
     private static final ClassDesc LISTENS = ClassDesc.ofInternalName(CONNECTION);
     private static final ClassDesc STEPS = ClassDesc.of(Steps.class.getName());
     private static final MethodTypeDesc NOTHING = MethodTypeDesc.of(ConstantDescs.CD_void);
@@ -48,7 +50,8 @@ final class KernelHooks implements ClassFileTransformer {
     static final Map<String, Set<String>> HOOKED = Map.of(
             KERNEL, Set.of("doEval", "formatError", "interrupt", "complete", "isComplete", "addToClasspath"),
             PICTURES, Set.of("display", "updateDisplay"),
-            CONNECTION, Set.of("connect"),
+            CONNECTION, Set.of("connect", "prepareReplyEnv"),
+            LOOP, Set.of("run"),
             EXECUTION, Set.of("wrapInRunException"),
             HEADER, Set.of("getSessionId"));
 
@@ -102,6 +105,8 @@ final class KernelHooks implements ClassFileTransformer {
                     MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String)), placed);
             case "connect" -> first(builder -> builder.aload(0)
                     .invokestatic(REQUESTS, "connected", MethodTypeDesc.of(ConstantDescs.CD_void, LISTENS)), placed);
+            case "prepareReplyEnv" -> first(builder -> builder.invokestatic(POLLING, "received", NOTHING), placed);
+            case "run" -> instead("sleep", POLLING, "sleep", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long), placed);
             case "display", "updateDisplay" -> first(builder -> builder.invokestatic(EVALUATION, "beforePicture", NOTHING), placed);
             case "getSessionId" -> last(builder -> builder
                     .invokestatic(REQUESTS, "session", MethodTypeDesc.of(ConstantDescs.CD_String, ConstantDescs.CD_String)), placed);
@@ -109,7 +114,7 @@ final class KernelHooks implements ClassFileTransformer {
         };
     }
 
-    private static CodeTransform first(Consumer<CodeBuilder> code, Runnable placed) {
+    static CodeTransform first(Consumer<CodeBuilder> code, Runnable placed) {
         return new CodeTransform() {
             @Override
             public void atStart(CodeBuilder builder) {

@@ -21,7 +21,7 @@ class KernelHooksTest {
 
     @Test @DisplayName("go into a class that has their methods, and leave other classes alone")
     void fit() {
-        assertNotNull(transform(KernelHooks.CONNECTION, List.of("connect", "close")));
+        assertNotNull(transform(KernelHooks.CONNECTION, List.of("connect", "prepareReplyEnv", "close")));
         assertNull(transform("org/example/Other", List.of("connect")));
         hooks.check();
     }
