@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from . import attachments, borrowing, lessons, orphans, syllabus
+from . import attachments, borrowing, jdk, lessons, orphans, syllabus
 from .cli_parser import Parser
 from .failure import NO, YES, Failure
 from .paths import COMMAND, COURSE, HANDOUT_LIST, LESSONS, OURS, shown
@@ -120,7 +120,9 @@ def build_all(chosen: list[Path], *, keep_going: bool = True, as_json: bool = Fa
     """Several lessons at a time; outcomes in the order of the lessons."""
     from .execute import in_parallel
     outcomes: list[Outcome] = []
-    for outcome in in_parallel(lambda lesson: build(lesson, **how), chosen):
+    # Samples record real timings, and another course's cells may compute for minutes: both need the optimizing compiler.
+    options = jdk.batch_options() if OURS and not how.get("sampling") else []
+    for outcome in in_parallel(lambda lesson: build(lesson, jvm_options=options, **how), chosen):
         outcomes.append(outcome)
         clear()
         if as_json:

@@ -159,7 +159,7 @@ def jobs(tests: Sequence[JavaTest], after: Sequence[Job], *, full: bool, rewrite
     """
     def command(module: Path) -> list[str]:
         path = compiled_tests.class_path(module, first=overlay)
-        return [str(jdk.find().java), *jvm_options(), "-Ddistsys.depth=full" if full else jdk.SHORT_LIVED,
+        return [str(jdk.find().java), *jvm_options(), *(["-Ddistsys.depth=full"] if full else jdk.batch_options()),
                 f"-Ddistsys.rewrite={str(rewrite).lower()}", f"-Ddistsys.exercises={','.join(exercises)}",
                 "-cp", path, "distsys.TestWorker", *["slow"] * quick]
 

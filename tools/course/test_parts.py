@@ -85,7 +85,7 @@ def solution_jobs(chosen: Sequence[Path]) -> list[Job]:
 
 
 def lesson_test(lesson: Path, solutions: bool) -> Result:
-    outcome = build(lesson, check=not solutions, solutions=solutions, jvm_options=[jdk.SHORT_LIVED])
+    outcome = build(lesson, check=not solutions, solutions=solutions, jvm_options=jdk.batch_options())
     return Result(passed=1) if outcome.ok else Result(failures=["; ".join(outcome.problems)])
 
 
