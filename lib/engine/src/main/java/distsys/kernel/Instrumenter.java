@@ -2,6 +2,7 @@ package distsys.kernel;
 
 import distsys.model.Steps;
 import distsys.run.ClassFiles;
+import distsys.run.tape.Probes;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
@@ -21,7 +22,7 @@ import java.util.Set;
 
 /**
  * Instruments the classes that cells define: a step at every method entry and at every jump backwards, and a look at
- * each call that would make one run differ from the next (see {@link Calls}).
+ * each call that would make one run differ from the next (see {@link Calls}). Then it adds the debugger's {@link Probes}.
  */
 final class Instrumenter implements ClassFileTransformer {
 
@@ -34,7 +35,7 @@ final class Instrumenter implements ClassFileTransformer {
         try {
             byte[] instrumented = instrument(bytes);
             ClassFiles.keep(name.replace('/', '.'), instrumented);              // for nodes that run in processes of their own
-            return instrumented;
+            return Probes.insert(instrumented);                                 // last: only this JVM runs or sees the probes
         } catch (RuntimeException | LinkageError e) { // never break a cell
             String type = Names.type(name);
             Notes.add("steps", name, "steps are not counted in " + (type.isEmpty() ? "this cell" : type) + " (" + e + ")");

@@ -1,11 +1,14 @@
 package distsys.run;
 
+import distsys.run.tape.Source;
+import distsys.run.tape.Sources;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 
@@ -98,11 +101,20 @@ public final class CellSources {
         Origin origin = versions.get(snippet);
         if (origin == null || snippet.kind() == Snippet.Kind.IMPORT || !jshell.status(snippet).isDefined()) return;
         var wrapper = jshell.sourceCodeAnalysis().wrapper(snippet);
-        origins.put(wrapper.fullClassName() + ":" + linesAbove(origin.source, wrapper.wrapped()), origin);
+        Integer above = linesAbove(origin.source, wrapper.wrapped());
+        origins.put(wrapper.fullClassName() + ":" + (above == null ? WRAPPING : above), origin);
+        boolean hasMethods = origin.source.contains("{") || origin.source.contains("->");
+        if (above == null || !hasMethods || origin.source.contains(MAGIC)) return;
+        boolean isNamed = snippet instanceof DeclarationSnippet && snippet.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND;
+        String name = isNamed ? ((DeclarationSnippet) snippet).name() : "cell";
+        Sources.register(null, wrapper.fullClassName(), new Source(name, origin.source, origin.firstLine, above));
     }
 
-    /** Of a variable, only the initializer is copied in one piece. JShell's own mapping of positions confuses overloads. */
-    private static int linesAbove(String source, String wrapped) {
+    /**
+     * Null if the source is not found. Of a variable, only the initializer is copied in one piece. JShell's own mapping of positions
+     * confuses overloads.
+     */
+    private static Integer linesAbove(String source, String wrapped) {
         int body = wrapped.indexOf("\nclass $JShell$") + 1, from = 0;
         do {
             String rest = source.substring(from).stripLeading(), code = rest.stripTrailing();
@@ -112,7 +124,7 @@ public final class CellSources {
             }
             from = source.indexOf('=', from) + 1;
         } while (from > 0);
-        return WRAPPING;
+        return null;
     }
 
     /** JShell replaces comments and some modifiers with spaces (jdk.jshell.MaskCommentsAndModifiers). */

@@ -1,6 +1,7 @@
 package distsys.run;
 
 import distsys.model.Steps;
+import distsys.run.tape.Tape;
 import distsys.trace.Plural;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -111,6 +112,7 @@ public final class Prints implements AutoCloseable {
             }
 
             @Override public void write(byte[] text, int from, int length) {
+                if (Tape.takes(text, from, length)) return;
                 if (isOfNode()) take(text, from, length);
                 else all.write(text, from, length);
             }

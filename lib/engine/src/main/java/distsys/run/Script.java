@@ -6,6 +6,7 @@ import distsys.model.Lifecycle;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Steps;
+import distsys.run.tape.Tape;
 import distsys.trace.Canon;
 import distsys.trace.ClientCalls;
 import distsys.trace.Times;
@@ -55,7 +56,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
     }
 
     @Override protected void start() {
-        thread = Thread.ofVirtual().unstarted(this::body);
+        thread = Thread.ofVirtual().unstarted(Tape.sharedWith(this::body));
         resume();
     }
 
@@ -128,7 +129,9 @@ public final class Script extends Node<Object> implements AutoCloseable {
         @Override public Object call(NodeId to, Object request, Duration patience) {
             answer = null;
             awaited = to;
-            doing = "calling " + to + " " + Canon.text(request);
+            try (var _ = Tape.mute()) {
+                doing = "calling " + to + " " + Canon.text(request);
+            }
             send(to, request);
             await(patience);
             awaited = null;

@@ -1,5 +1,6 @@
 package distsys.run.explore;
 
+import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultPlan;
@@ -14,6 +15,7 @@ import distsys.run.explore.search.Path;
 import distsys.run.explore.search.Search;
 import distsys.run.explore.search.Settling;
 import distsys.run.explore.search.Turns;
+import distsys.run.tape.Tape;
 import distsys.trace.Canon;
 import distsys.trace.Digest;
 import distsys.trace.Event;
@@ -50,6 +52,8 @@ final class Tracer implements Journal {
     private static final int MOST_SHOWN = 900;
 
     private final Model model;
+    /** Null unless the debugger is replaying. */
+    private final Tape tape = Tape.open();
     private final Digest digest = new Digest(true);
     private final List<Event> events = new ArrayList<>();
     private final Map<Long, Map<String, String>> changes = new TreeMap<>();
@@ -98,7 +102,9 @@ final class Tracer implements Journal {
         words.put(Trace.EXPLORED, explored);
         if (!cuts.isEmpty()) words.put(FaultPlan.KEY, FaultPlan.toJson(cuts));
         if (!draws.isEmpty()) words.put("draws", draws.toString());
-        return new Trace(words, model.ids, events, changes, digest.value(), events.size());
+        var trace = new Trace(words, model.ids, events, changes, digest.value(), events.size());
+        if (tape != null) tape.finish(trace);
+        return trace;
     }
 
     /** What happens inside of a step has parts of its time: as many as the fullest step needs. */
@@ -204,6 +210,7 @@ final class Tracer implements Journal {
 
     /** Whether the node has crashed before what it does now; counts a send or a sync. */
     private boolean isOver(boolean effect) {
+        if (effect && left == 0 && tape != null) tape.caused(events.size(), true);
         if (effect && left != ALL && left != CRASHED) left = left == 0 ? CRASHED : left - 1;
         return left == CRASHED;
     }
@@ -240,11 +247,22 @@ final class Tracer implements Journal {
 
     private long add(Kind kind, NodeId node, NodeId from, NodeId to, long cause, Object payload, String text) {
         digest.add(now, kind, node == null ? -1 : node.index(), from == null ? -1 : from.index(), to == null ? -1 : to.index(), payload);
+        if (tape != null) tape.event(events.size(), now, kind);
         events.add(new Event(events.size(), now, node, kind, cause, from, to, text));
         return events.size() - 1;
     }
 
     // ------------------------------------------------------------------ what handlers do
+
+    @Override public void begins() {
+        if (tape != null) tape.begin(events.size() - 1);
+    }
+
+    @Override public void ends(Node<?> node) {
+        if (tape == null) return;
+        tape.end();
+        if (node != null) tape.meet(node.getClass());
+    }
 
     @Override public void sent(NodeId from, NodeId to, Object message) {
         if (isOver(true)) return;

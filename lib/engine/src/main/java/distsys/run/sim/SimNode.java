@@ -9,6 +9,7 @@ import distsys.model.Signed;
 import distsys.model.Work;
 import distsys.run.Fault;
 import distsys.run.Halt;
+import distsys.run.tape.Tape;
 import distsys.run.world.CrashedInside;
 import distsys.run.world.Host;
 import distsys.run.world.Keyring;
@@ -109,7 +110,9 @@ final class SimNode implements Context, Host {
     }
 
     @Override public void send(NodeId to, Object msg) {
-        if (admits("send(…)")) simulation.send(this, to, msg);
+        try (var _ = Tape.mute()) {
+            if (admits("send(…)")) simulation.send(this, to, msg);
+        }
     }
 
     private void beforeSync() {
@@ -133,19 +136,25 @@ final class SimNode implements Context, Host {
     @Override public void after(Duration delay, Object msg) {
         if (!admits("after(…)")) return;
         mustLive();
-        simulation.set(this, delay, msg);
+        try (var _ = Tape.mute()) {
+            simulation.set(this, delay, msg);
+        }
     }
 
     @Override public void after(Work work, Object msg) {
         if (!admits("after(…)")) return;
         mustLive();
-        simulation.work(this, work, msg);
+        try (var _ = Tape.mute()) {
+            simulation.work(this, work, msg);
+        }
     }
 
     @Override public void cancel(Object msg) {
         if (!admits("cancel(…)")) return;
         mustLive();
-        simulation.cancel(this, msg);
+        try (var _ = Tape.mute()) {
+            simulation.cancel(this, msg);
+        }
     }
 
     @Override public void log(String text) {

@@ -18,6 +18,7 @@ import distsys.run.Script;
 import distsys.run.Settings;
 import distsys.run.Supervision;
 import distsys.run.Use;
+import distsys.run.tape.Tape;
 import distsys.run.world.Blame;
 import distsys.run.world.Blocking;
 import distsys.run.world.CrashedInside;
@@ -100,6 +101,8 @@ public final class Simulation<N extends Node<?>> {
     private final Links links;
     private final World<SimNode> stage = new Stage();
     private final Recorder recorder;
+    /** Null unless the debugger is replaying. */
+    private final Tape tape;
     /** By the number of their send, the kept messages that were doomed as they left. */
     private final Map<Long, Loss> lostOnSending = new HashMap<>();
     private final SendCounts laterSends = new SendCounts();
@@ -198,7 +201,8 @@ public final class Simulation<N extends Node<?>> {
             if (this.ids.get(i).index() != i) throw new IllegalArgumentException("the id in place " + i + " has index " + this.ids.get(i).index());
         }
         links = new Links(settings, clients);
-        recorder = new Recorder(settings, this.ids);
+        tape = settings.keep() > 0 ? Tape.open() : null;
+        recorder = new Recorder(settings, this.ids, tape);
         evenClocks = settings.drift() == 0;
         for (Fault fault : settings.faults()) if (fault instanceof Fault.SlowsWork some) slowing.add(some);
         for (Fault fault : settings.faults()) if (fault instanceof Fault.LostMessage lost) unsent.add(lost.event());
@@ -287,6 +291,7 @@ public final class Simulation<N extends Node<?>> {
         if (failure != null) ending = Ending.FAILURE;
         List<N> instances = instances();
         Trace trace = recorder.trace(settings.withFaults(faults()), clocks(), instances);
+        if (tape != null) tape.finish(trace);
         return new Outcome<>(trace, instances, ending, failure, handled, sent, delivered, lost, supervisor.series(), uses, recorder.end());
     }
 
@@ -575,6 +580,7 @@ public final class Simulation<N extends Node<?>> {
     private void create(SimNode n) {
         n.node = Lifecycle.create(n, factories.get(n.index));
         outside.meet(n.node.getClass());
+        if (tape != null) tape.meet(n.node.getClass());
         if (n.busyUntil <= now) ready[n.index] = n.node;             // its constructor may have written to a slow disk
         if (n.node instanceof Lifecycle.Stoppable) stoppable.add(n);
     }
@@ -584,6 +590,7 @@ public final class Simulation<N extends Node<?>> {
         handling = seq;
         current = node;
         if (lasting) meter.renew(Steps.HANDLER_BUDGET); else meter.begin(Steps.HANDLER_BUDGET);
+        if (tape != null) tape.begin(seq);
         try {
             if (msg == null) begin(nodes[node]); else Lifecycle.receive(ready[node], from, msg);
         } catch (Steps.Stopped stopped) {
@@ -593,6 +600,7 @@ public final class Simulation<N extends Node<?>> {
         } catch (Throwable thrown) {
             fail(nodes[node], seq, msg, thrown);
         } finally {
+            if (tape != null) tape.end();
             if (!lasting) meter.end();
         }
         if (crashes > 0 && !nodes[node].up) crashedInside(nodes[node]);
@@ -617,7 +625,7 @@ public final class Simulation<N extends Node<?>> {
     }
 
     private void look(SimNode n, long seq) {
-        try {
+        try (var _ = Tape.mute()) {
             if (recorder.looksAt(seq)) recorder.changed(seq, n.id, n.node, n.diskInUse());
         } catch (RuntimeException unreadable) {
             fail(n, seq, null, unreadable);

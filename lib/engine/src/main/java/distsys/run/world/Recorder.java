@@ -5,6 +5,7 @@ import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultPlan;
 import distsys.run.Settings;
+import distsys.run.tape.Tape;
 import distsys.trace.ClockStretch;
 import distsys.trace.Digest;
 import distsys.trace.Event;
@@ -34,11 +35,18 @@ public final class Recorder {
     private final Map<NodeId, FieldReader> readers = new HashMap<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
     private final Map<Long, TraceDetails.Loss> losses = new HashMap<>();
+    private final Tape tape;
     private long seq, end;
     /** How many more events are kept: asked several times an event. */
     private long room;
 
     public Recorder(Settings settings, List<NodeId> ids) {
+        this(settings, ids, null);
+    }
+
+    /** @param tape hears of each event that is kept; may be null */
+    public Recorder(Settings settings, List<NodeId> ids, Tape tape) {
+        this.tape = tape;
         this.settings = settings;
         this.ids = ids;
         this.strict = settings.strict();
@@ -73,6 +81,7 @@ public final class Recorder {
     /** Adds the next event to the trace. */
     private void keep(long time, Kind kind, int node, int from, int to, long cause, String text) {
         room--;
+        if (tape != null) tape.event(seq, time, kind);
         if (kind == Kind.FIRE && !deadlines.isEmpty()) deadlines.remove(cause, time);      // the event itself says so
         events.add(new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text));
     }

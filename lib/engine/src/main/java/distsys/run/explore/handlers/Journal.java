@@ -1,5 +1,6 @@
 package distsys.run.explore.handlers;
 
+import distsys.model.Node;
 import distsys.model.NodeId;
 
 /** Hears what a handler does while it does it; for writing traces. */
@@ -7,6 +8,12 @@ public interface Journal {
 
     /** Hears nothing. */
     Journal NONE = new Journal() {};
+
+    /** The node and its message have been copied, and the handler is next. */
+    default void begins() {}
+
+    /** The handler has returned or thrown; {@code node} is null if it could not be created. */
+    default void ends(Node<?> node) {}
 
     default void sent(NodeId from, NodeId to, Object message) {}
 

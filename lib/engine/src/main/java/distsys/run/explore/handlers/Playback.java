@@ -8,6 +8,7 @@ import distsys.model.Steps;
 import distsys.run.Script;
 import distsys.run.explore.values.Copier;
 import distsys.run.explore.values.Member;
+import distsys.run.tape.Tape;
 import distsys.trace.Canon;
 import distsys.trace.ClientCalls;
 import distsys.trace.Times;
@@ -62,7 +63,10 @@ final class Playback implements Client {
 
     /** What the script has heard once it has heard {@code msg}; null if that is not what it waits for. */
     static List<Object> hear(Script script, Context context, NodeId from, Object msg, List<Object> heard) {
-        Waiting waiting = play(script, new Playback(context, heard, false));
+        Waiting waiting;
+        try (var _ = Tape.mute()) {
+            waiting = play(script, new Playback(context, heard, false));
+        }
         if (waiting == null) return null;
         Object what;
         if (msg instanceof Script.Wake(long n) && from.equals(context.id())) {
@@ -110,10 +114,12 @@ final class Playback implements Client {
         if (next < heard.size()) {
             boolean last = next == heard.size() - 1;
             Object what = heard.get(next++);
+            if (last && acts) Tape.rewind();
             if (last && acts && what instanceof Heard) context.cancel(new Script.Wake(next));
             return what;
         }
         if (acts) context.after(Context.delay(time), new Script.Wake(next + 1));
+        Tape.suspend();
         waiting = new Waiting(on, skipped, next);
         throw waiting;
     }

@@ -16,6 +16,7 @@ import distsys.run.Script;
 import distsys.run.explore.Scope;
 import distsys.run.explore.values.Copier;
 import distsys.run.explore.values.Encoder;
+import distsys.run.tape.Tape;
 import distsys.run.world.Blame;
 import distsys.run.world.Deletion;
 import distsys.trace.Canon;
@@ -128,6 +129,7 @@ public final class Stage {
         Object msg = local == null ? null : copier.value(cause.message(local));      // a handler may spoil what it is given
         Steps.Meter meter = Steps.meter();
         meter.begin(Steps.HANDLER_BUDGET);
+        journal.begins();
         try {
             act(index, cause, msg);
         } catch (Steps.Stopped stopped) {
@@ -136,6 +138,7 @@ public final class Stage {
             thrown = t;
             sentence = Blame.sentence(running.id, node == null ? null : node.getClass(), msg, t);
         } finally {
+            journal.ends(node);
             meter.end();
             running = null;
         }
@@ -251,32 +254,41 @@ public final class Stage {
         @Override public void send(NodeId to, Object msg) {
             mustRun("send(…)");
             if (to == null || to.index() >= ids.size()) throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
-            effect(() -> Halt.beforeSending(msg, to));
-            journal.sent(id, ids.get(to.index()), msg);
-            sent.add(new Sent(ids.get(to.index()), msg, encoder.clear().put(msg.getClass(), msg).bytes(), Immutable.is(msg) ? null : Canon.text(msg)));
+            try (var _ = Tape.mute()) {
+                effect(() -> Halt.beforeSending(msg, to));
+                journal.sent(id, ids.get(to.index()), msg);
+                byte[] frozen = encoder.clear().put(msg.getClass(), msg).bytes();
+                sent.add(new Sent(ids.get(to.index()), msg, frozen, Immutable.is(msg) ? null : Canon.text(msg)));
+            }
         }
 
         @Override public void after(Duration delay, Object msg) {
             mustRun("after(…)");
-            byte[] frozen = encoder.clear().put("the timer " + Canon.name(msg.getClass()), msg).bytes();
-            timers.removeIf(t -> same(t, msg, frozen));
-            timers.add(new Local.Timer(copier.value(msg), delay.toNanos(), frozen));
-            journal.set(id, msg);
+            try (var _ = Tape.mute()) {
+                byte[] frozen = encoder.clear().put("the timer " + Canon.name(msg.getClass()), msg).bytes();
+                timers.removeIf(t -> same(t, msg, frozen));
+                timers.add(new Local.Timer(copier.value(msg), delay.toNanos(), frozen));
+                journal.set(id, msg);
+            }
         }
 
         /** Of how long it takes only the order remains in which each part of the machine does it. */
         @Override public void after(Work work, Object msg) {
             mustRun("after(…)");
-            byte[] frozen = encoder.clear().put("the end of work " + Canon.name(msg.getClass()), msg).bytes();
-            if (timers.stream().anyMatch(t -> same(t, msg, frozen))) throw new IllegalStateException(Work.twice(Canon.text(msg)));
-            timers.add(new Local.Timer(copier.value(msg), Local.Timer.of(work.part()), frozen));
-            journal.set(id, msg);
+            try (var _ = Tape.mute()) {
+                byte[] frozen = encoder.clear().put("the end of work " + Canon.name(msg.getClass()), msg).bytes();
+                if (timers.stream().anyMatch(t -> same(t, msg, frozen))) throw new IllegalStateException(Work.twice(Canon.text(msg)));
+                timers.add(new Local.Timer(copier.value(msg), Local.Timer.of(work.part()), frozen));
+                journal.set(id, msg);
+            }
         }
 
         @Override public void cancel(Object msg) {
             mustRun("cancel(…)");
-            byte[] frozen = encoder.clear().put(msg).bytes();
-            if (timers.removeIf(t -> same(t, msg, frozen))) journal.cancelled(id, msg);
+            try (var _ = Tape.mute()) {
+                byte[] frozen = encoder.clear().put(msg).bytes();
+                if (timers.removeIf(t -> same(t, msg, frozen))) journal.cancelled(id, msg);
+            }
         }
 
         /** Timers are known by value, as equals sees it: a list equals another of the same elements, whatever kind of list it is. */
@@ -312,7 +324,9 @@ public final class Stage {
             mustRun("disk()");
             Disk.value(key, value);
             unsynced = writable(unsynced);
-            unsynced.put(key, disks.value(value));
+            try (var _ = Tape.mute()) {
+                unsynced.put(key, disks.value(value));
+            }
         }
 
         @Override public void delete(String key) {
@@ -325,12 +339,16 @@ public final class Stage {
         @Override public <T> T read(String key, T otherwise) {
             mustRun("disk()");
             Object value = Deletion.look(unsynced, durable, key);
-            return value == null ? otherwise : (T) disks.value(value);
+            try (var _ = Tape.mute()) {
+                return value == null ? otherwise : (T) disks.value(value);
+            }
         }
 
         @Override public void sync() {
             mustRun("disk()");
-            effect(() -> Halt.BEFORE_SYNC);
+            try (var _ = Tape.mute()) {
+                effect(() -> Halt.BEFORE_SYNC);
+            }
             durable = writable(durable);
             unsynced.forEach((key, value) -> Deletion.settle(durable, key, value));
             unsynced = NOTHING;
