@@ -431,7 +431,11 @@ public final class Cluster<N extends Node<?>> {
             kept = shrinker.shrink();
         }
         var full = new Shrinker<N>(ids(), factories, whole, rest, o -> true);
-        return Run.of(full.run(kept), whole.withFaults(kept.faults()));
+        return shrunk(full, kept, whole.withFaults(kept.faults()));
+    }
+
+    private Run<N> shrunk(Shrinker<N> shrinker, Shrinker.Kept kept, Settings told) {
+        return Run.of(shrinker.run(kept), told).repeatedBy(_ -> shrunk(shrinker, kept, told));
     }
 
     /**
@@ -446,7 +450,7 @@ public final class Cluster<N extends Node<?>> {
         // A trace without fields does not carry its fault plan, so the faults are drawn again from the seed.
         Settings faulty = !plan.isEmpty() ? settings.withFaults(plan) : settings.states() ? settings : planned();
         Simulation<N> simulation = Simulation.replaying(schedule, faulty, ids(), factories);
-        return Run.of(scripted ? onVirtualThread(simulation::run) : simulation.run(), faulty);
+        return Run.of(scripted ? onVirtualThread(simulation::run) : simulation.run(), faulty).repeatedBy(_ -> replay(schedule));
     }
 
     /** As {@link #replay(Trace)}, of a trace that someone shared as text, in whatever form. */
@@ -497,7 +501,8 @@ public final class Cluster<N extends Node<?>> {
         Outcome<N> outcome = scripted ? onVirtualThread(simulation::run) : simulation.run();
         Inspector.meet(outcome.nodes());
         Settings whole = told.withFaults(simulation.faults());
-        return Run.of(outcome, whole, new Again(), simulation.laterSends());
+        return Run.of(outcome, whole, new Again(), simulation.laterSends())
+                .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told));
     }
 
     /** Repeats a run of this cluster. Faults that were drawn or chosen in that run are in its settings by now. */

@@ -2,6 +2,7 @@ package distsys;
 
 import distsys.model.Copyable;
 import distsys.model.Node;
+import distsys.run.tape.Replay;
 import distsys.see.Shown;
 import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
@@ -39,6 +40,10 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
     private final Trace trace;
     private final Vocabulary vocabulary;
     private Experiment experiment;
+    /** Null if there is no code to show; {@code whyNoCode} then has the reason. */
+    private Replay replay;
+    private String whyNoCode = OwnCode.NOT_REPEATABLE;
+    private boolean opensWithCode;
     private String java, title, subtitle;
     private Template colour, badge;
     private Description.LogStrip log;
@@ -73,6 +78,19 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
             v.experiment = how;
             v.java = calls;
         });
+    }
+
+    /** @param again makes the run once more */
+    ClusterView repeatable(boolean hasSource, Runnable again) {
+        return with(v -> {
+            v.replay = hasSource ? Replay.of(trace, again) : null;
+            v.whyNoCode = OwnCode.NO_SOURCE;
+        });
+    }
+
+    /** Whether {@link #debug} works. */
+    boolean hasCode() {
+        return replay != null;
     }
 
     @Override protected void clearCaches() {
@@ -231,6 +249,20 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         return with(v -> v.still = true);
     }
 
+    /**
+     * Opens with the code beside the cluster: the lines that ran in each step, with their values. The output and its {@link #page} then
+     * contain the source, and need no kernel.
+     *
+     * @throws IllegalStateException if this is a live run or a bare trace, or if the source of its nodes is not known
+     */
+    public ClusterView debug() {
+        if (!hasCode()) throw new IllegalStateException(whyNoCode);
+        return with(v -> {
+            v.opensWithCode = true;
+            v.still = false;
+        });
+    }
+
     private Template field(String template) {
         return vocabulary.fields(Template.ofField(template));
     }
@@ -268,6 +300,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
             view = new View(trace, new Description(title, subtitle, new Description.Cards(colour, badge, log, rows),
                     new Description.Messages(labels, notes, routine, bulk, timers), new Description.Places(tiers, regions, clients, roles),
                     new Description.Focus(from, to, request, nth, until, opening, still), marks));
+            if (hasCode()) view = opensWithCode ? view.debugging(replay) : view.offering(replay);
         }
         return view;
     }
@@ -282,7 +315,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
     }
 
     @Override public String html() {
-        if (experiment == null || !view().refusal().isEmpty()) return view().html();
+        if (experiment == null && (opensWithCode || !hasCode()) || !view().refusal().isEmpty()) return view().html();
         return new ChangeableView(view(), experiment, java).offer(text());
     }
 

@@ -38,7 +38,7 @@ final class Counterexample<N extends Node<?>> implements Run.Source<N> {
         Trace t = o.trace();
         var inSteps = new Trace(Map.of(Trace.EXPLORED, "with changes"), t.nodes(), t.events(), t.changes(), t.digest(), t.total());
         List<N> nodes = o.nodes().getLast() instanceof Asker ? o.nodes().subList(0, o.nodes().size() - 1) : o.nodes();
-        return Run.of(o.with(inSteps, nodes), settings, this);
+        return Run.of(o.with(inSteps, nodes), settings, this).repeatedBy(_ -> run(settings));
     }
 
     @Override public List<String> claims() {

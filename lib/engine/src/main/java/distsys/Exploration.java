@@ -19,10 +19,12 @@ import distsys.run.explore.Scope;
 import distsys.run.explore.State;
 import distsys.run.explore.StateSpace;
 import distsys.run.explore.Valence;
+import distsys.run.explore.search.Retracing;
 import distsys.see.Listing;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.see.touch.Experiment;
+import distsys.see.view.ErrorViews;
 import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -33,6 +35,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +59,8 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     private final Program<N> program;
     private Explored<N> explored;
+    /** Repeats each run that was found. The simulator cannot: its events and digest differ from the explorer's. */
+    private Map<Trace, Runnable> repeats;
 
     private Exploration(Program<N> program) {
         this.program = program;
@@ -309,15 +314,21 @@ public final class Exploration<N extends Node<?>> implements Shown {
             var far = new Far();
             try (var _ = Prints.leftOut("while all orders were tried"); var patience = Patience.with(far::words)) {
                 explored = Explorer.explore(program, far);
+                repeats = far.repeats;
             }
         }
         return explored;
     }
 
-    /** How far an exploration is. */
-    static final class Far implements Explorer.Listener {
+    /** How far an exploration is, and which runs it has found. */
+    static final class Far implements Explorer.Listener, Retracing {
         private record Level(int depth, long states, long frontier) {}
         private volatile Level at = new Level(0, 0, 0);
+        private final Map<Trace, Runnable> repeats = new IdentityHashMap<>();
+
+        @Override public void traced(Trace run, Runnable again) {
+            repeats.put(run, again);
+        }
 
         @Override public void level(int depth, long states, long frontier) {
             at = new Level(depth, states, frontier);
@@ -399,7 +410,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
      */
     public Exploration<N> orThrow() {
         Explored.Failure error = explored().failure();
-        if (error != null) throw new Run.NodeFailure(error.sentence() + shortest(error.trace()), error.cause());
+        if (error != null) throw withView(new Run.NodeFailure(error.sentence() + shortest(error.trace()), error.cause()));
         Finding fails = first(Finding.Verdict.FAILS), open = first(Finding.Verdict.OPEN);
         if (fails != null) throw new Run.NodeFailure(line(fails) + shortest(fails.trace()), null);
         if (open == null) return this;
@@ -420,7 +431,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
             Trace run = hasError() ? explored().failure().trace() : fails == null ? null : fails.trace();
             if (run == null) throw failure;
             throw FailurePage.saved(failure, folder, "counterexample",
-                    () -> description.apply(hasError() ? Lab.view(run) : view(fails.claim())));
+                    () -> description.apply(hasError() ? errorView() : view(fails.claim())));
         }
     }
 
@@ -434,7 +445,27 @@ public final class Exploration<N extends Node<?>> implements Shown {
     }
 
     private void requireNoError() {
-        if (hasError()) throw new IllegalStateException(failure());
+        if (hasError()) throw withView(new IllegalStateException(failure()));
+    }
+
+    private RuntimeException withView(RuntimeException error) {
+        return hasFailingLine() ? ErrorViews.attach(error, () -> errorView().debug()) : error;
+    }
+
+    private boolean hasFailingLine() {
+        return hasError() && OwnCode.showsFailure(explored().failure().trace()) && errorView().hasCode();
+    }
+
+    /** The run that leads to the error, which must have one. */
+    private ClusterView errorView() {
+        return viewOf(explored().failure().trace()).title(failure());
+    }
+
+    private ClusterView viewOf(Trace run) {
+        StateSpace<N> space = explored().space();
+        var view = new ClusterView(run, List.of()).subtitle(explored().scope());
+        if (!repeats.containsKey(run)) return view;
+        return view.repeatable(OwnCode.isIn(space.starts().isEmpty() ? List.of() : space.state(0).nodes()), repeats.get(run));
     }
 
     /** The shortest run that shows what became of a claim: a counterexample, or for {@code sometimes} an example. */
@@ -507,12 +538,21 @@ public final class Exploration<N extends Node<?>> implements Shown {
     public ClusterView view(String claim) {
         Finding f = finding(claim);
         Trace trace = trace(claim);
-        var view = new ClusterView(trace, List.of()).title(title(f)).subtitle(explored().scope())
+        var view = viewOf(trace).title(title(f))
                 .changeable((changes, withFields) -> followed(claim, changes, withFields), ".replay(" + Canon.text(claim) + ")");
         Event last = lastStep(trace);
         if (last == null) return view;
         return f.verdict() == Finding.Verdict.FAILS ? view.violation(last::equals, "This violates “" + f.claim() + "”.")
                 : view.mark(last::equals, f.claim());
+    }
+
+    /**
+     * That run beside your code, at its last step. If a handler has failed, it is the shortest run to that failure instead.
+     *
+     * @throws IllegalStateException if there is no run to show, or if the source of the nodes is not known
+     */
+    public ClusterView debug(String claim) {
+        return (hasFailingLine() ? errorView() : view(claim)).debug();
     }
 
     /** The result as a picture, whatever it is: the first counterexample in the cluster view, or else a table of what was covered. */
@@ -674,6 +714,11 @@ public final class Exploration<N extends Node<?>> implements Shown {
             if (f.kind() == Claim.Kind.SOMETIMES && f.trace() == null && !hasError()) out.append(unmet());
         }
         return out.toString();
+    }
+
+    /** The debugger, if a handler of yours has thrown or used up its steps; otherwise null. */
+    @Override public String html() {
+        return hasFailingLine() ? errorView().debug().html() : null;
     }
 
     /** What one state stands for. */

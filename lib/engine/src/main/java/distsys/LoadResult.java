@@ -2,6 +2,11 @@ package distsys;
 
 import distsys.judge.check.Verdict;
 import distsys.judge.workload.Examination;
+import distsys.judge.workload.InTheSimulator;
+import distsys.model.Node;
+import distsys.run.Outcome;
+import distsys.run.Prints;
+import distsys.run.tape.Sources;
 import distsys.see.Checklist;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
@@ -18,13 +23,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** What a workload found: the verdict and its reason first, then the numbers, which have Maelstrom's names. */
 public final class LoadResult implements Shown {
 
     private final Examination run;
+    /** Null if the nodes ran as processes, which cannot be repeated. */
+    private final Supplier<? extends Node<?>> factory;
 
-    LoadResult(Examination run) {
+    LoadResult(Examination run, Supplier<? extends Node<?>> factory) {
+        this.factory = factory;
         this.run = run;
     }
 
@@ -124,6 +133,26 @@ public final class LoadResult implements Shown {
         return SpaceTime.of(trace());
     }
 
+    /** The cluster view of the first events. A simulated workload runs once more for it, to get the nodes' fields. */
+    public ClusterView view() {
+        if (factory == null) return Lab.view(trace()).subtitle(setting());
+        Outcome<Node<?>> again;
+        try (var _ = Prints.leftOut()) {
+            again = InTheSimulator.simulate(run.options(), true, factory);
+        }
+        return new ClusterView(again.trace().digest() == trace().digest() ? again.trace() : trace(), again.nodes()).subtitle(setting())
+                .repeatable(OwnCode.isIn(again.nodes()), () -> InTheSimulator.simulate(run.options(), false, factory));
+    }
+
+    /**
+     * The same beside your code.
+     *
+     * @throws IllegalStateException if the nodes ran as processes, or if their source is not known
+     */
+    public ClusterView debug() {
+        return view().debug();
+    }
+
     /** 16 hexadecimal digits that tell two runs apart. */
     public String digest() {
         return Digest.text(trace().digest(), 16);
@@ -143,7 +172,8 @@ public final class LoadResult implements Shown {
     }
 
     @Override public String html() {
-        return list().html();
+        ClusterView failure = Sources.any() && OwnCode.showsFailure(trace()) ? view() : null;
+        return list().html() + (failure != null && failure.hasCode() ? failure.debug().html() : "");
     }
 
     @Override public String toString() {

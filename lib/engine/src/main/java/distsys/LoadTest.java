@@ -107,7 +107,7 @@ public final class LoadTest {
 
     /** Runs it. */
     public LoadResult run() {
-        return new LoadResult(InTheSimulator.run(options, factory));
+        return new LoadResult(InTheSimulator.run(options, factory), factory);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class LoadTest {
      * @throws IllegalArgumentException if a process cannot make such a node
      */
     public LoadResult runAsProcesses() {
-        return new LoadResult(AsProcesses.run(options, factory));
+        return new LoadResult(AsProcesses.run(options, factory), null);
     }
 
     @Override public String toString() {

@@ -5,6 +5,7 @@ import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.MessageName;
 import distsys.run.Outcome;
+import distsys.run.Prints;
 import distsys.run.Script;
 import distsys.run.Settings;
 import distsys.run.Supervision;
@@ -20,6 +21,7 @@ import distsys.see.StateTimeline;
 import distsys.see.Throughput;
 import distsys.see.touch.Experiment;
 import distsys.see.touch.Touchable;
+import distsys.see.view.ErrorViews;
 import distsys.trace.Canon;
 import distsys.trace.Causality;
 import distsys.trace.ClientCalls;
@@ -53,15 +55,23 @@ public final class Run<N extends Node<?>> implements Shown {
         List<String> claims();
     }
 
+    /** Makes exactly the same run once more. It may leave out the nodes' fields, which cost most of the time, unless they are wanted. */
+    interface Repeat<N extends Node<?>> {
+        Run<N> run(boolean withFields);
+    }
+
     private final Outcome<N> outcome;
     private final Settings settings;
     /** Null if the run cannot be repeated with other faults. */
     private final Source<N> source;
     /** By type, the messages that were sent after the last event that was kept; null if they were not counted. */
     private final Map<String, Long> laterSends;
+    /** Null for a live run. */
+    private final Repeat<N> repeat;
     private Causality causality;
 
-    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
+    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat) {
+        this.repeat = repeat;
         this.outcome = outcome;
         this.settings = settings;
         this.source = source;
@@ -77,7 +87,11 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
-        return new Run<>(outcome, settings, source, laterSends);
+        return new Run<>(outcome, settings, source, laterSends, null);
+    }
+
+    Run<N> repeatedBy(Repeat<N> how) {
+        return new Run<>(outcome, settings, source, laterSends, how);
     }
 
     /** What happened. */
@@ -97,7 +111,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
     Run<N> first(int n, Source<N> repeating) {
-        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends);
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat);
     }
 
     /** The nodes of one class, with their type, in a cluster that also has clients or other nodes: {@code nodesOf(Replica.class)}. */
@@ -122,16 +136,40 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /**
      * The cluster itself, step by step: who knows what, and which messages are in flight. If the run can be repeated, as for
-     * {@link #touch}, a click crashes a node or loses a message.
+     * {@link #touch}, a click crashes a node or loses a message. If a handler of yours has failed, it opens as {@link #debug} does.
      */
     public ClusterView view() {
         var view = new ClusterView(trace(), nodes()).title(failure().isEmpty() ? null : failure());
+        if (repeat != null) view = view.repeatable(OwnCode.isIn(nodes()), () -> repeat.run(failed() && !isViolation()));
+        if (hasFailingLine()) view = view.debug();
         return source == null || !Touchable.refusal(trace()).isEmpty() ? view : view.changeable(this::result, "");
     }
 
     /** The same with a description that serves many runs: {@code run.view(Views.RAFT)}. */
     public ClusterView view(UnaryOperator<ClusterView> description) {
         return description.apply(view());
+    }
+
+    /**
+     * The cluster view beside your code: the lines that ran in each step, with their values. A run that failed opens at its failure.
+     *
+     * @throws IllegalStateException if this run was live, or if the source of its nodes is not known
+     */
+    public ClusterView debug() {
+        return withFields().view().debug();
+    }
+
+    /** A sweep keeps no fields, so the cards of its runs would be blank. */
+    private Run<N> withFields() {
+        if (repeat == null || !settings.states() || !trace().changes().isEmpty()) return this;
+        try (var _ = Prints.leftOut()) {
+            Run<N> again = repeat.run(true);
+            return again.digest().equals(digest()) ? again : this;
+        }
+    }
+
+    private boolean hasFailingLine() {
+        return failed() && !isViolation() && repeat != null && OwnCode.isIn(nodes()) && OwnCode.showsFailure(trace());
     }
 
     /**
@@ -463,8 +501,9 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** This run, or its failure as an exception. */
     public Run<N> orThrow() {
-        if (failed()) throw new NodeFailure(seed(), failure(), outcome.failure().cause());
-        return this;
+        if (!failed()) return this;
+        var thrown = new NodeFailure(seed(), failure(), outcome.failure().cause());
+        throw hasFailingLine() ? ErrorViews.attach(thrown, this::debug) : thrown;
     }
 
     /** Whether it ended because something that must always hold did not: that is a result, no accident. */
@@ -506,6 +545,11 @@ public final class Run<N extends Node<?>> implements Shown {
         return (failed() ? failure() + "\n" : "") + String.format(Locale.ROOT, "seed %d: %d %s, %,d events in %s; %,d messages sent, %,d delivered, %,d lost. Digest %s.%s",
                 seed(), nodes().size(), nodes().size() == 1 ? "node" : "nodes",
                 trace().total(), Times.text(outcome.end()), sent(), delivered(), lost(), digest(), ending);
+    }
+
+    /** The debugger, if a handler of yours has thrown or used up its steps; otherwise null. */
+    @Override public String html() {
+        return hasFailingLine() ? debug().html() : null;
     }
 
     @Override public String toString() {

@@ -5,7 +5,9 @@ import distsys.judge.progress.Progress;
 import distsys.model.Steps;
 import distsys.run.CellSources;
 import distsys.run.world.Blame;
+import distsys.see.Shown;
 import distsys.see.touch.Responders;
+import distsys.see.view.ErrorViews;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,8 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.EvalException;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
@@ -105,6 +109,7 @@ public final class Evaluation {
         try {
             Progress.here().runs(source);
             Responders.within(source);
+            ErrorViews.begin();
             Steps.beginCell();
             Object value = invoke(evaluator, jshell, source);
             return DISPLAY_LAST.matcher(source).find() ? null : rendered(value);
@@ -113,8 +118,10 @@ public final class Evaluation {
             String why = error.getMessage().lines().findFirst().orElse("");
             String fate = Explain.isOfCompiler(e) ? "did not compile: " : "was not reached, since its cell ended before it: ";
             Drafts.failed(source, fate + why);
+            showView(e);
             throw error;
         } finally {
+            ErrorViews.end();
             DEFINED.forEach(Drafts::defined);
             depth--;
             System.out.flush();
@@ -130,6 +137,18 @@ public final class Evaluation {
             if (!update.isEmpty()) Notes.add("update", update);
             cappedErr.finish();
             Notes.flush(notes);
+        }
+    }
+
+    /** If a handler's failure has ended the cell, shows the debugger at that step. */
+    private static void showView(Throwable thrown) {
+        Supplier<? extends Shown> view = ErrorViews.of((thrown.getCause() instanceof EvalException cause ? cause : thrown).getMessage());
+        if (view == null) return;
+        try {
+            Steps.beginCell();
+            BaseKernel.notebookKernel().display((DisplayData) rendered(view.get()));
+        } catch (RuntimeException | Error e) { // the cell's own error matters more
+            Notes.add("debugger", "the failing run cannot be shown: " + Explain.other(e).getMessage());
         }
     }
 

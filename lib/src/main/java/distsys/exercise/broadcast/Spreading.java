@@ -38,7 +38,7 @@ final class Spreading {
                         .withTopology(draws.pick(List.of("line", "grid", "grid", "tree3", "total")))
                         .withTime(Duration.ofMillis(250L * trial.length()));
         found = InTheSimulator.run(options.withSeed(trial.seed()), Talk.class, load == Load.GLOMERS ? EVENTS_LARGE
-                : EVENTS_SMALL, trial.nodes(), raw -> outcome = trial.judged(raw));
+                : EVENTS_SMALL, trial.settings().states(), trial.nodes(), raw -> outcome = trial.judged(raw));
     }
 
     static Spreading of(Trial<Node<?>> trial, Load load) {

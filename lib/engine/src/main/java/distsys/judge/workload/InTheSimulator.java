@@ -28,9 +28,15 @@ public final class InTheSimulator {
      * @param events the run ends after so many
      * @param look   told what came of the run before it is examined
      */
-    public static Examination run(Options options, Class<?> family, long events, Supplier<? extends Node<?>> factory, UnaryOperator<Outcome<Node<?>>> look) {
+    public static Examination run(Options options, Class<?> family, long events, boolean withFields, Supplier<? extends Node<?>> factory,
+                                  UnaryOperator<Outcome<Node<?>>> look) {
         var load = new Load(options);
-        return Examination.of(load, Virtual.run(plan(load), family, events, factory, look));
+        return Examination.of(load, Virtual.run(plan(load), family, events, withFields, factory, look));
+    }
+
+    /** Runs the workload without examining it, for a picture. */
+    public static Outcome<Node<?>> simulate(Options options, boolean withFields, Supplier<? extends Node<?>> factory) {
+        return Virtual.simulate(plan(new Load(options)), withFields, factory);
     }
 
     /** Runs the workload on nodes that {@code factory} makes, and examines what happened. */

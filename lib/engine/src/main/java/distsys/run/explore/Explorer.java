@@ -13,6 +13,7 @@ import distsys.run.explore.moves.Model;
 import distsys.run.explore.moves.Observer;
 import distsys.run.explore.search.Path;
 import distsys.run.explore.search.Paths;
+import distsys.run.explore.search.Retracing;
 import distsys.run.explore.search.Search;
 import distsys.run.explore.search.Settling;
 import distsys.run.explore.search.Table;
@@ -67,6 +68,7 @@ public final class Explorer<N extends Node<?>> {
     private volatile int depth;
     private String stopped = "";
     private String early = "";
+    private Retracing retracing = (_, _) -> { };
     /** What the explorer could not take on its way; null if nothing. */
     private Failure refused;
     /** That a run could not be told, because the program does not do again what it did; null if all could. */
@@ -240,6 +242,7 @@ public final class Explorer<N extends Node<?>> {
 
         Watch(Listener listener) {
             this.listener = listener;
+            if (listener instanceof Retracing wanted) retracing = wanted;
         }
 
         @Override public boolean next(int level, long frontier) {
@@ -473,7 +476,9 @@ public final class Explorer<N extends Node<?>> {
     /** Null if the program does not do again what it did; then that is the failure. */
     private Trace trace(Path path) {
         try {
-            return Tracer.of(model, search, path, words(program) + early);
+            Trace run = Tracer.of(model, search, path, words(program) + early);
+            retracing.traced(run, () -> Tracer.of(model, search, path, ""));
+            return run;
         } catch (Tracer.Unrepeatable e) {
             if (unrepeatable == null) unrepeatable = new Failure(e.getMessage(), null, -1, true, e.getCause());
             return null;

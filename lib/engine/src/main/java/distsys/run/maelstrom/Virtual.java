@@ -32,6 +32,7 @@ public final class Virtual {
 
     private final Plan plan;
     private final long events;
+    private final boolean withFields;
     /** Known once the first node was made: it is the node's class that says which messages there are. */
     private Codec codec;
     private final Map<String, NodeId> ids = new HashMap<>();
@@ -39,14 +40,20 @@ public final class Virtual {
     /** Messages to and from clients; these are never lost but at a node that is down. */
     private long clients;
 
-    private Virtual(Plan plan, long events) {
+    private Virtual(Plan plan, long events, boolean withFields) {
+        this.withFields = withFields;
         this.plan = plan;
         this.events = events;
     }
 
     /** Runs the plan on nodes that {@code factory} makes, all of one class. */
     public static Account run(Plan plan, Supplier<? extends Node<?>> factory) {
-        return new Virtual(plan, EVENTS).run(factory, outcome -> outcome);
+        return new Virtual(plan, EVENTS, false).run(factory, outcome -> outcome);
+    }
+
+    /** The same run as the simulator gives it, for a picture. */
+    public static Outcome<Node<?>> simulate(Plan plan, boolean withFields, Supplier<? extends Node<?>> factory) {
+        return new Virtual(plan, EVENTS, withFields).simulate(factory);
     }
 
     /**
@@ -56,13 +63,14 @@ public final class Virtual {
      * @param events the run ends after so many
      * @param look   told what came of it before anything is made of it
      */
-    public static Account run(Plan plan, Class<?> family, long events, Supplier<? extends Node<?>> factory, UnaryOperator<Outcome<Node<?>>> look) {
-        var virtual = new Virtual(plan, events);
+    public static Account run(Plan plan, Class<?> family, long events, boolean withFields, Supplier<? extends Node<?>> factory,
+                              UnaryOperator<Outcome<Node<?>>> look) {
+        var virtual = new Virtual(plan, events, withFields);
         virtual.codec = Codec.of(List.of(family), virtual.ids::get);
         return virtual.run(factory, look);
     }
 
-    private Account run(Supplier<? extends Node<?>> factory, UnaryOperator<Outcome<Node<?>>> look) {
+    private Outcome<Node<?>> simulate(Supplier<? extends Node<?>> factory) {
         var all = new ArrayList<NodeId>();
         var factories = new ArrayList<Supplier<? extends Node<?>>>();
         Supplier<Node<?>> first = () -> {
@@ -79,8 +87,12 @@ public final class Virtual {
             add("c" + (i + 1), () -> new Client(customer), all, factories);
         }
         Settings settings = Settings.DEFAULT.withSeed(plan.seed()).withLatency(plan.latency()).withFaults(plan.faults())
-                .withUntil(plan.most()).withEvents(events).withKeep(plan.keep(), false);
-        Outcome<Node<?>> outcome = look.apply(Simulation.<Node<?>>among(members, firstClient, settings, all, factories, plan::isDone).run());
+                .withUntil(plan.most()).withEvents(events).withKeep(plan.keep(), withFields);
+        return Simulation.<Node<?>>among(members, firstClient, settings, all, factories, plan::isDone).run();
+    }
+
+    private Account run(Supplier<? extends Node<?>> factory, UnaryOperator<Outcome<Node<?>>> look) {
+        Outcome<Node<?>> outcome = look.apply(simulate(factory));
         String failure = outcome.failure() != null ? outcome.failure().sentence()
                 : outcome.ending() == Outcome.Ending.BUDGET ? "the run was ended after " + String.format(java.util.Locale.ROOT, "%,d", events) + " events: do the nodes flood each other?" : "";
         return new Account(outcome.trace(), new Traffic(outcome.sent(), outcome.delivered(), clients, clients), notes, failure, List.of(), new long[0]);

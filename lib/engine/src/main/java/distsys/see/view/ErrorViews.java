@@ -1,0 +1,41 @@
+package distsys.see.view;
+
+import distsys.see.Shown;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The views that explain the exceptions of the running cell. JShell gives the kernel an exception's message but not the object, so they are
+ * found by message. Outside a cell, nothing is kept.
+ */
+public final class ErrorViews {
+
+    /** Each thread of a sweep may throw several times before the sweep ends. */
+    private static final int MOST = 256;
+    /** Null while no cell runs. */
+    private static Map<String, Supplier<? extends Shown>> views;
+
+    private ErrorViews() {}
+
+    /** A cell begins. */
+    public static synchronized void begin() {
+        views = new HashMap<>();
+    }
+
+    /** The cell has ended. */
+    public static synchronized void end() {
+        views = null;
+    }
+
+    /** Returns the exception. The view is made only if it ends the cell. */
+    public static synchronized <E extends RuntimeException> E attach(E thrown, Supplier<? extends Shown> view) {
+        if (views != null && views.size() < MOST) views.put(thrown.getMessage(), view);
+        return thrown;
+    }
+
+    /** The view for the exception with this message; null if it has none. */
+    public static synchronized Supplier<? extends Shown> of(String message) {
+        return views == null ? null : views.get(message);
+    }
+}
