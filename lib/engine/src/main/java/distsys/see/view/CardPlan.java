@@ -30,7 +30,7 @@ final class CardPlan {
 
     /** A strip never has room for more entries. */
     static final int MOST_CELLS = 8;
-    private static final int MOST_ROWS = 4, MOST_STATES = 6, SHORT = 18;
+    private static final int MOST_ROWS = 4, MOST_ROWS_WITH_COMPONENTS = 6, MOST_STATES = 6, SHORT = 18;
     private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{N}_]*"), CONSTANT = Pattern.compile("[A-Z][A-Z_]{2,}");
 
     /** The writes of one field at the nodes of a class. */
@@ -49,6 +49,8 @@ final class CardPlan {
     private String state;
     private LogStrip log;
     private List<Row> rows;
+    /** An author's label says what a value means; a guessed row needs the names of a record's fields for that. */
+    private boolean hasGuessedRows;
 
     private CardPlan() {}
 
@@ -87,7 +89,8 @@ final class CardPlan {
             boolean counts = commit != null && samples(commit).stream().allMatch(value -> value.number() >= 0);
             if (counts) log = new LogStrip(log.list(), log.cell(), Template.exactly("", use(commit)));
         }
-        rows = described.rows() == null ? guessRows()
+        hasGuessedRows = described.rows() == null;
+        rows = hasGuessedRows ? guessRows()
                 : described.rows().stream().filter(row -> row.value().paths().stream().anyMatch(p -> fields.containsKey(p.field())))
                 .toList();
     }
@@ -160,8 +163,28 @@ final class CardPlan {
         fields.keySet().stream().filter(field -> !fields.get(field).changes && !used.contains(field) && !isLong(field))
                 .filter(field -> samples(field).stream().map(Value::text).distinct().count() > 1)
                 .limit(Math.max(0, Math.min(1, MOST_ROWS - chosen.size()))).forEach(chosen::add);
-        return fields.keySet().stream().filter(chosen::contains).map(field -> new Row(Template.spelled(field), Template.exactly("", field)))
-                .toList();
+        var guessed = new ArrayList<Row>();
+        int spare = MOST_ROWS_WITH_COMPONENTS - chosen.size();
+        for (String field : fields.keySet().stream().filter(chosen::contains).toList()) {
+            List<String> names = components(field);
+            if (names.size() < 2 || names.size() - 1 > spare) {
+                guessed.add(new Row(Template.spelled(field), Template.exactly("", field)));
+            } else {
+                spare -= names.size() - 1;
+                names.forEach(name -> guessed.add(new Row(Template.spelled(field) + "." + name, Template.component(field, name))));
+            }
+        }
+        return guessed;
+    }
+
+    /** The names of the components, if the field only ever holds records of one class; otherwise none. */
+    private List<String> components(String field) {
+        Value one = samples(field).stream().filter(value -> !value.name().isEmpty()).findFirst().orElse(null);
+        if (one == null || one.parts().stream().anyMatch(part -> part.name().isEmpty())) return List.of();
+        String opening = one.name() + "(";
+        boolean isUniform = fields.get(field).writes.stream().map(write -> write.get(field))
+                .allMatch(text -> text.equals("null") || text.startsWith(opening));
+        return isUniform ? one.parts().stream().map(Value.Part::name).toList() : List.of();
     }
 
     private boolean isLong(String field) {
@@ -203,7 +226,7 @@ final class CardPlan {
             boolean isUnsynced = row.value().paths().stream().anyMatch(path -> memory.isUnsynced(path.field()));
             String value = row.value().fill(memory::get);
             lines.add(new Face.Line(row.label(), value, value.length() > 6 ? Shorthand.count(row.value().value(memory::get))
-                    : "", isUnsynced));
+                    : "", isUnsynced, hasGuessedRows ? Shorthand.named(row.value().value(memory::get)) : value));
         }
         String beside = badge == null ? "" : badge.fill(memory::get);
         return new Face(status, word(memory), beside, lines, entries(memory));

@@ -32,8 +32,14 @@ record Face(Status status, String word, String badge, List<Line> rows, Entries l
      * A line of the table.
      *
      * @param shorter what is written if the value does not fit, or an empty string
+     * @param named   the value with the names of records' fields, which is written where there is room
      */
-    record Line(String label, String value, String shorter, boolean isUnsynced) {}
+    record Line(String label, String value, String shorter, boolean isUnsynced, String named) {
+
+        Line(String label, String value, String shorter, boolean isUnsynced) {
+            this(label, value, shorter, isUnsynced, value);
+        }
+    }
 
     /**
      * The end of a log.

@@ -214,7 +214,7 @@ final class Narrator {
         if (after.log() != null) entries(step, parts);
         for (int i = 0; i < after.rows().size(); i++) {
             Face.Line line = after.row(i);
-            if (!line.value().equals(before.row(i).value())) parts.add(line.label() + ": " + (line.value().isEmpty() ? "–" : line.value()));
+            if (!line.value().equals(before.row(i).value())) parts.add(line.label() + ": " + (line.value().isEmpty() ? "–" : line.named()));
             else if (!line.isUnsynced() && before.row(i).isUnsynced()) parts.add(line.label() + " synced");
         }
         return parts;

@@ -91,7 +91,8 @@ sealed interface Piece {
         @Override public void shapes(Canvas canvas) {
             int gap = line.label().isEmpty() ? 0 : 6, room = width - gap - Math.min(SHEET.width("label", line.label()), width / 2);
             boolean isCounted = !line.shorter().isEmpty() && SHEET.width("value", value()) > room * 3 / 2;
-            String value = SHEET.fit("value", isCounted ? line.shorter() : value(), room);
+            boolean isNamed = !line.named().equals(line.value()) && SHEET.width("value", line.named()) <= room;
+            String value = isNamed ? line.named() : SHEET.fit("value", isCounted ? line.shorter() : value(), room);
             int taken = SHEET.width("value", value);
             canvas.rectangle("flash", width - taken - 3, 0, taken + 6, LINE, 4);
             if (line.isUnsynced()) canvas.rectangle("unsynced", width - taken - 3, 1, taken + 6, LINE - 2, 3);

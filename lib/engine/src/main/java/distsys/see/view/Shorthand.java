@@ -21,9 +21,18 @@ final class Shorthand {
 
     /** An empty string for null and for an empty collection. */
     static String of(Value value) {
+        return text(value, false);
+    }
+
+    /** The same with the names of records' fields: {@code term=1 by=A, …}. */
+    static String named(Value value) {
+        return text(value, true);
+    }
+
+    private static String text(Value value, boolean withNames) {
         if (isEmpty(value)) return "";
         var out = new StringBuilder();
-        write(value, out);
+        write(value, withNames, out);
         return cut(out.toString());
     }
 
@@ -37,7 +46,7 @@ final class Shorthand {
         return value == null || !value.name().isEmpty() || value.parts().size() < 2 ? "" : Plural.of(value.parts().size(), "item");
     }
 
-    private static void write(Value value, StringBuilder out) {
+    private static void write(Value value, boolean withNames, StringBuilder out) {
         if (value.parts().isEmpty()) {
             out.append(isEmpty(value) ? "–" : value.text().startsWith("\"") ? Words.said(value.text()) : value.text());
             return;
@@ -49,10 +58,14 @@ final class Shorthand {
             if (isRecord && isEmpty(part.value())) continue;
             out.append(separator);
             if (!isRecord && !part.name().isEmpty()) {
-                write(Value.of(part.name()), out);
+                write(Value.of(part.name()), withNames, out);
                 out.append(':');
             }
-            write(part.value(), out);
+            boolean isNamed = withNames && isRecord && !part.name().isEmpty();
+            boolean isNested = isNamed && !part.value().parts().isEmpty();
+            if (isNamed) out.append(part.name()).append(isNested ? "=(" : "=");
+            write(part.value(), withNames, out);
+            if (isNested) out.append(')');
             separator = isRecord ? " " : ", ";
         }
         if (separator.isEmpty()) out.append('–');

@@ -71,6 +71,13 @@ public final class Template {
         return template;
     }
 
+    /** One component of the record in the field with exactly this name. */
+    static Template component(String field, String name) {
+        var template = new Template();
+        template.alternatives.add(new Alternative(List.of("", ""), List.of(new Path(List.of(field, name), null))));
+        return template;
+    }
+
     private static Alternative parse(String text, String whole) {
         var texts = new ArrayList<String>();
         var paths = new ArrayList<Path>();
