@@ -123,6 +123,9 @@ race.view().title("The store ends at " + ((CounterStore) race.node(0)).number)
 // %% [markdown]
 // Bob's write was based on a number that was no longer current, so it wiped out Ann's addition. This is a **lost update**.
 //
+// To see which lines did it, press **Code** in the picture. At each step, it highlights the lines that ran and shows the values that they
+// assigned. A failed check has the same button, and `race.debug()` opens the picture with the code already showing.
+//
 // ## 3 · Break it, then change it
 //
 // **Break it.** In the picture above, step with **←** or **→** until a message is in flight. Click the message and choose **Lose it**. The

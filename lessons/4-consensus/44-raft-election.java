@@ -395,6 +395,9 @@ search(Forgetful::new).verdict()
 // first vote. That is why the term and the vote must be on disk *before* the reply leaves. The role need not be: it is always safe to
 // restart as a follower.
 //
+// Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card: you get every
+// line that wrote the field, and the crash that erased it. `search(Forgetful::new).debug("one leader per term")` opens the same view.
+//
 // **Now you.** Comment out one `RULE` line and guess what will go wrong. Then run the `Server` cell (which discards earlier runs) and the
 // `search` cell again. Restore the line and take the next. One deletion seems harmless: is that rule unnecessary?
 //
