@@ -3,9 +3,13 @@ package distsys.judge.grade;
 import distsys.run.Fault;
 import distsys.run.Prints;
 import distsys.run.Settings;
+import distsys.run.tape.Replay;
+import distsys.run.tape.Sources;
 import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
+import distsys.see.touch.OfferedCalls;
 import distsys.see.touch.Touchable;
+import distsys.see.view.Calls;
 import distsys.see.view.Description;
 import distsys.see.view.View;
 import distsys.trace.Event;
@@ -18,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The run that a report shows, to be touched: the property judges it again with the learner's changes. No points come of it. It works if
- * the property made the run through {@link Trial#run}, but not for the explorer's runs and workloads.
+ * The run in which one property failed. It is repeated to record the learner's lines, or to judge it again with the learner's changes. No
+ * points come of it. Changes work if the property made the run through {@link Trial#run}, but not for the explorer's runs and workloads.
  */
 final class FailingRun implements Experiment {
 
@@ -35,44 +39,61 @@ final class FailingRun implements Experiment {
         this.failure = failure;
     }
 
-    /** Whether the report has a run that may be repeated. */
-    private static boolean mayHave(Report report) {
-        Finding f = report.failure();
-        return f != null && f.told() != null && f.told().seed() != 0 && f.trace() != null && !f.trace().isExplored() && f.trace().end() > 0;
+    /** Whether a learner may be able to change the run. */
+    private static boolean mayChange(Finding f) {
+        return f.told() != null && f.told().seed() != 0 && f.trace() != null && !f.trace().isExplored() && f.trace().end() > 0;
     }
 
-    private static String identity(Report report) {
-        return report.exercise() + report.failure().key() + report.trace().digest();
+    /** Whether an engine made its trace. One that a check has written itself has no digest, and no handlers to record. */
+    private static boolean hasHandlers(Finding f) {
+        return f.trace() != null && f.trace().digest() != 0 && !f.trace().events().isEmpty();
     }
 
-    /** From now on the report's button works. */
-    static void offer(Report report, Class<?> answer) {
-        if (!mayHave(report)) return;
-        var look = new Touchable.Look("Which one change would have saved this run?", 0, report.trace().end(), Set.of(), null,
-                "Change this run");
-        var run = new FailingRun(Exercises.named(report.exercise()), answer, report.failure());
-        new Touchable(run, look).register(identity(report));
-        new ChangeableView(view(report), run, null).register(identity(report));
+    private static String identity(String exercise, Finding f) {
+        return exercise + (hasHandlers(f) ? f.key() + f.trace().digest() : f.signature());
     }
 
-    /** The cluster view of the run, as HTML. The report has a failure with a trace. */
-    static String picture(Report report) {
-        return mayHave(report) ? ChangeableView.element(identity(report), view(report)) : view(report).html();
-    }
-
-    private static View view(Report report) {
-        Finding f = report.failure();
-        var marks = new ArrayList<Description.Mark>();
-        for (long event : f.marked()) {
-            boolean isLast = marks.size() == f.marked().size() - 1;
-            marks.add(new Description.Mark(e -> e.seq() == event, isLast ? f.headline() : "This is where it begins.", isLast));
+    /** From now on the buttons of this finding work. */
+    static void offer(String exercise, Finding f, Class<?> answer) {
+        if (f.told() == null) return;
+        var run = new FailingRun(Exercises.named(exercise), answer, f);
+        String identity = identity(exercise, f);
+        boolean hasSource = Sources.isKnown(answer);
+        if (!hasHandlers(f)) {
+            var calls = new Calls("The calls that the check made", f.headline() + " " + f.detail(), Replay.ofCalls(run::repeat));
+            if (hasSource) OfferedCalls.register(identity, calls);
+            return;
         }
-        return new View(f.trace(), Description.NONE.headed("The run that failed", null, marks));
+        if (mayChange(f)) {
+            var look = new Touchable.Look("Which one change would have saved this run?", 0, f.trace().end(), Set.of(), null,
+                    "Change this run");
+            new Touchable(run, look).register(identity);
+        }
+        View view = hasSource ? view(f).offering(Replay.of(f.trace(), run::repeat)) : view(f);
+        new ChangeableView(view, mayChange(f) ? run : null, null).register(identity);
     }
 
-    /** The place for that button. */
-    static String opener(Report report) {
-        return mayHave(report) ? Touchable.opener(identity(report)) : "";
+    /** The cluster view of a finding that has a trace, as HTML. It never contains source: the page asks for that. */
+    static String picture(String exercise, Finding f) {
+        return f.told() != null && hasHandlers(f) ? ChangeableView.element(identity(exercise, f), view(f)) : view(f).html();
+    }
+
+    /** The place for the Code button of a finding whose picture has none; otherwise empty. */
+    static String calls(String exercise, Finding f) {
+        return f.told() == null || hasHandlers(f) ? "" : OfferedCalls.element(identity(exercise, f));
+    }
+
+    /** The place for the button that changes the run along a time axis. */
+    static String opener(String exercise, Finding f) {
+        return mayChange(f) ? Touchable.opener(identity(exercise, f)) : "";
+    }
+
+    private static View view(Finding f) {
+        return new View(f.trace(), Description.NONE.headed("The run that failed", null, DecisiveStep.marks(f)));
+    }
+
+    private void repeat() {
+        judge(List.of());
     }
 
     @Override public Result run(List<Fault> changes, boolean withFields) {

@@ -32,7 +32,7 @@ public final class Grader {
         String draft = Drafts.problem(answer);
         if (!draft.isEmpty()) return unjudged(exercise, draft);
         Report report = grade(exercise, e -> judge(e, e.visible(), () -> LocalSubject.of(e, answer), progress));
-        FailingRun.offer(report, answer);
+        if (report.failure() != null) FailingRun.offer(report.exercise(), report.failure(), answer);
         return noted(report, progress);
     }
 

@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.run.tape.Sources;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
 
@@ -19,6 +20,10 @@ final class ReportPrints {
         if (report.printed() == 0) return "";
         String shown = shown(report), head = Markup.xml(head(report, shown));
         String style = "style='margin:4px 0;font-size:12.5px;color:#6b7280'>";
+        // The run may go on long after the part that is shown, and these lines say neither who printed them nor when.
+        if (!shown.isEmpty() && report.trace() != null && Sources.any()) {
+            return "<div " + style + "To see what your code printed, press <b>Code</b>: each line is shown at its step.</div>";
+        }
         return shown.isEmpty() ? "<div " + style + head + "</div>"
                 : "<details " + style + "<summary>" + head + "</summary><pre>" + Markup.xml(shown) + "</pre></details>";
     }

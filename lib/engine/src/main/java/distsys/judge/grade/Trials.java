@@ -46,7 +46,7 @@ public final class Trials<T> {
     private String idle = "";
     private String note = "";
     private boolean acted;
-    /** Null unless a learner is touching the only run. */
+    /** Null unless a learner is touching or debugging the only run. */
     private FailingRun.Tap tap;
 
     /**
@@ -106,7 +106,8 @@ public final class Trials<T> {
         try {
             if (only != null) {
                 runs++;
-                Error found = attempt(only.seed() == 0 && once != null ? once : property, coverage, only, tap != null);
+                boolean isOnce = only.seed() == 0 && once != null;
+                Error found = attempt(isOnce ? once : property, coverage, isOnce && tap != null ? runOfOnce() : only, tap != null);
                 outcomes.append(Outcomes.of(found));
                 if (tap != null) tap.judged(found);
                 return;
@@ -142,9 +143,13 @@ public final class Trials<T> {
                 + Plural.of(runs, "run") + " " + idle + ".");
     }
 
+    private Told runOfOnce() {
+        return new Told(scope.seed(0), scope.smallest(), scope.length(0));
+    }
+
     /** No seed is told for it. */
     private void tryOnce() {
-        worst = attempt(once, coverage, new Told(scope.seed(0), scope.smallest(), scope.length(0)), true);
+        worst = attempt(once, coverage, runOfOnce(), true);
         if (worst == null) return;
         outcomes.append(Outcomes.of(worst));
         failed++;
