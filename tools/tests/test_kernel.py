@@ -378,6 +378,17 @@ class Budgets(KernelCase):
             cluster(2, Stuck::new).run(seconds(1))""")
         self.assertEqual(output.error, "")
         self.assertIn("10,000,000 steps", output.value)
+        self.assertIn("ds-has-code", output.shown[-1]["text/html"])
+
+    def test_a_sweep_that_a_handler_ends_shows_the_debugger(self) -> None:
+        output = self.cell("""
+            class Dividing extends Node<Integer> {
+                @Override protected void start() { broadcast(0); }
+                @Override protected void receive(NodeId from, Integer n) { send(from, 1 / n); }
+            }
+            cluster(2, Dividing::new).seeds(1, 40).count("quiet", r -> true)""")
+        self.assertIn("seed 1: ", output.error)
+        self.assertRegex(output.value, r"(?s)^debugger: .* Code: Dividing\. data")
 
     def stopped(self, code: str) -> None:
         """The stop button ends a cell on all its threads, and the kernel goes on. ./course bench kernel measures how soon."""

@@ -162,8 +162,10 @@ public final class CommitExercise implements Exercise {
         waits(all, trial::acted, up);
         Finish finish = all.of(all.machines().getFirst());
         if (finish == null) {
+            Event[] lastStep = all.trace.events().reversed().stream()
+                    .filter(e -> e.kind().runsHandler() && e.node().equals(all.machines().getFirst())).limit(1).toArray(Event[]::new);
             throw broken("The coordinator never finishes.", "At " + Times.text(all.end)
-                    + " the coordinator's own part was still open." + up).in(all.trace);
+                    + " the coordinator's own part was still open." + up).in(all.trace, lastStep);
         }
         inTime(all, finish, up);
     }
