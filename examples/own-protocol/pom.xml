@@ -6,13 +6,17 @@
   <version>1</version>
 
   <properties>
+    <distsys.version>0.1.0</distsys.version>
+    <distsys.jar>${settings.localRepository}/distsys/distsys-engine/${distsys.version}/distsys-engine-${distsys.version}.jar</distsys.jar>
+    <!-- Puts your code into the page of a failed run. Surefire passes this property to the JVM that runs the tests. -->
+    <argLine>"-javaagent:${distsys.jar}"</argLine>
     <junit.version>6.1.3</junit.version>  <!-- JUnit 5 works too -->
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
   <dependencies>
-    <dependency><groupId>distsys</groupId><artifactId>distsys-engine</artifactId><version>0.1.0</version></dependency>
+    <dependency><groupId>distsys</groupId><artifactId>distsys-engine</artifactId><version>${distsys.version}</version></dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope>
     </dependency>

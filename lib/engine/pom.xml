@@ -55,6 +55,13 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <!-- A project names this jar in -javaagent to see its code in the debugger: docs/own-protocol.md. -->
+            <id>default-jar</id>
+            <configuration>
+              <archive><manifestEntries><Premain-Class>distsys.run.project.ProjectAgent</Premain-Class></manifestEntries></archive>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The course's tests share our fixtures. Maven resolves this jar even under -Dmaven.test.skip, so it is never skipped. -->
             <goals><goal>test-jar</goal></goals>
             <configuration><skip>false</skip></configuration>

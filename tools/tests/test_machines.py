@@ -127,7 +127,7 @@ class Maven(InAFolder):
     def test_the_manuals_pom_names_the_plugins_and_the_library_that_set_up_provides(self) -> None:
         manual = (ROOT / "examples/own-protocol/pom.xml").read_text(encoding="utf-8")
         self.assertIn(answer.plugins(), manual)
-        self.assertIn(f"<artifactId>distsys-engine</artifactId><version>{artifact.version()}<", manual)
+        self.assertIn(f"<distsys.version>{artifact.version()}<", manual)
 
 
 if __name__ == "__main__":

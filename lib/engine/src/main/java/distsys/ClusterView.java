@@ -14,6 +14,7 @@ import distsys.see.view.View;
 import distsys.see.view.Vocabulary;
 import distsys.trace.Canon;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,13 +85,27 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
     ClusterView repeatable(boolean hasSource, Runnable again) {
         return with(v -> {
             v.replay = hasSource ? Replay.of(trace, again) : null;
-            v.whyNoCode = OwnCode.NO_SOURCE;
+            v.whyNoCode = OwnCode.whyNoSource();
         });
     }
 
     /** Whether {@link #debug} works. */
     boolean hasCode() {
         return replay != null;
+    }
+
+    ClusterView withoutCode() {
+        return with(v -> {
+            v.replay = null;
+            v.opensWithCode = false;
+        });
+    }
+
+    /** If nothing says where the run went wrong, the debugger shows these words and opens at the last step that ran a line. */
+    ClusterView failing(String words) {
+        boolean hasPlace = opening != null || marks.stream().anyMatch(Description.Mark::violation)
+                || !trace.keptOfKind(Kind.FAIL).isEmpty();
+        return hasPlace ? this : violation(_ -> false, words);
     }
 
     @Override protected void clearCaches() {

@@ -1,11 +1,13 @@
 package distsys;
 
 import distsys.judge.check.Ruling;
+import distsys.run.project.MissingCode;
 import distsys.trace.Kind;
 import distsys.trace.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 
 /** Saves the run behind a failed test as a page. */
@@ -13,17 +15,34 @@ final class FailurePage {
 
     private FailurePage() {}
 
-    /** The failure with one more line: where the page is, or why there is none. A page that cannot be made must not hide the failure. */
+    /** The failure, ending with where the page is, or why there is none. A page that cannot be made must not hide the failure. */
     static Run.NodeFailure saved(Run.NodeFailure failure, Path folder, String name, Supplier<ClusterView> view) {
-        String line;
+        var message = new StringJoiner("\n").add(failure.getMessage());
         try {
-            String page = marked(view.get(), failure).title(failure.getMessage().lines().findFirst().orElse(name)).page();
+            String headline = failure.getMessage().lines().findFirst().orElse(name);
+            String page = page(marked(view.get(), failure).title(headline), headline, message);
             Path file = Files.createDirectories(folder).resolve(name + ".html").toAbsolutePath();
-            line = "Watch the run: " + Files.writeString(file, page).toUri();
-        } catch (IOException | RuntimeException e) {
-            line = "The run could not be saved in " + folder + ": " + e;
+            message.add("Watch the run: " + Files.writeString(file, page).toUri());
+        } catch (IOException | RuntimeException | AssertionError | LinkageError | VirtualMachineError e) {
+            message.add("The run could not be saved in " + folder + ": " + e);
         }
-        return new Run.NodeFailure(failure.getMessage() + "\n" + line, failure.getCause());
+        return new Run.NodeFailure(message.toString(), failure.getCause());
+    }
+
+    /** The debugger if possible, or else the cluster alone. Adds the reason for any missing code to the message. */
+    private static String page(ClusterView view, String headline, StringJoiner message) {
+        if (!view.hasCode()) {
+            message.add(MissingCode.advice());
+            return view.page();
+        }
+        try {
+            String page = view.failing(headline).debug().page();
+            if (!MissingCode.refusals().isEmpty()) message.add(MissingCode.refusals());
+            return page;
+        } catch (RuntimeException | AssertionError | LinkageError | VirtualMachineError e) {
+            message.add("The page has no code because recording it failed: " + e);
+            return view.withoutCode().page();
+        }
     }
 
     /** Marks the arrival of the reply that a checker blamed, if one did. */

@@ -1,6 +1,7 @@
 package distsys;
 
 import distsys.model.Node;
+import distsys.run.project.MissingCode;
 import distsys.run.tape.Sources;
 import distsys.see.view.View;
 import distsys.trace.Kind;
@@ -15,10 +16,14 @@ final class OwnCode {
 
     static final String NOT_REPEATABLE = "debug() repeats a run to record its lines, and a live run or a saved trace cannot be repeated;"
             + " use cluster(…).run(…) or cluster(…).replay(trace)";
-    static final String NO_SOURCE = "the source of these nodes is not known: debug() shows classes that you define in a cell,"
-            + " but not those of the library";
+    private static final String NO_SOURCE = "the source of these nodes is not known: debug() shows classes that you define in a cell,"
+            + " but not those of the library; for a Maven or Gradle project, see -javaagent in docs/own-protocol.md";
 
     private OwnCode() {}
+
+    static String whyNoSource() {
+        return MissingCode.hasAgent() ? MissingCode.advice() : NO_SOURCE;
+    }
 
     /** Whether the source of a node is known, or that of an object that it holds, such as a learner's clock. */
     static boolean isIn(List<? extends Node<?>> nodes) {

@@ -192,7 +192,8 @@ public final class Sweep<N extends Node<?>> {
 
     /**
      * The same, and the failing run is saved in {@code folder} as a page with the cluster view, which the exception's message names.
-     * If a history fails its check, the page opens at the reply that is not allowed.
+     * If a history fails its check, the page opens at the reply that is not allowed. It includes the nodes' source if that is known:
+     * see docs/own-protocol.md.
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */

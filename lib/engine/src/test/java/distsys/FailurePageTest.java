@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.tape.ProbedCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,22 @@ class FailurePageTest {
         assertTrue(Files.readString(folder.resolve("seed-40.html")).contains("seed 40: late"));
     }
 
+    @Test void andSaysHowToGetTheCodeIntoIt() {
+        String said = failure(() -> Lab.cluster(2, Thrower::new).seeds(3, 9).orThrow(folder, _ -> { }));
+        assertEquals(1, said.lines().filter(line -> line.contains("-javaagent")).count(), said);
+    }
+
+    @Test void withTheDebuggerIfTheSourceIsKnown() throws IOException {
+        var code = ProbedCode.of("""
+                class Caller extends Node<String> {
+                    protected void start() { broadcast("hello"); }
+                    protected void receive(NodeId from, String text) { }
+                }""");
+        String said = failure(() -> Lab.cluster(2, code.nodes("Caller")).seeds(1, 1).orThrow(folder, run -> assertEquals(0, run.sent())));
+        assertEquals(2, said.lines().count(), said);
+        assertTrue(Files.readString(folder.resolve("seed-1.html")).contains("dsc1:"), "the page has a recording");
+    }
+
     @Test void ofAHandlerThatThrows() {
         assertTrue(failure(() -> Lab.cluster(2, Thrower::new).seeds(3, 9).orThrow(folder, _ -> { })).endsWith("seed-3.html"));
         assertTrue(failure(() -> Lab.explore(2, Thrower::new).orThrow(folder)).endsWith("counterexample.html"));
@@ -55,6 +72,13 @@ class FailurePageTest {
     @Test void ofACounterexample() {
         failure(() -> Lab.explore(2, Greeter::new).always("silence", state -> state.node(0).heard == 0).orThrow(folder));
         assertTrue(Files.exists(folder.resolve("counterexample.html")));
+    }
+
+    @Test void andAnErrorWhileDrawingDoesNotHideTheFailure() {
+        String said = failure(() -> Lab.cluster(2, Thrower::new).seeds(3, 9).orThrow(folder, _ -> {
+            throw new NoClassDefFoundError("Chart");
+        }, _ -> { }));
+        assertTrue(said.startsWith("seed 3: ") && said.endsWith("NoClassDefFoundError: Chart"), said);
     }
 
     @Test void butAPassingTestWritesNothing() {
