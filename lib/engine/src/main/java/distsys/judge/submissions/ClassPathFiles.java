@@ -2,6 +2,9 @@ package distsys.judge.submissions;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
@@ -34,5 +37,22 @@ final class ClassPathFiles {
             throw new UncheckedIOException(e);
         }
         return files;
+    }
+
+    /**
+     * Every JShell indexes the JDK and the class path in the background, for completion, which grading never uses. Only that indexer asks
+     * for a location's paths ({@code SourceCodeAnalysisImpl.appendPaths}), so we give it none.
+     */
+    static StandardJavaFileManager forJShell() {
+        StandardJavaFileManager files = manager();
+        InvocationHandler forward = (_, method, arguments) -> {
+            try {
+                return method.getName().equals("getLocationAsPaths") ? List.of() : method.invoke(files, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (StandardJavaFileManager) Proxy.newProxyInstance(ClassPathFiles.class.getClassLoader(),
+                new Class<?>[] {StandardJavaFileManager.class}, forward);
     }
 }

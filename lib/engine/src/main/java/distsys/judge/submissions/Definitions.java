@@ -60,7 +60,8 @@ final class Definitions implements AutoCloseable {
     private Definitions(Engine engine, boolean files) {
         this.engine = engine;
         // -g: exceptions call variables by name
-        shell = JShell.builder().executionEngine(engine, Map.of()).fileManager(_ -> ClassPathFiles.manager()).compilerOptions("-g").build();
+        shell = JShell.builder().executionEngine(engine, Map.of()).fileManager(_ -> ClassPathFiles.forJShell())
+                .compilerOptions("-g").build();
         this.files = files;
     }
 
