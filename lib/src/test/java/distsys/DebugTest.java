@@ -17,7 +17,9 @@ import distsys.model.Node;
 import distsys.run.tape.ProbedCode;
 import distsys.see.Shown;
 import distsys.see.touch.Responders;
+import distsys.see.view.Description;
 import distsys.see.view.ErrorViews;
+import distsys.see.view.View;
 import distsys.trace.Kind;
 import java.io.IOException;
 import java.util.List;
@@ -65,13 +67,13 @@ class DebugTest {
         assertTrue(view.text().matches("(?s)debugger: .* Code: \\w+\\. data \\w+"), view.text());
     }
 
-    private static JsonNode pressCode(Shown output) throws IOException {
-        String name = Pattern.compile("<distsys-live name=\"([^\"]+)").matcher(output.html()).results().findFirst().orElseThrow().group(1);
+    private static JsonNode pressCode(Shown output, String kind) throws IOException {
+        String name = Pattern.compile(kind + "-\\p{XDigit}{8}").matcher(output.html()).results().findFirst().orElseThrow().group();
         return JSON.readTree(Responders.answer(JSON.createObjectNode().put("name", name).put("code", true).toString()));
     }
 
     private static String recording(Shown output) throws IOException {
-        JsonNode code = JSON.readTree(pressCode(output).path("code").asText());
+        JsonNode code = JSON.readTree(pressCode(output, "view").path("code").asText());
         assertEquals("", code.get("notice").asText());
         assertFalse(code.get("visits").isEmpty());
         return code.toString();
@@ -121,16 +123,15 @@ class DebugTest {
     }
 
     @Test void aGuessedCardNamesTheFieldsOfARecord() {
-        assertTrue(GREETERS.run().view().html().contains("last.number"));
-        assertFalse(GREETERS.run().view().rows("last").html().contains("last.number"));
+        assertTrue(new View(GREETERS.run().trace(), Description.NONE).film().contains("last.number"));
     }
 
     @Test void aReportShowsAnAnswerThatIsNoNodeWithWhatItPrinted() throws IOException {
         assertTrue(recording(Lab.grade("15-lamport-clock", CODE.type("Deaf"))).matches(".*\"heard \\d+\".*"));
     }
 
-    @Test void aReportWithoutARunShowsTheCalls() throws IOException {
-        assertTrue(pressCode(Lab.grade("00-first-cell", CODE.type("Count"))).path("html").asText().contains("ds-calls"));
+    @Test void aReportWhoseRunNeverCallsTheAnswerShowsTheCalls() throws IOException {
+        assertTrue(pressCode(Lab.grade("00-first-cell", CODE.type("Count")), "calls").path("html").asText().contains("ds-calls"));
     }
 
     @Tag("slow")

@@ -138,10 +138,10 @@ public final class LoadResult implements Shown {
         if (factory == null) return Lab.view(trace()).subtitle(setting());
         Outcome<Node<?>> again;
         try (var _ = Prints.leftOut()) {
-            again = InTheSimulator.simulate(run.options(), true, factory);
+            again = InTheSimulator.simulate(run.options(), factory);
         }
         return new ClusterView(again.trace().digest() == trace().digest() ? again.trace() : trace(), again.nodes()).subtitle(setting())
-                .repeatable(OwnCode.isIn(again.nodes()), () -> InTheSimulator.simulate(run.options(), false, factory));
+                .repeatable(OwnCode.isIn(again.nodes()), () -> InTheSimulator.simulate(run.options(), factory));
     }
 
     /**

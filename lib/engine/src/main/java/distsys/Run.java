@@ -140,7 +140,8 @@ public final class Run<N extends Node<?>> implements Shown {
      */
     public ClusterView view() {
         var view = new ClusterView(trace(), nodes()).title(failure().isEmpty() ? null : failure());
-        if (repeat != null) view = view.repeatable(OwnCode.isIn(nodes()), () -> repeat.run(failed() && !isViolation()));
+        // The replay keeps the fields too: a variable that has changed since may affect nothing else.
+        if (repeat != null) view = view.repeatable(OwnCode.isIn(nodes()), () -> repeat.run(!trace().changes().isEmpty()));
         if (hasFailingLine()) view = view.debug();
         return source == null || !Touchable.refusal(trace()).isEmpty() ? view : view.changeable(this::result, "");
     }

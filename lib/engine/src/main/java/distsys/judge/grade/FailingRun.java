@@ -13,6 +13,7 @@ import distsys.see.view.Calls;
 import distsys.see.view.Description;
 import distsys.see.view.View;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -50,26 +51,26 @@ final class FailingRun implements Experiment {
     }
 
     private static String identity(String exercise, Finding f) {
-        return exercise + (hasHandlers(f) ? f.key() + f.trace().digest() : f.signature());
+        return exercise + f.key() + f.trace().digest();
     }
 
     /** From now on the buttons of this finding work. */
     static void offer(String exercise, Finding f, Class<?> answer) {
         if (f.told() == null) return;
         var run = new FailingRun(Exercises.named(exercise), answer, f);
-        String identity = identity(exercise, f);
-        boolean hasSource = Sources.isKnown(answer);
-        if (!hasHandlers(f)) {
+        boolean hasSource = Sources.isKnown(answer), showsCalls = hasSource && (!hasHandlers(f) || run.isOnlyIllustration());
+        if (showsCalls) {
             var calls = new Calls("The calls that the check made", f.headline() + " " + f.detail(), Replay.ofCalls(run::repeat));
-            if (hasSource) OfferedCalls.register(identity, calls);
-            return;
+            OfferedCalls.register(exercise + f.signature(), calls);
         }
+        if (!hasHandlers(f)) return;
+        String identity = identity(exercise, f);
         if (mayChange(f)) {
             var look = new Touchable.Look("Which one change would have saved this run?", 0, f.trace().end(), Set.of(), null,
                     "Change this run");
             new Touchable(run, look).register(identity);
         }
-        View view = hasSource ? view(f).offering(Replay.of(f.trace(), run::repeat)) : view(f);
+        View view = hasSource && !showsCalls ? view(f).offering(Replay.of(f.trace(), run::repeat)) : view(f);
         new ChangeableView(view, mayChange(f) ? run : null, null).register(identity);
     }
 
@@ -78,9 +79,9 @@ final class FailingRun implements Experiment {
         return f.told() != null && hasHandlers(f) ? ChangeableView.element(identity(exercise, f), view(f)) : view(f).html();
     }
 
-    /** The place for the Code button of a finding whose picture has none; otherwise empty. */
+    /** The place for the Code button of the calls. It stays empty if the picture has the button. */
     static String calls(String exercise, Finding f) {
-        return f.told() == null || hasHandlers(f) ? "" : OfferedCalls.element(identity(exercise, f));
+        return f.told() == null ? "" : OfferedCalls.element(exercise + f.signature());
     }
 
     /** The place for the button that changes the run along a time axis. */
@@ -90,6 +91,18 @@ final class FailingRun implements Experiment {
 
     private static View view(Finding f) {
         return new View(f.trace(), Description.NONE.headed("The run that failed", null, DecisiveStep.marks(f)));
+    }
+
+    /** Whether the check calls the answer only outside the run that it shows, so that no step has any of the learner's lines. */
+    private boolean isOnlyIllustration() {
+        if (!exercise.type().isInterface() || failure.trace().isExplored() || !failure.trace().keptOfKind(Kind.FAIL).isEmpty()) {
+            return false;
+        }
+        try {
+            return judge(List.of()).withoutCalls.contains(failure.trace().digest());
+        } catch (RuntimeException | Violation | LearnersFault e) { // the report stands, even if its run cannot be repeated
+            return false;
+        }
     }
 
     private void repeat() {
@@ -111,9 +124,10 @@ final class FailingRun implements Experiment {
 
     private Tap judge(List<Fault> changes) {
         Method property = Grader.method(exercise, failure.key());
-        var tap = new Tap(place, changes);
+        LocalSubject<?> subject = LocalSubject.of(exercise, answer);
+        var tap = new Tap(subject, place, changes);
         try (Prints prints = Prints.leftOut()) {
-            var trials = new Trials<>(property.getAnnotation(Property.class), LocalSubject.of(exercise, answer), exercise.visible(),
+            var trials = new Trials<>(property.getAnnotation(Property.class), subject, exercise.visible(),
                     exercise.steps(exercise.visible()), new HashMap<>(), prints, failure.told());
             Judgement.call(exercise, property, trials.through(tap));
         }
@@ -126,19 +140,26 @@ final class FailingRun implements Experiment {
         private final int place;
         private final List<Fault> changes;
         private final List<Trace> traces = new ArrayList<>();
+        private final LocalSubject<?> subject;
+        /** The digests of the simulations during which the answer was not called. */
+        private final List<Long> withoutCalls = new ArrayList<>();
+        private long callsBefore;
         private Error fault;
 
-        private Tap(int place, List<Fault> changes) {
+        private Tap(LocalSubject<?> subject, int place, List<Fault> changes) {
+            this.subject = subject;
             this.place = place;
             this.changes = changes;
         }
 
         Settings before(Settings settings) {
+            callsBefore = subject.calls();
             return traces.size() == place ? settings.withMore(changes) : settings;
         }
 
         void after(Trace trace) {
             traces.add(trace);
+            if (subject.calls() == callsBefore) withoutCalls.add(trace.digest());
         }
 
         /** @param found null if the property holds */

@@ -36,6 +36,7 @@ public final class LocalSubject<T> implements Subject<T> {
     private final Outside outside = new Outside();
     /** In this run. Each stands for another JVM: see {@link IterationOrder}. */
     private int objects;
+    private long calls;
 
     private LocalSubject(Class<T> type, Constructor<?> constructor) {
         this.type = type;
@@ -144,6 +145,11 @@ public final class LocalSubject<T> implements Subject<T> {
         return constructor.getDeclaringClass().isInstance(node);
     }
 
+    /** How often an answer that is no node has been made or called. */
+    long calls() {
+        return calls;
+    }
+
     private interface Call<R> {
         R run() throws ReflectiveOperationException;
     }
@@ -154,7 +160,8 @@ public final class LocalSubject<T> implements Subject<T> {
     }
 
     /** @param call in words, which are found only when they are needed: an argument may be large */
-    private static <R> R guarded(int jvm, Supplier<String> call, Call<R> code) {
+    private <R> R guarded(int jvm, Supplier<String> call, Call<R> code) {
+        calls++;
         int before = IterationOrder.use(jvm);
         var meter = Steps.meter();
         meter.begin(Steps.HANDLER_BUDGET);

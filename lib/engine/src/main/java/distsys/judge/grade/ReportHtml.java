@@ -33,12 +33,13 @@ final class ReportHtml {
         if (report.verdict() == Verdict.PASS) box("#eef7f3", "#009E73", "", ReportText.success(report).replace("\n", " "));
         out.append("</div>");
         Finding failure = report.failure();
-        if (failure != null) out.append(FailingRun.calls(report.exercise(), failure));
+        String calls = failure == null ? "" : FailingRun.calls(report.exercise(), failure);
         SpaceTime run = report.spaceTime();
-        if (run == null || run.isBlank()) return out.toString();
+        if (run == null || run.isBlank()) return out.append(calls).toString();
         return out.append(FailingRun.picture(report.exercise(), failure))
                 .append("<details><summary>The same run along a time axis</summary>")
-                .append(picture(run).html()).append(FailingRun.opener(report.exercise(), failure)).append("</details>").toString();
+                .append(picture(run).html()).append(FailingRun.opener(report.exercise(), failure)).append("</details>")
+                .append(calls).toString();
     }
 
     /** Of a protocol with a leader or a log its story: every message of it at once would show nothing. */

@@ -34,9 +34,9 @@ public final class InTheSimulator {
         return Examination.of(load, Virtual.run(plan(load), family, events, withFields, factory, look));
     }
 
-    /** Runs the workload without examining it, for a picture. */
-    public static Outcome<Node<?>> simulate(Options options, boolean withFields, Supplier<? extends Node<?>> factory) {
-        return Virtual.simulate(plan(new Load(options)), withFields, factory);
+    /** Runs the workload without examining it, and keeps the nodes' fields for a picture. */
+    public static Outcome<Node<?>> simulate(Options options, Supplier<? extends Node<?>> factory) {
+        return Virtual.simulate(plan(new Load(options)), factory);
     }
 
     /** Runs the workload on nodes that {@code factory} makes, and examines what happened. */

@@ -51,9 +51,9 @@ public final class Virtual {
         return new Virtual(plan, EVENTS, false).run(factory, outcome -> outcome);
     }
 
-    /** The same run as the simulator gives it, for a picture. */
-    public static Outcome<Node<?>> simulate(Plan plan, boolean withFields, Supplier<? extends Node<?>> factory) {
-        return new Virtual(plan, EVENTS, withFields).simulate(factory);
+    /** The same run as the simulator gives it, with the nodes' fields for a picture. */
+    public static Outcome<Node<?>> simulate(Plan plan, Supplier<? extends Node<?>> factory) {
+        return new Virtual(plan, EVENTS, true).simulate(factory);
     }
 
     /**
