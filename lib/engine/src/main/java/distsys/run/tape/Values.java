@@ -77,7 +77,7 @@ final class Values {
         if (type.isHidden() || isJdk(type)) return true;
         if (type.isRecord() || Sources.isKnown(type)) return false;
         return !name.startsWith("distsys.") || name.startsWith("distsys.run.") || name.startsWith("distsys.judge.")
-                || name.startsWith("distsys.exercises.") || type.isAnonymousClass();
+                || name.startsWith("distsys.exercise.") || type.isAnonymousClass();
     }
 
     private static boolean isJdk(Class<?> type) {
