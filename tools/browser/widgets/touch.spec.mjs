@@ -120,3 +120,19 @@ test('a beginner’s diagram has a slider, and no filters or legend', async ({ p
   await page.locator('input[type=range]').fill('12');
   await expect(page.locator('select, .ds-key, .ds-zoom')).toHaveCount(0);
 });
+
+test('Code shows the lines of a changed run, and follows Undo', async ({ page }) => {
+  const card = await show(page, 'code');
+  await expect(card.getByText('Click a node')).toBeVisible();
+  await card.locator('.ds-controls input').press('Home');
+  await press(card, 'Next step');
+  await card.locator('.ds-flight').click();
+  await press(card, 'Lose it');
+  await expect(card.getByText('You lost')).toBeVisible();
+  await press(card, /^Code$/);
+  await press(card, 'Printed (1)');
+  await card.locator('.ds-hit').click();
+  await expect(card.locator('.ds-here')).toContainText('println');
+  await press(card, 'Undo');
+  await expect(card.getByText('Printed (2)')).toBeVisible();
+});

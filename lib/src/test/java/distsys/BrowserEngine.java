@@ -20,6 +20,7 @@ import distsys.model.Node;
 import distsys.run.explore.State;
 import distsys.see.Shown;
 import distsys.see.touch.Responders;
+import distsys.see.view.DebuggerPages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -93,6 +94,7 @@ final class BrowserEngine {
             case "sale" -> sale(Fearful::new).run(ms(200)).touch().title("Can one loss tear the sale?").check("all or nothing",
                     run -> run.nodes().stream().map(TwoPhase::finished).filter(Objects::nonNull).distinct().count() < 2);
             case "view" -> sale(TwoPhase::new).run(seconds(1)).view(Views.TWO_PHASE);
+            case "code" -> DebuggerPages.view();
             case "simple" -> sale(TwoPhase::new).run(ms(200)).spaceTime().simple();
             case "cache" -> explore(1, () -> new Database(ms(0))).with(1, PlainCache::new).with(1, Reader::new).with(1, Writer::new)
                     .names("database", "cache", "reader", "writer").always("no stale value", state -> isFresh(state))

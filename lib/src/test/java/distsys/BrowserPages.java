@@ -124,6 +124,7 @@ final class BrowserPages {
         distsys.see.StoryPages.write(folder);
         distsys.see.BeliefsPages.write(folder);
         distsys.see.view.ViewPages.write(folder);
+        distsys.see.view.DebuggerPages.write(folder);
         BrowserEngine.writeCommand(folder);
         // What the page must say: the sentences of the library.
         var expected = new LinkedHashMap<String, Object>();
