@@ -18,7 +18,7 @@ test('the keyboard steps both ways and asks the three questions', async ({ page 
   await test.step('a field has its writes, its crash, and its value as of the line', async () => {
     const total = event.getByRole('button', { name: /^total/ });
     await total.press('Enter');
-    await expect(answer).toHaveText(/total = 6.*15.0 msBcrashed, which erased it.*total = 1/);
+    await expect(answer).toHaveText(/B’s total.*= 6.*15.0 msBcrashed, which erased it.*= 1/);
     await expect(here).toContainText('pass 3 of 3');
     for (const key of ['ArrowUp', 'ArrowUp']) await page.keyboard.press(key);
     await expect(here).toContainText('pass 2 of 3');

@@ -9,7 +9,7 @@ import distsys.trace.Packed;
 public final class CodePane {
 
     /** At most this many bytes of an output are the script. */
-    static final int SCRIPT_BYTES = 19_000;
+    static final int SCRIPT_BYTES = 21_000;
     private static final String CSS = Sheet.resource("live/view.css") + Sheet.resource("code/code.css");
     private static final Scripts.Script SCRIPT = Scripts.script(CSS, parts("code/start"));
 
@@ -36,7 +36,7 @@ public final class CodePane {
     /** A document in which the debugger fills the window. */
     static String page(String title, String html) {
         return Page.document(title, """
-                body{margin:8px;background:#f3f4f6}main{max-width:1500px;margin:auto;--ds-height:max(520px,100vh - 116px)}
+                body{margin:8px;background:#f3f4f6}main{max-width:1500px;margin:auto;--ds-height:max(520px,100vh - 130px)}
                 .ds-view{margin:auto!important}@media (prefers-color-scheme:dark){body{background:#15181e}}
                 """, html);
     }

@@ -45,6 +45,13 @@ function painted(line, from, to, tests, skipped) {
   return runs.map(({look, text}) => look ? make(look === "ds-skipped" ? "s" : "span", {"class": look}, text) : text);
 }
 
+/** The declaration of the class around a line, going by indentation; failing that, the name of its file. */
+function ownerOf(line) {
+  const {file, index, text} = line.method?.header ?? line;
+  const outer = file.lines.findLast(one => one.index < index && one.text && one.text.search(/\S/) < text.search(/\S/));
+  return /^[\w\s]*\b(class|record|enum|interface) [^{]*/.exec(outer?.text ?? "")?.[0] ?? file.name;
+}
+
 /** `lit` comes from linesAt. `asked` is the line that the reader has asked about, and `ask` has the questions. */
 function listing(tape, step, lit, {showsAll, asked, ask}) {
   const ran = new Set(step.visits.map(({line}) => line.method ?? line)), states = new Map(lit.map(state => [state.source, state]));
@@ -86,13 +93,11 @@ function listing(tape, step, lit, {showsAll, asked, ask}) {
   function section(file) {
     file.syntax ??= syntaxOf(file);
     const open = file.methods.filter(method => ran.has(method));
-    const heads = new Set(file.methods.map(({first, last}) => file.lines.slice(first - 1, last).find(line => line.canRun)));
-    const rows = file.lines.map(line => {
-      if (isWhole || ran.has(line) || open.some(m => m.first <= line.index + 1 && line.index < m.last)) return row(line, false);
-      return heads.has(line) && (isUnvisited(line) || !step.visits.length) && row(line, line.method.last > line.index + 1);
-    });
-    const declaration = !isWhole && file.lines.find(line => /^[\w\s]*?\b(?:class|record) (\w+)/.exec(line.text)?.[1] === file.name);
-    return rows.some(Boolean) && part("div", "file", part("div", "file-name", declaration?.text?.split("{")[0] ?? file.name), rows);
+    const isOpen = line => isWhole || ran.has(line) || open.some(m => m.first <= line.index + 1 && line.index < m.last);
+    const shown = file.lines.filter(line => isOpen(line) || line.method?.header === line && (isUnvisited(line) || !step.visits.length));
+    const owners = shown.map(line => isWhole ? file.name : ownerOf(line));
+    return shown.map((line, k) => [owners[k] !== owners[k - 1] && part("div", "owner", owners[k]),
+      row(line, !isOpen(line) && line.method.last > line.index + 1)]);
   }
 
   return present([...new Set([...step.visits.map(visit => visit.line.file), ...tape.files])].map(section));

@@ -17,11 +17,11 @@ function Pane(root, player) {
   const [stepBack, stepOn] = stepper(byStep, noun, "←→"), [lineBack, lineOn] = stepper(byLine, "line", "↑↓");
   const sample = (kind, words) => chip({kind, parts: [words, "", ""]});
   const element = part("div", "debugger",
-    part("div", "top", verdict, part("div", "bar", prints, document.fullscreenEnabled && full,
+    part("div", "top", verdict, part("div", "bar", make("label", {}, showsAll, "All lines"), prints, document.fullscreenEnabled && full,
       player && button("Hide code", () => player.showCode(false)))),
     part("div", ["grid", !player && "alone"], player && cluster, answer, part("div", "code",
       part("div", "steppers", part("div", "stepper", stepBack, stepCount, stepOn), part("div", "stepper", lineBack, lineCount, lineOn)),
-      part("div", "heading", head, part("div", "options", player && cause, make("label", {}, showsAll, "All lines"))), code,
+      part("div", "heading", head, part("div", "options", player && cause)), code,
       part("div", "key", part("span", "order", make("b", {}, "1")), "order of the lines", sample("local", "variable"),
         sample("field", "field written"), player && sample("send", "message sent"), make("s", {}, "skipped")))), spoken);
 
@@ -32,7 +32,9 @@ function Pane(root, player) {
   }
 
   const filmed = one => player.film.steps[one.index];
-  const timeOf = one => player?.film.data.isTimed ? player.timeInWords(filmed(one).time) : `${noun} ${one.index}`;
+  // The explorer has its own count, in which a step takes a millisecond and starting takes none.
+  const numberOf = one => player && !player.film.data.isTimed ? Math.round(filmed(one).time / 1e6) : one.index;
+  const timeOf = one => player?.film.data.isTimed ? player.timeInWords(filmed(one).time) : `${noun} ${numberOf(one)}`;
   const deedOf = one => filmed(one).sentence.slice(filmed(one).sentence.startsWith(one.node + " ") ? one.node.length + 1 : 0);
   const visitPlace = place => place && go(place.step, place.visit);
   const nextVisit = direction => cursor ? tape.visits[cursor.index + direction]
@@ -111,7 +113,8 @@ function Pane(root, player) {
         start: "started", restart: "restarted"}[kind] ?? deedOf(step);
     const absence = tape.coverage === "CUT" ? "No lines were recorded for this step." : "None of these lines ran in this step.";
     return [part("div", "what", step.node && part("b", "who", step.node), words,
-      player?.film.data.isTimed && part("span", "note", " at " + timeOf(step))),
+      player?.film.data.isTimed && part("span", "note", " at " + timeOf(step)),
+      player && step !== wrong && filmed(step).mark && make("b", {}, " " + filmed(step).mark)),
     gap && part("div", "gap", `${gap.omitted < 0 ? "Some" : gap.omitted.toLocaleString("en")} passes over lines are left out after number `
       + step.passes.filter(pass => pass.visits[0].index < gap.before).length + "."),
     part("div", "fields", part("span", "note", !step.visits.length ? absence : fields.length && `After this ${cursor ? "line" : noun}:`),
@@ -138,7 +141,7 @@ function Pane(root, player) {
       player && offer("a message", "Which line sent it?", sent && (() => ask.message(sent, true))),
       offer("a field", "Which lines wrote it?", fields[0] && (() => ask.field(step.node, fields[0].name, true, cursor))),
       offer("a line", "When did it run?", line && (() => ask.line(line))),
-      player && offer("this step", "What led to it?", () => ask.causes(step, "What led to step " + step.index)))];
+      player && offer("this step", "What led to it?", () => ask.causes(step, "What led to step " + numberOf(step))))];
   }
 
   function answered() {
@@ -170,7 +173,7 @@ function Pane(root, player) {
     code.replaceChildren(...listing(tape, step, lines, {showsAll: showsAll.checked, asked: question?.line, ask}));
     answer.replaceChildren(...present(question ? answered() : invitation(fields)));
     answer.classList.toggle("ds-open", Boolean(question));
-    stepCount.textContent = `${noun} ${step.index} of ${tape.steps.length - 1}`;
+    stepCount.textContent = `${noun} ${numberOf(step)} of ${numberOf(tape.steps.at(-1))}`;
     lineCount.textContent = cursor ? `${cursor.pass.order} of ${count}` : count === 1 ? "1 line" : count + " lines";
     // A disabled button would lose the focus.
     for (const [one, leadsOn] of [[stepBack, step.index > 1], [stepOn, tape.steps[step.index + 1]], [lineBack, nextVisit(-1)],
@@ -222,8 +225,8 @@ function Pane(root, player) {
     question = cursor = step = position = null;
     wrong = tape.steps[player?.film.steps.find(one => one.isWrong)?.index];
     const failure = wrong ? filmed(wrong).mark || filmed(wrong).sentence : tape.failure;
-    verdict.replaceChildren(...present([failure && part("b", "wrong", "✗ " + failure + " "),
-      wrong && [keyed("wrong", ["ask"], () => go(wrong), "Go to step " + wrong.index), " · ",
+    verdict.replaceChildren(...present([failure && part("b", "wrong", `✗ ${wrong ? `Step ${numberOf(wrong)}: ` : ""}${failure} `),
+      wrong && [keyed("wrong", ["ask"], () => go(wrong), "Go there"), " · ",
         keyed("why", ["ask"], () => ask.causes(wrong, "What led to the failure"), "What led to it?")],
       tape.notice && part("div", "notice", tape.notice)]));
     prints.textContent = `Printed (${tape.prints.length})`;
@@ -266,6 +269,7 @@ function Pane(root, player) {
   for (const [name, value] of Object.entries({tabindex: -1, ...OURS})) element.setAttribute(name, value);
   showsAll.addEventListener("change", () => tape && draw(true));
   root.addEventListener("fullscreenchange", () => { full.textContent = document.fullscreenElement ? "Exit full screen" : "Full screen"; });
+  new ResizeObserver(() => reveal(code, code.querySelector(".ds-here"), 60)).observe(code);
   root.append(make("style", {}, CSS));
   return {open, wait, close, follow, choose, focus: () => lineOn.focus({preventScroll: true})};
 }

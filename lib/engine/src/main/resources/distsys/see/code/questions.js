@@ -19,7 +19,7 @@ function aboutMessage(sent) {
 function aboutField(tape, node, name) {
   const writes = tape.fields.get(node)?.get(name)?.writes ?? [];
   const rows = writes.flatMap(({step, visit, value}, k) => {
-    const kind = step.event?.kind, notes = worded([{kind: "field", name, value}]);
+    const kind = step.event?.kind, notes = [{kind: "field", parts: ["= ", value, ""]}];
     if (kind === "crash") return [{step, isAlarm: true, words: isOnDisk(name) ? "crashed" : "crashed, which erased it"}];
     if (visit) return [{step, visit, notes}];
     if (!step.index || writes[k - 1]?.step === step) return [];

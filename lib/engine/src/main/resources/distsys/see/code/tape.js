@@ -2,6 +2,7 @@
 // Steps have the numbers of the film's steps. Without a run, each call is a step. Step 0 is what came before.
 
 const tableOf = (columns = []) => (columns[0] ?? []).map((_, row) => columns.map(column => column[row]));
+const decides = notes => notes.some(note => note.kind === "decided");
 const isOnDisk = name => name.startsWith('disk["');
 
 function readFile([name, text, firstLine, methods, runnable], number) {
@@ -10,9 +11,13 @@ function readFile([name, text, firstLine, methods, runnable], number) {
   file.lines = text.trimEnd().split("\n").map((source, index) => {
     const at = next, around = file.methods.filter(m => m.first <= index + 1 && index < m.last).sort((a, b) => b.first - a.first);
     next += source.length + 1;
-    return {file, index, at, number: firstLine + index, text: source.trimEnd(), canRun: canRun.has(index + 1), method: around[0],
-      passes: []};
+    return {file, index, at, number: firstLine + index, text: source.trimEnd(), method: around[0], passes: [],
+      canRun: canRun.has(index + 1) && source.trim() !== "}"};
   });
+  for (const method of file.methods) {
+    method.lines = file.lines.slice(method.first - 1, method.last);
+    method.header = method.lines.find(line => !/^\s*@\w+(\([^)]*\))?$/.test(line.text));
+  }
   return file;
 }
 
@@ -43,20 +48,27 @@ function Tape(json) {
   function readHandler(step, seq, gapAt, omitted, own) {
     let open = [];
     own.forEach((k, position) => {
-      const [file, number, depth, resumes, ...notes] = data.visits[k], line = files[file].lines[number - 1];
-      if (omitted && position === gapAt) open = [];
-      if (!line) return;
-      if (!resumes || open[depth]?.line !== line) {
+      const [file, number, depth, resumes, ...rest] = data.visits[k], line = files[file].lines[number - 1];
+      const notes = rest.map(note => readNote(note, seq)).filter(note => note.kind !== "caused" || note.event);
+      if (omitted && position === gapAt) {
+        open = [];
+        step.gap = {omitted, before: visits.length};
+      }
+      if (!line || !notes.length && line.text.trim() === "}") return;
+      const isSameLine = open[depth]?.line === line, last = visits.at(-1);
+      // The update of a for loop and the test after it are one pass.
+      const joins = isSameLine && last.pass === open[depth] && /^\s*for\b.*;.*;/.test(line.text) && decides(notes) && !decides(last.notes);
+      if (!joins && !(resumes && isSameLine)) {
         open[depth] = {line, step, order: step.passes.length + 1, visits: []};
         step.passes.push(open[depth]);
         line.passes.push(open[depth]);
       }
-      const visit = {index: visits.length, step, line, pass: open[depth],
-        notes: notes.map(note => readNote(note, seq)).filter(note => note.kind !== "caused" || note.event)};
-      for (const {event} of visit.notes) if (event) event.visit = visit;
-      for (const list of [visits, step.visits, visit.pass.visits]) list.push(visit);
+      const visit = joins ? last : {index: visits.length, step, line, pass: open[depth], notes: []};
+      visit.notes = visit.notes.concat(notes);
+      for (const {event} of notes) if (event) event.visit = visit;
+      if (!joins) for (const list of [visits, step.visits, visit.pass.visits]) list.push(visit);
     });
-    if (omitted) step.gap = {omitted, before: visits.length - own.length + gapAt};
+    if (omitted) step.gap ??= {omitted, before: visits.length};
   }
 
   /** A write is {step, value}, with a visit if a recorded line made it. The trace adds the value at the end of a step. */
@@ -93,6 +105,10 @@ function Tape(json) {
     if (step) readHandler(step, seq, ...rest);
   }
   readFields();
+  // The header of a method that was never entered stands for all its lines.
+  for (const {header, lines} of files.flatMap(file => file.methods)) {
+    if (header && lines.some(line => line.canRun) && lines.every(line => !line.passes.length)) header.canRun = true;
+  }
   seq = 0;
   return {files, steps, visits, fields, hasRun, coverage, notice: data.notice, failure: data.failure, slots: data.slots,
     sends: data.sends?.map(later => events.get(seq += later)),
