@@ -29,7 +29,7 @@ public final class View {
     /** A view shows at most this many events, and fewer if they do not fit into an output. */
     public static final int MOST_EVENTS = 20_000;
     /** An output has 200 KB: the film, the diagram in three sizes, the PNG, and this much of script and card. */
-    private static final int MOST_BYTES = 196_000, SCRIPT_BYTES = 16_000, LEAST_EVENTS = 16;
+    private static final int MOST_BYTES = 196_000, SCRIPT_BYTES = 16_000, MOST_PNG_BYTES = 60_000, LEAST_EVENTS = 16;
     /** A view that opens with the code shows at most this many events. */
     private static final int MOST_DEBUGGED = 5_000;
     /** If a recording is full before the violation, another one begins this many events before it. */
@@ -113,10 +113,6 @@ public final class View {
         return packed.length() + packedCode.length();
     }
 
-    private int scriptBytes() {
-        return SCRIPT_BYTES + (opensWithCode ? CodePane.SCRIPT_BYTES : 0);
-    }
-
     /** Why there is nothing to draw, in one sentence; empty if there is something. */
     public String refusal() {
         int nodes = Lines.of(trace).shown().size();
@@ -140,7 +136,8 @@ public final class View {
             diagram = null;
             still = null;
             // A PNG's bytes differ between machines, so they are estimated from those of the diagram.
-            int room = MOST_BYTES - scriptBytes() - still().length() * 8 / 5;
+            int png = opensWithCode ? Math.min(MOST_PNG_BYTES, still().length() * 9 / 5) : still().length() * 3 / 5;
+            int room = MOST_BYTES - SCRIPT_BYTES - (opensWithCode ? CodePane.SCRIPT_BYTES : 0) - still().length() - png;
             if (opensWithCode) {
                 carry(record(replay));
                 if (count <= LEAST_EVENTS && dataBytes() > room) carry(Code.shortened(recording));
@@ -213,7 +210,8 @@ public final class View {
         run();
         if (still == null) {
             still = new Sizes(Sheet.VIEW, title(), words(), wanted -> {
-                int width = wanted == Sizes.MIDDLE ? Boxes.LEAST_WIDE : wanted;
+                // Beside a recording there is room for only one size.
+                int width = opensWithCode ? Sizes.WIDE : wanted == Sizes.MIDDLE ? Boxes.LEAST_WIDE : wanted;
                 return new Sizes.Fitted(width, canvas -> diagram().draw(canvas, width, 0));
             }).html(Hash.of(words(), film()));
         }
@@ -224,7 +222,7 @@ public final class View {
     public byte[] png() {
         if (!refusal().isEmpty()) return null;
         int height = diagram().draw(new SvgCanvas(Sheet.VIEW), Sizes.WIDE, 70) + 12;
-        boolean hasRoom = scriptBytes() + dataBytes() + 3 * still().length() <= MOST_BYTES;
+        boolean hasRoom = !opensWithCode && SCRIPT_BYTES + packed.length() + 3 * still().length() <= MOST_BYTES;
         return PixelCanvas.longPng(Sheet.VIEW, hasRoom ? height : 0, canvas -> {
             HtmlCard.draw(canvas, title(), subtitle(), height);
             diagram().draw(canvas, Sizes.WIDE, 70);
