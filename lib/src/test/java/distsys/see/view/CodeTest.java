@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a view does with a recording. The recordings are made up, so that their size can be chosen. */
@@ -86,7 +87,7 @@ class CodeTest {
         fitsAndSays(PLAIN.debugging(printing(40)), "between(from, to) chooses others");
     }
 
-    @Test void aHandlerThatDoesNotFitLosesItsMiddle() {
+    @Test @Tag("slow") void aHandlerThatDoesNotFitLosesItsMiddle() {
         Recording large = recording("print();", List.of(handler(LAST.seq(), 4_000)), Coverage.WHOLE_RUN), small = Code.shortened(large);
         Handler kept = small.handlers().getFirst();
         assertEquals(4_000, kept.visits().size() + kept.omitted());
@@ -95,7 +96,7 @@ class CodeTest {
         fitsAndSays(PLAIN.debugging((_, _) -> large), "Some lines are left out");
     }
 
-    @Test void aSourceThatDoesNotFitIsRefused() {
+    @Test @Tag("slow") void aSourceThatDoesNotFitIsRefused() {
         Recording large = recording(noise(1, 300_000), List.of(), Coverage.WHOLE_RUN);
         fitsAndSays(PLAIN.debugging((_, _) -> large), Code.TOO_LARGE.notice());
         assertTrue(new Calls("Calls", "", (_, _) -> large).html().contains(Code.TOO_LARGE.notice()));

@@ -126,7 +126,9 @@ public final class View {
     /** Reads as many events as fit: those up to a violation, or else the first. */
     private Playback run() {
         if (run != null) return run;
-        int wrong = IntStream.range(from, to).filter(i -> isWrong(trace.events().get(i))).findFirst().orElse(from);
+        // The debugger opens a failure that has no event of its own at the end.
+        int otherwise = opensWithCode && description.marks().stream().anyMatch(Description.Mark::violation) ? to - 1 : from;
+        int wrong = IntStream.range(from, to).filter(i -> isWrong(trace.events().get(i))).findFirst().orElse(otherwise);
         for (int count = Math.min(to - from, opensWithCode ? MOST_DEBUGGED : MOST_EVENTS); ; ) {
             begin = Math.clamp(wrong + count / 10 + 1 - count, from, to - count);
             end = begin + count;
