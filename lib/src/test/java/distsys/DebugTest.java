@@ -101,7 +101,8 @@ class DebugTest {
     }
 
     @Test void whereItCannotWorkOneSentenceSaysWhy() {
-        assertEquals(OwnCode.whyNoSource(), assertThrows(IllegalStateException.class, cluster(1, Raft::new).run(ms(1))::debug).getMessage());
+        assertEquals(OwnCode.whyNoSource(),
+                assertThrows(IllegalStateException.class, cluster(1, Raft::new).run(ms(1))::debug).getMessage());
         ClusterView saved = Lab.view(GREETERS.run().trace());
         assertEquals(OwnCode.NOT_REPEATABLE, assertThrows(IllegalStateException.class, saved::debug).getMessage());
     }
