@@ -215,6 +215,8 @@ final class ProbedCopy {
         if (previous instanceof FieldInstruction field && field.name().equalsString("$assertionsDisabled")) return;
         boolean hasObjects = isNull || opcode.startsWith("IF_A");
         char operands = isNull ? ProbeTable.NULL : hasObjects ? ProbeTable.OBJECTS : typeOf(previous);
+        boolean hasConstant = isBinary && (previous.opcode() == Opcode.ICONST_0 || previous.opcode() == Opcode.ICONST_1);
+        if (hasConstant && typeOf(near(isStep(near(-1)) ? -3 : -2)) == 'Z') operands = 'Z';      // a named constant has lost its type
         if (isBinary) out.dup2(); else if (isNull) out.dup().aconst_null(); else out.dup().iconst_0();
         hook(out.loadConstant(table.length()), "jump", hasObjects ? OBJECT + OBJECT + "I" : "III");
         table.append(ProbeTable.JUMP).append(operands).append(isNull ? "EQ" : opcode.substring(opcode.length() - 2));
