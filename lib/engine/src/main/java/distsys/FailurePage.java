@@ -7,11 +7,16 @@ import distsys.trace.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Saves the run behind a failed test as a page. */
 final class FailurePage {
+
+    /** The hash of each page that this JVM has saved. */
+    private static final Map<Path, Integer> SAVED = new ConcurrentHashMap<>();
 
     private FailurePage() {}
 
@@ -21,12 +26,20 @@ final class FailurePage {
         try {
             String headline = failure.getMessage().lines().findFirst().orElse(name);
             String page = page(marked(view.get(), failure).title(headline), headline, message);
-            Path file = Files.createDirectories(folder).resolve(name + ".html").toAbsolutePath();
+            Path file = fileFor(page, Files.createDirectories(folder).toAbsolutePath(), name);
             message.add("Watch the run: " + Files.writeString(file, page).toUri());
         } catch (IOException | RuntimeException | AssertionError | LinkageError | VirtualMachineError e) {
             message.add("The run could not be saved in " + folder + ": " + e);
         }
         return new Run.NodeFailure(message.toString(), failure.getCause());
+    }
+
+    /** Several tests often fail on the same seed, and each message must lead to its own run. Pages of earlier builds are replaced. */
+    private static Path fileFor(String page, Path folder, String name) {
+        for (int n = 1; ; n++) {
+            Path file = folder.resolve(name + (n == 1 ? "" : "-" + n) + ".html");
+            if (SAVED.computeIfAbsent(file.normalize(), _ -> page.hashCode()) == page.hashCode()) return file;
+        }
     }
 
     /** The debugger if possible, or else the cluster alone. Adds the reason for any missing code to the message. */

@@ -64,6 +64,13 @@ class FailurePageTest {
         assertTrue(Files.readString(folder.resolve("seed-1.html")).contains("dsc1:"), "the page has a recording");
     }
 
+    @Test void withoutReplacingThatOfAnotherTest() throws IOException {
+        var sweep = Lab.cluster(2, Greeter::new).seeds(1, 1);
+        failure(() -> sweep.orThrow(folder, run -> assertTrue(run.failed(), "first")));
+        assertTrue(failure(() -> sweep.orThrow(folder, run -> assertTrue(run.failed(), "second"))).endsWith("seed-1-2.html"));
+        assertTrue(Files.readString(folder.resolve("seed-1.html")).contains("seed 1: first"));
+    }
+
     @Test void ofAHandlerThatThrows() {
         assertTrue(failure(() -> Lab.cluster(2, Thrower::new).seeds(3, 9).orThrow(folder, _ -> { })).endsWith("seed-3.html"));
         assertTrue(failure(() -> Lab.explore(2, Thrower::new).orThrow(folder)).endsWith("counterexample.html"));
