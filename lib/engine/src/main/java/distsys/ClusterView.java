@@ -101,6 +101,12 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         });
     }
 
+    /** Opens at the step that sent the first message whose delivery passes the test, unless an opening has been chosen. */
+    ClusterView atSenderOf(Predicate<Event> delivery) {
+        if (opening != null) return this;
+        return trace.events().stream().filter(delivery).findFirst().map(found -> at(e -> e.seq() == found.cause())).orElse(this);
+    }
+
     /** If nothing says where the run went wrong, the debugger shows these words and opens at the last step that ran a line. */
     ClusterView failing(String words) {
         boolean hasPlace = opening != null || marks.stream().anyMatch(Description.Mark::violation)

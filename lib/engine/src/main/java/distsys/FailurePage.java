@@ -2,6 +2,7 @@ package distsys;
 
 import distsys.judge.check.Ruling;
 import distsys.run.project.MissingCode;
+import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Operation;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Saves the run behind a failed test as a page. */
@@ -64,7 +66,8 @@ final class FailurePage {
         if (!(cause.checked.judgement() instanceof Ruling ruling) || ruling.culprit() == null) return view;
         Operation wrong = ruling.culprit();
         String client = wrong.process().replaceFirst("#\\d+$", "");          // an operation that outlasted its call has a suffix
-        return view.violation(e -> e.kind() == Kind.DELIVER && e.time() == wrong.returnedAt() && e.node().name().equals(client),
-                "This result is not allowed: " + ruling.type().say(wrong) + ".");
+        Predicate<Event> arrival = e -> e.kind() == Kind.DELIVER && e.time() == wrong.returnedAt() && e.node().name().equals(client);
+        ClusterView marked = view.violation(arrival, "This result is not allowed: " + ruling.type().say(wrong) + ".");
+        return view.hasCode() ? marked.atSenderOf(arrival) : marked;         // the client's lines would explain nothing
     }
 }

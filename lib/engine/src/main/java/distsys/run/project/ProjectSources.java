@@ -1,6 +1,7 @@
 package distsys.run.project;
 
 import distsys.run.tape.Source;
+import distsys.run.tape.Sources;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -43,7 +44,9 @@ final class ProjectSources {
         Optional<Path> path = type.findAttribute(Attributes.sourceFile()).flatMap(file -> find(name, file.sourceFile().stringValue()));
         if (path.isEmpty()) return Optional.empty();
         // A coverage agent rearranges jumps, after which they no longer tell which way a condition went.
-        if (!Arrays.equals(bytes, classFile(name))) return refuse(path.get(), "another agent has changed its class; run without coverage");
+        if (!Arrays.equals(bytes, classFile(name))) {
+            return refuse(path.get(), List.of(type), "another agent has changed its class; run without coverage");
+        }
         String top = type.findAttribute(Attributes.nestHost()).map(host -> host.nestHost().asInternalName()).orElse(name);
         // Not computeIfAbsent: reading loads classes, which may come back here.
         if (!byTopLevelClass.containsKey(top)) byTopLevelClass.putIfAbsent(top, read(path.get(), top));
@@ -58,18 +61,18 @@ final class ProjectSources {
 
     /** Checks a class together with those nested in it, because a small one may fit the wrong text by chance. */
     private Optional<Source> read(Path source, String top) throws IOException {
-        Path compiled = Files.isDirectory(output) ? output.resolve(top + ".class") : output;
-        if (Files.getLastModifiedTime(source).compareTo(Files.getLastModifiedTime(compiled)) > 0) {
-            return refuse(source, "it is newer than its class; clean and rebuild the project");
-        }
         ClassModel host = ClassFile.of().parse(classFile(top));
         var nest = new ArrayList<>(List.of(host));
         for (ClassEntry member : host.findAttribute(Attributes.nestMembers()).map(NestMembersAttribute::nestMembers).orElse(List.of())) {
             nest.add(ClassFile.of().parse(classFile(member.asInternalName())));
         }
+        Path compiled = Files.isDirectory(output) ? output.resolve(top + ".class") : output;
+        if (Files.getLastModifiedTime(source).compareTo(Files.getLastModifiedTime(compiled)) > 0) {
+            return refuse(source, nest, "it is newer than its class; clean and rebuild the project");
+        }
         String text = SourceText.decode(Files.readAllBytes(source), nest);
         if (!nest.stream().allMatch(type -> SourceText.fits(text, type))) {
-            return refuse(source, "it does not match its class; clean and rebuild the project");
+            return refuse(source, nest, "it does not match its class; clean and rebuild the project");
         }
         return Optional.of(new Source(source.getFileName().toString(), text, 1, 0));
     }
@@ -83,8 +86,10 @@ final class ProjectSources {
         }
     }
 
-    private Optional<Source> refuse(Path source, String reason) {
-        refusals.accept(source.getFileName() + " is not shown because " + reason + ".");
+    private Optional<Source> refuse(Path source, List<ClassModel> classes, String reason) {
+        String sentence = source.getFileName() + " is not shown because " + reason + ".";
+        classes.forEach(type -> Sources.refuse(type.thisClass().asInternalName().replace('/', '.'), sentence));
+        refusals.accept(sentence);
         return Optional.empty();
     }
 }

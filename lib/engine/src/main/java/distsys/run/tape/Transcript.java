@@ -1,5 +1,6 @@
 package distsys.run.tape;
 
+import distsys.model.Node;
 import distsys.run.tape.Recording.Coverage;
 import distsys.run.tape.Recording.Handler;
 import distsys.run.tape.Recording.Note;
@@ -54,7 +55,9 @@ final class Transcript {
         tape.classes.forEach((type, probed) -> {
             if (!probed.sources().contains(source)) return;
             var table = new ProbeTable(probed.table());
-            for (int line : table.lines) runnable.add(line - source.linesAbove());
+            // A project's other classes, such as its tests, also run outside the simulation, so "never ran" could be false there.
+            boolean mayRunOutside = source.name().endsWith(".java") && !Node.class.isAssignableFrom(type);
+            for (int line : table.lines) if (!mayRunOutside) runnable.add(line - source.linesAbove());
             for (int line : table.unprobed) unprobed.add(line - source.linesAbove());
             Map<Integer, Outline.Match> byJump = matches.computeIfAbsent(type, _ -> new HashMap<>());
             for (ProbeTable.Method method : table.methods) {
