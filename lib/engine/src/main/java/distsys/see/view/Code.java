@@ -5,8 +5,10 @@ import distsys.run.tape.Recording;
 import distsys.run.tape.Recording.Coverage;
 import distsys.run.tape.Recording.Handler;
 import distsys.run.tape.Recording.Range;
+import distsys.see.text.Words;
 import distsys.see.view.Json.Index;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,7 +126,8 @@ final class Code {
             boolean beginsStep = next < run.steps.size() && run.steps.get(next).event.seq() == e.seq();
             if (beginsStep) next++;
             rows.add(List.of(e.seq() - previous, beginsStep ? 1 : 0, texts.of(e.kind().word()), name(e.node()), name(e.from()),
-                    name(e.to()), value(e.payload()), e.cause() == Event.NONE ? 0 : e.seq() - e.cause()));
+                    name(e.to()), value(e.kind() == Kind.LOG ? Words.said(e.payload()) : e.payload()),
+                    e.cause() == Event.NONE ? 0 : e.seq() - e.cause()));
             previous = e.seq();
         }
         parts.put("events", Json.columns(rows));

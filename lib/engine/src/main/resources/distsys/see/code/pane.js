@@ -187,7 +187,7 @@ function Pane(root, player) {
       for (const row of [lit.at(-1), lit[0]]) reveal(code, row, 30);
       if (thrower) reveal(code, code.querySelector(`[data-key="line ${thrower.line.file.number} ${thrower.line.index}"]`).parentNode, 60);
     }
-    if (isNewStep || cursor !== code.cursor) reveal(code, code.querySelector(".ds-here"), 60);
+    if (isNewStep || cursor !== code.cursor) reveal(code, code.querySelector(".ds-here"), code.clientHeight / 3);
     code.cursor = cursor;
     const successor = [...owner?.querySelectorAll("[data-key]") ?? []].find(one => one.dataset.key === focused.dataset.key);
     (successor ?? owner)?.focus({preventScroll: true});
@@ -269,7 +269,7 @@ function Pane(root, player) {
   for (const [name, value] of Object.entries({tabindex: -1, ...OURS})) element.setAttribute(name, value);
   showsAll.addEventListener("change", () => tape && draw(true));
   root.addEventListener("fullscreenchange", () => { full.textContent = document.fullscreenElement ? "Exit full screen" : "Full screen"; });
-  new ResizeObserver(() => reveal(code, code.querySelector(".ds-here"), 60)).observe(code);
+  new ResizeObserver(() => reveal(code, code.querySelector(".ds-here"), code.clientHeight / 3)).observe(code);
   root.append(make("style", {}, CSS));
   return {open, wait, close, follow, choose, focus: () => lineOn.focus({preventScroll: true})};
 }
