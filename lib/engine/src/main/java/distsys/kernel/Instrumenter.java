@@ -35,11 +35,22 @@ final class Instrumenter implements ClassFileTransformer {
         try {
             byte[] instrumented = instrument(bytes);
             ClassFiles.keep(name.replace('/', '.'), instrumented);              // for nodes that run in processes of their own
-            return Probes.insert(instrumented);                                 // last: only this JVM runs or sees the probes
+            return withProbes(name, instrumented);                              // last: only this JVM runs or sees the probes
         } catch (RuntimeException | LinkageError e) { // never break a cell
             String type = Names.type(name);
             Notes.add("steps", name, "steps are not counted in " + (type.isEmpty() ? "this cell" : type) + " (" + e + ")");
             return null;
+        }
+    }
+
+    /** A class that cannot take probes must still count its steps, or nothing could stop its endless loops. */
+    private static byte[] withProbes(String name, byte[] instrumented) {
+        try {
+            return Probes.insert(instrumented);
+        } catch (RuntimeException | LinkageError e) {
+            String type = Names.type(name);
+            Notes.add("debugger", name, "the debugger cannot record " + (type.isEmpty() ? "this cell" : type) + " (" + e + ")");
+            return instrumented;
         }
     }
 
