@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.model.Steps;
 import distsys.run.Fault;
 import distsys.run.Prints;
 import distsys.run.Settings;
@@ -100,7 +101,7 @@ final class FailingRun implements Experiment {
         }
         try {
             return judge(List.of()).withoutCalls.contains(failure.trace().digest());
-        } catch (RuntimeException | Violation | LearnersFault e) { // the report stands, even if its run cannot be repeated
+        } catch (RuntimeException | Violation | LearnersFault | Steps.StepsExhausted e) { // the report stands without this replay
             return false;
         }
     }

@@ -20,12 +20,11 @@ final class ReportPrints {
         if (report.printed() == 0) return "";
         String shown = shown(report), head = Markup.xml(head(report, shown));
         String style = "style='margin:4px 0;font-size:12.5px;color:#6b7280'>";
-        // The run may go on long after the part that is shown, and these lines say neither who printed them nor when.
-        if (!shown.isEmpty() && report.trace() != null && Sources.any()) {
-            return "<div " + style + "To see what your code printed, press <b>Code</b>: each line is shown at its step.</div>";
-        }
-        return shown.isEmpty() ? "<div " + style + head + "</div>"
-                : "<details " + style + "<summary>" + head + "</summary><pre>" + Markup.xml(shown) + "</pre></details>";
+        if (shown.isEmpty()) return "<div " + style + head + "</div>";
+        // The lines stay in the report: Code needs a kernel, and shows nothing if the answer behaves differently when it is repeated.
+        String hint = report.trace() != null && Sources.any()
+                ? "<div " + style + "Press <b>Code</b> to see each printed line at its step.</div>" : "";
+        return hint + "<details " + style + "<summary>" + head + "</summary><pre>" + Markup.xml(shown) + "</pre></details>";
     }
 
     private static String shown(Report report) {
