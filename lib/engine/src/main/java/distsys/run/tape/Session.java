@@ -119,8 +119,9 @@ final class Session {
         found = tape;
     }
 
-    /** A failure's text depends on the stack. A workload shows the text of a node's own message in place of its wrapper. */
+    /** A failure's text depends on the stack. The grader replaces the placeholder for another process's message with its text. */
     private static boolean isSame(Event shown, Event again) {
-        return shown.payload().equals(again.payload()) || again.kind() == Kind.FAIL || again.payload().startsWith("Foreign(");
+        return shown.payload().equals(again.payload()) || again.kind() == Kind.FAIL
+                || again.payload().startsWith("Foreign(number=") && !shown.payload().startsWith("Foreign(");
     }
 }
