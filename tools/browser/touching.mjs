@@ -4,6 +4,15 @@ import { expect } from '@playwright/test';
 export const press = (card, name) => card.getByRole('button', { name, exact: typeof name === 'string' }).click();
 export const says = (card, words) => expect(card.locator('.ds-summary').getByText(words).first()).toBeVisible();
 
+/** The lines of a cluster view's code that ran in the current step. */
+export const litLines = (card) => card.locator('.ds-lit');
+
+/** Pauses a cluster view at the last step whose sentence matches. */
+export const visitStep = (card, pattern) => card.locator('.ds-view').evaluate(({ player }, wanted) => {
+  player.play(false);
+  player.seek(player.film.steps.findLast((step) => wanted.test(step.sentence)).at);
+}, pattern);
+
 /** Chooses the first entry of the list that matches. */
 export async function choose(card, pattern) {
   const list = card.locator('.ds-actions select');

@@ -1,4 +1,4 @@
-"""The cluster on the front page: the Raft servers of lesson 44, with three crashes of the leader computed in advance."""
+"""The cluster on the front page: the Raft servers of lesson 44, with their code and three crashes computed in advance."""
 
 import base64
 import json
@@ -18,7 +18,6 @@ LESSON = "4-consensus/44-raft-election.ipynb"
 CELLS = WEB / "front"
 BUILT = STATE / "tab" / "front.json"
 CLASSES = re.compile(r"^(abstract )?class Server(Base)? ", re.M)
-SHOWN = re.compile(r"^    void (?:startElection|countVote)\(.*?^    }\n", re.M | re.S)
 
 
 def lesson_cells() -> list[str]:
@@ -27,9 +26,10 @@ def lesson_cells() -> list[str]:
             if "setup" in cell["metadata"].get("tags", []) or cell["cell_type"] == "code" and CLASSES.search(text(cell))]
 
 
-def excerpt() -> str:
-    """Two methods of the class that runs, without their comments, which refer to the lesson."""
-    return re.sub(r"(?m)^    | *//.*", "", "".join(SHOWN.findall(lesson_cells()[-1])))
+def packed(answer: str) -> str:
+    if problem := json.loads(answer).get("problem"):
+        raise Failure(f"site: the front page's cluster did not answer web/front/crashes.jsh: {problem}")
+    return base64.b64encode(zlib.compress(answer.encode(), 9)).decode()
 
 
 def compute() -> None:
@@ -46,12 +46,13 @@ def compute() -> None:
             raise Failure(f"site: the front page's cluster (web/front/, with the classes of lesson 44) failed: {problem}") from None
         computed = json.loads(Path(folder, "front.json").read_text(encoding="utf-8"))
     for crash in computed["crashes"]:
-        crash["answer"] = base64.b64encode(zlib.compress(crash["answer"].encode(), 9)).decode()
-    write_atomically(BUILT, json.dumps(computed | {"lesson": LESSON, "cells": cells, "excerpt": excerpt()}))
+        crash["answer"] = packed(crash["answer"])
+    computed["recordings"] = [packed(answer) for answer in computed["recordings"]]
+    write_atomically(BUILT, json.dumps(computed | {"lesson": LESSON, "cells": cells}))
 
 
 def computed() -> dict[str, Any]:
-    """The view's `html`, the `excerpt` beside it, and what web/page/front.js needs."""
+    """The view's `html`, and what web/page/front.js needs."""
     return dict(json.loads(BUILT.read_text(encoding="utf-8")))
 
 

@@ -132,8 +132,8 @@ class Site:
         readme, prose = Path("README.md"), Prose()
         self.body(readme, prose)
         cluster = front and {"raft": relative_address(readme, Path("notebooks", front["lesson"])), "view": front["html"],
-                             "excerpt": listing(front["excerpt"], "java"), "moved": [heading.anchor for heading in prose.headings],
-                             "data": {name: front[name] for name in ("lesson", "cells", "hello", "crashes")}}
+                             "moved": [heading.anchor for heading in prose.headings],
+                             "data": {name: front[name] for name in ("lesson", "cells", "hello", "crashes", "recordings")}}
         yield Page(Path("index.html"), self.filled(
             "front.html" if front else "plain-front.html", Path(""), syllabus.current().title, "", address="", parts=self.parts(readme),
             count=len(self.lessons), first=relative_address(readme, next(iter(self.lessons))), **cluster or {}))

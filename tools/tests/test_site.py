@@ -22,7 +22,7 @@ from .depth import slow
 class WholeSite(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        front = {"html": "", "excerpt": site_front.excerpt(), "lesson": site_front.LESSON, "cells": [], "hello": "", "crashes": []}
+        front = {"html": "", "lesson": site_front.LESSON, "cells": [], "hello": "", "crashes": [], "recordings": []}
         cls.files = dict(site.pages(front))
         cls.pages = {place: content.decode() for place, content in cls.files.items() if place.suffix == ".html"}
 
@@ -54,8 +54,8 @@ class WholeSite(unittest.TestCase):
         html = self.pages[Path("notebooks/0-start-here/01-crash-setup-and-cap.html")]
         self.assertIn('data-first="Which rule sells the seat once and turns nobody away while the cable is cut?"', html)
 
-    def test_the_front_page_shows_two_methods_of_the_class_that_runs(self):
-        self.assertEqual(re.findall(r"^void (\w+)", site_front.excerpt(), re.M), ["startElection", "countVote"])
+    def test_the_front_page_runs_the_classes_of_its_lesson(self):
+        self.assertEqual(re.findall(r"^(?:abstract )?class (\w+)", "\n".join(site_front.lesson_cells()), re.M), ["ServerBase", "Server"])
 
     def test_the_picture_for_link_previews_is_published(self):
         self.assertIn(Path("docs/cluster-view.png"), self.files)

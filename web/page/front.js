@@ -1,4 +1,4 @@
-// The cluster on the front page. Its first three crashes were computed when the site was built; any other change needs Java.
+// The cluster on the front page. The build has computed its first three crashes and the lines that run; any other change needs Java.
 import { connect } from './extensions/distsys-course/static/live.js';
 import { copyLink } from './links-to-runs.js';
 
@@ -6,13 +6,15 @@ const stage = document.querySelector('.stage'), output = stage.querySelector('di
 const [button, story, status, share] = ['.crash', '.story', '.status', '.share'].map(selector => stage.querySelector(selector));
 const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
 /** See tools/course/site_front.py. */
-const { lesson, cells, hello, crashes } = JSON.parse(document.querySelector('#front').textContent);
+const { lesson, cells, hello, crashes, recordings } = JSON.parse(document.querySelector('#front').textContent);
 const STORIES = [story.textContent,
   'Without heartbeats, a follower times out and calls an election. When it has won, crash it too.',
   'Three of the five servers are left. That is still a majority, so they can elect a leader. Crash that one, too.',
   'Two servers are no majority. They will call elections forever, and never have a leader. Click a crashed server to restart it.'];
 /** The first run starts this long before its first timeout, in hundredths of a second. */
 const LEAD_IN = 40;
+/** As a fraction of the listing's height, from its top. */
+const SEND_LINE_AT = 0.55;
 let java = null;
 
 /** Promises a function that answers a question about the same run. */
@@ -29,9 +31,10 @@ const depthOf = changes => changes.length ? 1 + crashes.findIndex(one => JSON.st
 const depth = () => depthOf(output.steps().at(-1)?.[1] ?? []);
 
 async function send(text) {
-  const question = JSON.parse(text), known = question.changes && !question.still && crashes[depthOf(question.changes) - 1];
+  const question = JSON.parse(text), count = depthOf(question.changes ?? []);
   if (question.hello) return hello;
-  if (known) return unpacked(known.answer);
+  const known = question.code ? recordings[count] : !question.still && crashes[count - 1]?.answer;
+  if (known) return unpacked(known);
   return (await startJava())(question);
 }
 
@@ -55,8 +58,17 @@ function replay() {
   if (mayMove) player.play(true);
 }
 
+// Every handler begins with the same dispatch, so a new step scrolls on to the line that sends a message.
+let shownStep = null;
+view.addEventListener('ds-lines', ({ detail: { step } }) => {
+  const isNew = step !== shownStep, listing = view.querySelector('.ds-listing'), line = listing?.querySelector('.ds-lit:has(.ds-is-send)');
+  shownStep = step;
+  if (isNew && line && !listing.querySelector('.ds-here')) listing.scrollTop = line.offsetTop - SEND_LINE_AT * listing.clientHeight;
+});
+
 await connect(output, send, stage);
 await output.replay([]);
+await view.player.showCode();
 replay();
 Object.assign(button, { disabled: false, onclick: crash });
 share.onclick = () => copyLink({ lesson, cells, steps: [output.steps()] }, status);
@@ -76,7 +88,9 @@ new MutationObserver(() => {
 
 // A run that has reached its end plays again, unless the reader has taken over.
 let isWatching = mayMove;
-for (const type of ['pointerdown', 'keydown']) view.querySelector('.ds-controls').addEventListener(type, () => { isWatching = false; });
-const hasEnded = () => view.player.position >= view.player.film.length && !view.querySelector('.ds-panel').firstChild;
+for (const type of ['pointerdown', 'keydown']) {
+  view.addEventListener(type, ({ target }) => { isWatching &&= !target.closest('.ds-controls, .ds-code'); });
+}
+const hasEnded = () => view.player.position >= view.player.film.length && !view.querySelector('.ds-panel > *, .ds-answer.ds-open');
 setInterval(() => isWatching && hasEnded() && replay(), 500);
 stage.addEventListener('click', () => navigator.connection?.saveData || setTimeout(startJava, 300), { capture: true, once: true });

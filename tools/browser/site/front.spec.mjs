@@ -1,7 +1,7 @@
 // The front page and its cluster.
 import { gzipSync } from 'node:zlib';
 import { expect, expectAccessible } from '../fixtures.mjs';
-import { press } from '../touching.mjs';
+import { litLines, press, visitStep } from '../touching.mjs';
 import { original, test } from './changing-site.mjs';
 
 const MAX_DOWNLOAD_BYTES = 300_000;
@@ -16,6 +16,7 @@ test.describe('in a browser that does not save data', () => {
     await expect(page.getByRole('button', { name: 'Crash the leader' })).toBeEnabled();
     const position = () => page.locator('.ds-view').evaluate((view) => view.player.position);
     await expect.poll(position).toBeGreaterThan(await position() + 100);
+    await expect(page.locator('.ds-listing', { has: litLines(page) })).toBeInViewport();
     await page.evaluate(async () => void await import('/copy/run/standing.js')); // the page loads this one last
     const bytes = [...server.requested].reduce((sum, path) => sum + gzipSync(original(path)).length, 0);
     console.log(`The front page downloads ${Math.round(bytes / 1e3)} KB, compressed.`);
@@ -31,8 +32,13 @@ test('three crashes need no Java and leave no leader; a restart, computed by Jav
   const { name } = JSON.parse(await page.locator('#front').textContent()).crashes[0], node = page.locator(`.ds-node[data-node=${name}]`);
   const slider = page.getByLabel('Position in the run'), leaders = page.locator('.ds-stage').getByText('leader', { exact: true });
   const seekToEnd = async () => slider.fill(await slider.getAttribute('max'));
+  const expectElection = async (term) => {
+    await visitStep(page, /became leader/);
+    await expect(litLines(page)).toContainText([term, /role = Role\.LEADER;/]);
+  };
 
   await press(page, 'Pause');
+  await expectElection(/Vote.term=1\b/);
   await seekToEnd();
   await node.click();
   await expect(page.getByText(`You crashed the leader, ${name}.`)).toBeVisible();
@@ -42,6 +48,7 @@ test('three crashes need no Java and leave no leader; a restart, computed by Jav
   }
   await seekToEnd();
   await expect(leaders).toHaveCount(0);
+  await expectElection(/Vote.term=3\b/);
   expect(server.requested).not.toContain('run/runner.js');
 
   await page.locator('.ds-view').evaluate(({ player }) => player.seek(player.film.steps.find((step) => step.time > 1.8e9).at));
@@ -50,4 +57,5 @@ test('three crashes need no Java and leave no leader; a restart, computed by Jav
   await expect(page.getByText('computed by Java')).toBeVisible();
   await seekToEnd();
   await expect(leaders).toBeVisible();
+  await expectElection(/Vote.term=[4-9]/);
 });
