@@ -1,7 +1,7 @@
 // A small notebook whose outputs ask its kernel over a comm, and one scenario for both JupyterLab and the site's notebook.
 // It has only what needs a real kernel or notebook; widgets/touch.spec.mjs has the rest.
 import { expect, expectAccessible, test } from './fixtures.mjs';
-import { choose, notebookCell, notebookOf, press, runCell, says } from './touching.mjs';
+import { choose, litLines, notebookCell, notebookOf, press, runCell, says, visitStep } from './touching.mjs';
 
 const CELLS = {
   touch: `class Fussy extends Node<String> {
@@ -10,6 +10,7 @@ const CELLS = {
     @Override protected void receive(NodeId from, String message) { if (++heard == 2) while (true) { } }
 }
 cluster(2, Fussy::new).run().touch().check("heard once", r -> r.nodes().get(1).heard == 1)`,
+  view: 'cluster(2, Fussy::new).run().view()',
   knob: 'knob("divisor", 0, 9, n -> "The quotient is " + 90 / n).at(3)',
   predict: 'predict("How many?", "", "one", "two", "<b>many</b>")',
   heading: '### When you have guessed',
@@ -49,6 +50,15 @@ export async function useOutputs(page, savedProgress) {
     await card.getByRole('button', { name: 'Undo' }).press('Enter');
     await says(card, 'The run as it was');
     await expectAccessible(card, { strict: true });
+  });
+
+  await test.step('Code shows the lines of the fixed class, and its source stays text', async () => {
+    const card = await run('view');
+    await press(card, 'Code');
+    await expect(litLines(card).first()).toBeVisible();
+    await visitStep(card, /^n1 received/);
+    await expect(litLines(card)).toContainText([/heard = 1;.*<img src=x/]);
+    expect(await page.evaluate(() => window.hacked)).toBeUndefined();
   });
 
   await test.step('a knob survives an exception', async () => {

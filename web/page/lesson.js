@@ -19,14 +19,19 @@ end.observe(document.querySelector('.work'));
 
 cells?.then(loaded => setTimeout(loaded.followReader, FIRST_LOOK));
 
-/** A run to touch or a knob that the kernel does not have yet gets a button. A click in its picture does the same. */
+/**
+ * An output that the kernel does not have yet gets a button for its `action`. A click in its picture, or on Code, does the same.
+ * Without an action, the button appears only after a click on Code.
+ */
 function offer(output, action) {
-  const status = element('span', { role: 'status' }), button = element('button', {}, action[0].toUpperCase() + action.slice(1));
+  const label = action ? action[0].toUpperCase() + action.slice(1) : 'Show the code';
+  const status = element('span', { role: 'status' }), button = element('button', { onclick: wake }, label);
   const bar = element('p', { className: 'controls' }, button, status);
-  output.prepend(bar);
-  button.onclick = async () => {
-    if (button.ariaDisabled === 'true' || !bar.isConnected) return;
+
+  async function wake() {
+    if (button.ariaDisabled === 'true' || output.isLive) return;
     button.ariaDisabled = 'true';
+    if (!bar.isConnected) output.prepend(bar);
     try {
       await (await cells).wake(output, text => { status.textContent = text; });
       const hadFocus = [button, document.body].includes(document.activeElement);
@@ -36,16 +41,21 @@ function offer(output, action) {
       status.textContent = problem.message;
       button.ariaDisabled = 'false';
     }
-  };
-  output.addEventListener('click', ({ target }) => target.closest('.ds-node, .ds-flight') && button.onclick());
+  }
+
+  // A cluster view then shows its Code button without an engine, and opens the code as soon as it is connected.
+  output.toggleAttribute('data-starts-java', true);
+  output.addEventListener('ds-engine-wanted', wake);
+  if (!action) return;
+  output.prepend(bar);
+  output.addEventListener('click', ({ target }) => target.closest('.ds-node, .ds-flight') && wake());
 }
 
 watch(async output => {
-  const action = output.getAttribute('action');
   if (!cells || !output.closest('.outputs')) return;
   const isNew = output.closest('.outputs').dataset.ran;
   const isLive = isNew && await (await cells).join(output).catch(() => false);
-  if (!isLive && action && !output.querySelector(':scope > .controls')) offer(output, action);
+  if (!isLive && !output.hasAttribute('data-starts-java')) offer(output, output.getAttribute('action'));
 });
 
 addEventListener('click', event => {

@@ -1,8 +1,10 @@
 // The first lesson's page with the real JVM. Starting and warming it up is most of the cost, so the steps share one.
 import { expect, expectAccessible, isFull } from '../fixtures.mjs';
-import { clickMessage, press, says } from '../touching.mjs';
+import { clickMessage, litLines, press, says, visitStep } from '../touching.mjs';
 import { BLANK, test } from './changing-site.mjs';
-import { FIRST_LESSON, cellOf, copyLink, edit, editAndRun, linkTo, runIn, runLink, startLesson, statusOf } from './lesson-page.mjs';
+import {
+  FIRST_LESSON, cellOf, copyLink, edit, editAndRun, expectKernel, linkTo, runIn, runLink, startLesson, statusOf,
+} from './lesson-page.mjs';
 import { expectSaved } from './stored-work.mjs';
 
 test.use({ realJava: true });
@@ -12,6 +14,21 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
   const [classes, race, sweep, puzzle, exercise, check] = ['record Add', 'var race', 'int additions', 'var once', 'class MyCount',
     'grade("00-first'].map((start) => cellOf(page, start));
   await startLesson(page);
+
+  await test.step('Code on a built view starts Java, and follows a change to the run', async () => {
+    await expectKernel(page, 'off');
+    await race.scrollIntoViewIfNeeded();
+    await press(race, 'Code');
+    await expect(litLines(race).first()).toBeVisible();
+    await visitStep(race, /^store received.*Write/);
+    await expect(litLines(race)).toContainText([/from = Bob/, /case Write.*number = 1/]);
+    await visitStep(race, /^Bob start/);
+    await race.locator('.ds-node[data-node=Bob]').click();
+    await press(race, 'Crash Bob');
+    await expect(race.getByText('You crashed Bob')).toBeVisible();
+    await visitStep(race, /^store received.*Write/);
+    await expect(litLines(race)).toContainText([/from = Ann/, /case Write/]);
+  });
 
   const puzzleLink = await test.step('the puzzle’s obvious move works', async () => {
     const card = puzzle.locator('distsys-live');
