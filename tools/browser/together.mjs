@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { serve } from './servers.mjs';
 import { launchOptions, root } from './settings.mjs';
+import { isOfDebugger, touchView } from './tab/debugging.mjs';
 import { openKernel } from './tab/kernel.mjs';
 import { codeCells, lessons } from './tab/outputs.mjs';
 
@@ -36,12 +37,14 @@ function namesIn(file, title) {
 
 /**
  * `reads` has one list for each lesson, the first lesson first: [name, the number of code cells that had begun when it was read]. If it
- * has only the first, the groups for the others keep what they have.
+ * has only the first, the groups for the others keep what they have. `debugging` has the names that a click on Code adds.
  */
-function writeTogether(file, reads) {
+function writeTogether(file, reads, debugging) {
   const counts = new Map(), groups = new Map();
   for (const [name] of reads.flat()) counts.set(name, (counts.get(name) ?? 0) + 1);
-  const take = (title, names) => groups.set(title, names.filter(name => counts.delete(name)));
+  // The debugger's own files stay apart, however many lessons use them.
+  const apart = new Set(debugging.filter(isOfDebugger));
+  const take = (title, names) => groups.set(title, names.filter(name => !apart.has(name) && counts.delete(name)));
   const ofFirst = test => reads[0].filter(([, cell]) => test(cell)).map(([name]) => name);
   take('starting the kernel', ofFirst(cell => cell === 0));
   take('up to the first picture', ofFirst(cell => cell <= FIRST_PICTURE));
@@ -53,6 +56,8 @@ function writeTogether(file, reads) {
   }
   take(COMMON, [...counts].filter(([, count]) => count >= MANY).map(([name]) => name));
   take(OTHERS, [...counts.keys()].filter(name => !name.startsWith('distsys/')));
+  const taken = new Set([...groups.values()].flat());
+  groups.set('the debugger', debugging.filter(name => !taken.has(name)));  // distsys.tab.Packer knows this title
   writeFileSync(file, `${[HEAD, ...[...groups].flatMap(([title, names]) => [`\n[${title}]`, ...lines(names)])].join('\n')}\n`);
 }
 
@@ -78,6 +83,7 @@ for (const lesson of only ? lessons().slice(0, 1) : lessons()) {
   reads.push(await filesRead(kernel, lesson));
   await kernel.close();
 }
-writeTogether(join(root, 'web', 'together.txt'), reads);
+const showCode = await touchView(await openKernel(browser, server.url, 'debugging.ipynb'));
+writeTogether(join(root, 'web', 'together.txt'), reads, await showCode());
 await browser.close();
 await server.stop();

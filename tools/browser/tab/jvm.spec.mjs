@@ -2,6 +2,7 @@
 // Starting and warming up a kernel takes longer than most cells, so each test has many steps, and goes on after a wrong output.
 import { readFileSync } from 'node:fs';
 import { expect, inFirefox, test } from '../firefox.mjs';
+import { isOfDebugger, touchView } from './debugging.mjs';
 import { installed, openKernel } from './kernel.mjs';
 import { difference, shown } from './outputs.mjs';
 
@@ -33,6 +34,12 @@ test('the kernel explains the limits of a tab, and can be stopped', { tag: '@fir
   const says = async (source, words, options) => expect.soft(shown(await kernel.run(source, options)), source).toMatch(words);
   const saysWhenStopped = (statement, words, options) => says(`{ System.out.println(); ${statement} }`, words, { stop: true, ...options });
   await says('import distsys.algo.counter.*;', /^$/);
+
+  await test.step('the debugger is downloaded only when the code is asked for', async () => {
+    const showCode = await touchView(kernel), downloaded = await kernel.downloaded(), read = (await showCode()).filter(isOfDebugger);
+    expect.soft(read).toEqual(expect.arrayContaining(['distsys/see/code/pane.js', 'distsys/run/tape/Recording$Visit.class']));
+    expect.soft(read.filter((name) => downloaded.includes(name)), 'update web/together.txt: see docs/tab.md').toEqual([]);
+  });
 
   await test.step('stop ends a sweep and a sleep, and the variables stay', async () => {
     await says('int kept = 42;', /^$/);

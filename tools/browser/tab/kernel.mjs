@@ -46,10 +46,16 @@ export async function openKernel(profile, site, path, environment = AS_BUILT) {
       const answers = await Promise.all(names.map((name) => window.session.answer(JSON.stringify({ name, hello: true }))));
       return answers.filter((answer) => !JSON.parse(answer).script);
     }, [...JSON.stringify(outputs).matchAll(/<distsys-live name=\\"(poll-\w+|\S+(?=\\" action=\\"\w))/g)].map((match) => match[1])),
+    /** Puts a question to the first of these outputs that takes any (docs/touch.md), and returns the answer. */
+    ask: (outputs, question) => page.evaluate(async (text) => JSON.parse(await window.session.answer(text)),
+      JSON.stringify({ ...question, name: /<distsys-live name=\\"([^\\]+)/.exec(JSON.stringify(outputs))[1] })),
     /** The bytes that it last handed to the file browser for this path. */
     saved: (file) => page.evaluate((name) => [...window.saved[name] ?? []], file),
     /** The names of the files that it has read from the packs. */
     used: () => page.workers()[0].evaluate(async (address) => [...(await import(address)).world.packs.used], `${site}run/jvm/classes.js`),
+    /** The names of all files in the packs that it has opened. */
+    downloaded: () => page.workers()[0].evaluate(async (address) =>
+      [...(await import(address)).world.packs.opened.values()].flatMap((pack) => [...pack.files.keys()]), `${site}run/jvm/classes.js`),
     /** What is wrong with the methods implemented in JavaScript, of classes that no cell has loaded, too. `planted` adds one. */
     misfits: (planted = {}) => page.workers()[0].evaluate(async ([jvm, more]) => {
       const { named, load } = await import(`${jvm}classes.js`), { natives, implement } = await import(`${jvm}natives/registry.js`);

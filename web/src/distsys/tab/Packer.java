@@ -27,6 +27,8 @@ public final class Packer {
 
     /** Packages are packed together up to this many bytes before compression: fewer requests, but more that is downloaded in vain. */
     private static final int PACK_SIZE = 250_000;
+    /** The last group of the list. Its pack is not named with the others, which some pages download in advance. */
+    private static final String DEBUGGER = "[the debugger]";
     private static final List<Class<?>> REPLACING = List.of(Descriptors.class, Jdk.class, Kernel.class, Library.class, Loader.class,
             OldFiles.class, Records.class, Signatures.class);
 
@@ -51,7 +53,7 @@ public final class Packer {
         }
         var index = new TreeMap<>(Map.of("packs", packs, "folders", folders, "jdk", contents.jdkFolders(),
                 "lacking", contents.lacking(), "replacements", replacements(files)));
-        long listed = together.stream().filter(line -> line.startsWith("[")).count();
+        long listed = together.stream().takeWhile(line -> !line.equals(DEBUGGER)).filter(line -> line.startsWith("[")).count();
         Files.write(folder.resolve("together.txt"), packs.subList(0, (int) listed));
         Files.write(folder.resolve("index.bin"), PackFile.compressed(new ObjectMapper().writeValueAsBytes(index)));
     }
