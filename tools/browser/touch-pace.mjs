@@ -1,5 +1,6 @@
 // A benchmark: from a click on "Lose it" to the painted picture, in JupyterLab and on a page of the site. See docs/touch.md.
 // With the argument "view", the same for the cluster view of nine nodes, and the time of one frame. See docs/view.md.
+// With "code", such a click and one on Code take turns, at 1,000 events.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
@@ -8,7 +9,8 @@ import { serve, startLab } from './servers.mjs';
 import { launchOptions, root } from './settings.mjs';
 import { notebookCell, notebookOf, press, runCell, savingData, says } from './touching.mjs';
 
-const DESK = join(root, 'target/pace-desk'), CLICKS = 15, SIZES = [100, 1_000, 10_000], IS_VIEW = process.argv[2] === 'view';
+const DESK = join(root, 'target/pace-desk'), CLICKS = 15, IS_CODE = process.argv[2] === 'code';
+const SIZES = IS_CODE ? [1_000] : [100, 1_000, 10_000], IS_VIEW = IS_CODE || process.argv[2] === 'view';
 /** The nodes gossip a counter; a lost message changes what follows, up to the end. Each round makes four events a node. */
 const source = (events) => `class Chatter extends Node<Object> {
     record Tick() {}
@@ -40,6 +42,21 @@ async function timeLoss(card, index) {
   return Math.round(performance.now() - start);
 }
 
+/** Runs in the page: from a click on Code to the painted lines. It then closes the code again. */
+async function timeCode(card) {
+  const button = [...card.querySelectorAll('button')].find((b) => b.textContent === 'Code');
+  const { player } = card.querySelector('.ds-view');
+  player.play(false);
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  const shown = new Promise((resolve) => card.addEventListener('ds-lines', resolve, { once: true })), start = performance.now();
+  button.click();
+  await shown;
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const time = Math.round(performance.now() - start);
+  await player.showCode(false);
+  return time;
+}
+
 /** Runs in the page: script, style and layout of 301 frames, spread over the whole film. */
 function timeFrames(card) {
   const view = card.querySelector('.ds-view'), { film, seek, play } = view.player;
@@ -57,16 +74,19 @@ const median = (times) => times.toSorted((a, b) => a - b)[times.length >> 1];
 async function measureView(place, card, events) {
   await card.getByText(`${events} events`, { exact: true }).waitFor();
   await card.getByText('Click a node').waitFor();
-  const times = [];
+  const times = [], codeTimes = [];
   let frames;
   for (let i = 1; i <= CLICKS; i++) {
     do await press(card, 'Next step'); while (!await card.locator('.ds-flight').count());
     times.push(await card.evaluate(timeLoss, -1));
+    // Each changed run is new, so its recording cannot come from a cache.
+    if (IS_CODE) codeTimes.push(await card.evaluate(timeCode));
     // The film of a changed run is whole, because it does not have to fit into an output.
     if (i === CLICKS) frames = await card.evaluate(timeFrames);
     await press(card, 'Undo');
   }
   console.log(`${place}, ${events} events: median ${median(times)} ms of ${times.join(' ')}; a frame takes ${median(frames)} ms`);
+  if (IS_CODE) console.log(`${place}, to the code: median ${median(codeTimes)} ms of ${codeTimes.join(' ')}`);
 }
 
 async function measure(place, card, events) {
@@ -96,7 +116,7 @@ await page.goto(`${site.url}notebooks/0-start-here/00-start-here.html`);
 await server.stop();
 
 await page.locator('.guess').first().getByLabel('11').check();
-const cell = page.locator('[data-cell=cell-4]');
+const cell = page.locator('[data-cell]:has(> .code)').first();
 await cell.locator('button.run-cell').waitFor();
 for (const events of SIZES) {
   await cell.locator('.code').first().click();
