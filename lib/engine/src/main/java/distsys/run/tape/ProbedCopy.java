@@ -88,7 +88,7 @@ final class ProbedCopy {
                 if (entered != null && !isGoto()) table.append(ProbeTable.LINE).append(line).append(' ');
             } else if (element instanceof LabelTarget target && entered != null && frames.containsKey(target.label())) {
                 if (catches.contains(target.label())) hook(out.dup(), "caught", THROWABLE);
-                if (arrival == null) arrival = beginsCode(frames.get(target.label())) ? "line" : "join";
+                if (arrival == null) arrival = catches.contains(target.label()) || beginsCode(frames.get(target.label())) ? "line" : "join";
             }
         }
         if (entered != null) {

@@ -110,7 +110,9 @@ final class Audit {
             }
             case Returned(String value) -> {
                 count(shown, "returns");
-                yield match("return", fact -> fact.mark().kind() == 'r' && fact.value().equals(value)) >= 0;
+                // By line, because calls in a finally block return between this value's evaluation and its return.
+                yield match(line, fact -> fact.mark().kind() == 'r' && fact.value().equals(value)
+                        && (covers(fact.mark(), line) || covers(fact.mark(), line + 1))) >= 0;      // a lambda may wrap after its arrow
             }
             default -> true;
         };
@@ -180,12 +182,14 @@ final class Audit {
         return open == 0 ? range : bare(new Range(range.from() + 1, range.to() - 1));
     }
 
-    /** A class file does not say where a statement begins on the last line of a wrapped assignment, so it may count as part of that. */
+    /** Line numbers do not separate a wrapped assignment from code that shares a line with it, which may then count as part of it. */
     private boolean covers(Mark mark, int line) {
-        int first = lineAt[mark.range().from()];
-        if (line >= first) return line <= lineAt[mark.range().to()];
-        return facts.stream().map(Fact::mark).anyMatch(other -> !other.name().isEmpty()
-                && lineAt[other.range().to()] == first && lineAt[other.range().from()] < first && covers(other, line));
+        return spans(mark, line) || facts.stream().map(Fact::mark)
+                .anyMatch(other -> !other.name().isEmpty() && spans(other, lineAt[mark.range().from()]) && spans(other, line));
+    }
+
+    private boolean spans(Mark mark, int line) {
+        return lineAt[mark.range().from()] <= line && line <= lineAt[mark.range().to()];
     }
 
     private String describe(Note note) {

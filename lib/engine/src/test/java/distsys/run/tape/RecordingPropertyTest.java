@@ -24,10 +24,10 @@ class RecordingPropertyTest {
 
     /**
      * In percent. Without these, a debugger that shows nothing would pass. The grammar is rich in what the debugger leaves out, such as
-     * conditions with constants or in finally blocks, and the body of a loop that has ended.
+     * conditions with constants or in finally blocks, the body of a loop that has ended, and a result that a finally block discards.
      */
     private static final Map<String, Integer> MINIMUM_SHOWN =
-            Map.of("conditions", 55, "comparisons", 70, "skipped branches", 45, "assignments", 90, "returns", 100);
+            Map.of("conditions", 55, "comparisons", 70, "skipped branches", 45, "assignments", 90, "returns", 95);
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Depth.of(1, 8));
