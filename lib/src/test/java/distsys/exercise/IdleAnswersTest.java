@@ -3,6 +3,7 @@ package distsys.exercise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Lab;
 import distsys.algo.cap.Op;
 import distsys.algo.cap.Policy;
 import distsys.algo.clock.Lock;
@@ -15,11 +16,13 @@ import distsys.algo.echo.Speaker;
 import distsys.algo.ids.Issuer;
 import distsys.judge.grade.Finding;
 import distsys.judge.grade.Grader;
+import distsys.judge.grade.Property;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +71,14 @@ class IdleAnswersTest {
                 report.failure().detail());
         assertEquals(runs, report.failure().failed());
         assertEquals(List.of(), report.hints());
+    }
+
+    @Test void aRunThatViolatesSafetyIsShownInstead() throws ClassNotFoundException {
+        Report idle = graded("15-lock", "NoLock");
+        var unsafe = new Finding("unsafe", "", Property.Kind.SAFETY, 1, Verdict.FAIL, 1, 1, "", "", "", "", 1,
+                Lab.cluster(1, Silent::new).run().trace(), List.of(), Map.of(), 0, "", null, "");
+        var both = new Report(idle.exercise(), "", idle.scope(), List.of(idle.failure(), unsafe), "", "", "", List.of(), 0, 0);
+        assertEquals("unsafe", both.failure().key());
     }
 
     static final class Client extends Node<Object> {

@@ -34,6 +34,8 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
 
     /** The headlines for an answer that does nothing yet, and for one that throws, never ends or does what no node may do. */
     static final String NO_ANSWER = "No answer:", CODE_FAILED = "Your code failed:";
+    /** How the detail begins if no run put the property to the test. */
+    static final String IDLE = "Nothing happened that could be judged:";
     /** A value of {@code got}. It is no component of its own, because the components are released API. */
     static final String BLOCKED = "another mistake";
 

@@ -54,7 +54,11 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
      * all hold.
      */
     public Finding failure() {
-        List<Finding> failures = findings.stream().filter(f -> f.verdict() != Verdict.PASS).toList();
+        // An answer that violates safety is not idle, and that run says more than the absence of one.
+        boolean isUnsafe = findings.stream()
+                .anyMatch(f -> f.verdict() != Verdict.PASS && f.kind() == Property.Kind.SAFETY && f.trace() != null);
+        List<Finding> failures = findings.stream().filter(f -> f.verdict() != Verdict.PASS)
+                .filter(f -> !isUnsafe || f.trace() != null || !f.detail().startsWith(Finding.IDLE)).toList();
         return failures.stream().filter(f -> f.weight() <= READABLE).findFirst()
                 .orElseGet(() -> failures.stream().min(Comparator.comparingLong(Finding::weight)).orElse(null));
     }

@@ -139,7 +139,7 @@ public final class Trials<T> {
     private void failIdle() {
         failed = runs;
         outcomes.setLength(0);
-        worst = LearnersFault.told(LearnersFault.Reason.THROWN, "Nothing happened that could be judged: on none of "
+        worst = LearnersFault.told(LearnersFault.Reason.THROWN, Finding.IDLE + " on none of "
                 + Plural.of(runs, "run") + " " + idle + ".");
     }
 
