@@ -85,6 +85,20 @@ class ViewTest {
         says(cluster(3, Raft::new).run(ms(1)).view(Views.RAFT).request("AppendEntries"), "This run has no such “AppendEntries” message.");
     }
 
+    static final class Unsynced extends Node<Object> {
+        @Override protected void start() {
+            if (now().isZero()) disk().write("promise", 7);
+        }
+
+        @Override protected void receive(NodeId from, Object msg) {}
+    }
+
+    @Test void aCrashErasesUnsyncedKeysFromTheCard() {
+        ClusterView view = cluster(1, Unsynced::new).crash(0, ms(5), ms(9)).run(ms(20)).view().rows("disk.promise");
+        assertTrue(view.between(ms(0), ms(4)).html().contains("not synced to disk"));
+        assertFalse(view.between(ms(6), ms(20)).html().contains("not synced to disk"));
+    }
+
     /** Node 0 does what the test says at its start and at each of its ticks. */
     static final class Scripted extends Node<Object> {
         record Tick() {}

@@ -22,6 +22,11 @@ final class Memory {
         }
     }
 
+    /** For a crash, whose event lists only the keys that have survived. */
+    void loseUnsynced() {
+        lastWrites.keySet().removeIf(this::isUnsynced);
+    }
+
     /** Null if it has no such field. */
     Value get(String field) {
         Map<String, String> changed = lastWrites.get(field);

@@ -137,6 +137,7 @@ final class Playback {
         };
         Map<String, String> changed = trace.changes().get(e.seq());
         if (changed == null && status == old.status()) return;
+        if (e.kind() == Kind.CRASH && memories.containsKey(e.node())) memories.get(e.node()).loseUnsynced();
         if (changed != null) memories.computeIfAbsent(e.node(), _ -> new Memory()).write(changed);
         faces.put(e.node(), old.with(status));
         if (step.index == 0) return;

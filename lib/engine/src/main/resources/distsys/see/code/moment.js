@@ -49,6 +49,10 @@ function fieldsAt(tape, node, step, cursor) {
     const gap = step.node === node ? step.gap?.before : undefined;
     const isInGap = (cursor ? cursor.index >= gap : gap >= 0 && !isTraced) && !(last?.visit?.index >= gap);
     const isUnseen = cursor && own.length > 0 && !own[0].visit;
+    // A key that a crash has erased stays in the list, because its writes often explain the failure.
+    const previous = writes.findLast(write => write.value !== undefined && isWrittenBy(write, step, cursor));
+    const isLost = isOnDisk(name) && isTraced && previous && previous !== last && previous.value.endsWith(" (not synced)");
+    if (isLost && !isInGap && !isUnseen) return {name, value: "lost in a crash", isWritten: false, matters: false};
     return {name, value: !last || !isTrusted(last) || isInGap || isUnseen ? undefined : last.value,
       before: old && isTrusted(old) ? old.value : undefined, isWritten: last?.step === step,
       matters: own.some(write => write.value !== undefined)};

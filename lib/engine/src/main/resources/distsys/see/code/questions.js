@@ -20,7 +20,8 @@ function aboutField(tape, node, name) {
   const writes = tape.fields.get(node)?.get(name)?.writes ?? [];
   const rows = writes.flatMap(({step, visit, value}, k) => {
     const kind = step.event?.kind, notes = [{kind: "field", parts: ["= ", value, ""]}];
-    if (kind === "crash") return [{step, isAlarm: true, words: isOnDisk(name) ? "crashed" : "crashed, which erased it"}];
+    const isErased = !isOnDisk(name) || value === undefined && writes[k - 1]?.value?.endsWith(" (not synced)");
+    if (kind === "crash") return [{step, isAlarm: true, words: isErased ? "crashed, which erased it" : "crashed"}];
     if (visit) return [{step, visit, notes}];
     if (!step.index || writes[k - 1]?.step === step) return [];
     return [{step, notes, where: kind === "start" || kind === "restart" ? "at " + kind : "no recorded line"}];

@@ -88,7 +88,8 @@ function Tape(json) {
       const kind = step.event?.kind, ends = new Map(step.ends);
       for (const [one, value] of ends) one.traced = value;
       for (const one of kind === "crash" || kind === "restart" ? fieldsOf(step.node).values() : []) {
-        if (kind === "crash") ends.set(one, isOnDisk(one.name) ? one.traced : undefined);
+        // A crash lists the keys that have survived it.
+        if (kind === "crash") ends.set(one, isOnDisk(one.name) ? ends.get(one) : undefined);
         // A trace lists only what differs from the values before the crash.
         else if ("traced" in one && !isOnDisk(one.name)) ends.set(one, one.traced);
       }
