@@ -87,16 +87,20 @@ class ViewTest {
 
     static final class Unsynced extends Node<Object> {
         @Override protected void start() {
-            if (now().isZero()) disk().write("promise", 7);
+            if (now().isZero()) after(ms(1), "write");
         }
 
-        @Override protected void receive(NodeId from, Object msg) {}
+        @Override protected void receive(NodeId from, Object msg) {
+            disk().write("promise", 7);
+        }
     }
 
     @Test void aCrashErasesUnsyncedKeysFromTheCard() {
-        ClusterView view = cluster(1, Unsynced::new).crash(0, ms(5), ms(9)).run(ms(20)).view().rows("disk.promise");
-        assertTrue(view.between(ms(0), ms(4)).html().contains("not synced to disk"));
-        assertFalse(view.between(ms(6), ms(20)).html().contains("not synced to disk"));
+        Playback run = playback(cluster(1, Unsynced::new).crash(0, ms(5), ms(9)).run(ms(20)));
+        List<Kind> withKey = run.steps.stream()
+                .filter(step -> step.after != null && step.after.rows().stream().anyMatch(Face.Line::isUnsynced))
+                .map(step -> step.event.kind()).toList();
+        assertEquals(List.of(Kind.FIRE), withKey);
     }
 
     /** Node 0 does what the test says at its start and at each of its ticks. */
