@@ -30,8 +30,10 @@ public record Mistakes(List<Told> runs, List<Mistake> known) {
      */
     public record Mistake(String name, String fails, List<String> hints, Map<String, String> outcomes) {}
 
-    /** Below this likeness no hint is shown. */
+    /** Below this likeness an answer does not resemble a mistake at all. */
     private static final double LIKE = 0.6;
+    /** Below this likeness a mistake's hints are not shown. Unrelated bugs that fail every run in the same way already reach 0.7. */
+    private static final double FITS = 0.95;
     /** By so much a mistake must be more like the answer than any other mistake that has other hints. */
     private static final double LEAD = 0.05;
 
@@ -95,6 +97,23 @@ public record Mistakes(List<Told> runs, List<Mistake> known) {
         boolean any = candidates.stream().anyMatch(m -> Outcomes.likeness(answer, m.outcomes()) >= LIKE);
         return any ? likest(candidates, m -> Outcomes.likeness(answer, m.outcomes()))
                 : likest(candidates, m -> Outcomes.likeness(Map.of(told, answer.get(told)), Map.of(told, m.outcomes().get(told))));
+    }
+
+    /**
+     * The known mistake whose hints fit this failure, or null. It must be meant for this property, show this kind of violation, and behave
+     * almost exactly like the answer, on this property and overall. A check with fewer runs, such as a stage's, is too little evidence.
+     */
+    Mistake fitting(List<Finding> findings, Finding failure) {
+        String key = failure.key();
+        Map<String, String> answer = outcomes(findings);
+        Mistake nearest = answer.containsKey(key) ? like(findings, key) : null;
+        if (nearest == null) return null;
+        return known.stream().filter(m -> m.hints().equals(nearest.hints()) && m.fails().equals(key)).filter(m -> {
+            String recorded = m.outcomes().getOrDefault(key, "");
+            return Outcomes.shows(recorded, failure.headline()) && Outcomes.runs(failure.outcomes()) >= Outcomes.runs(recorded)
+                    && Outcomes.likeness(Map.of(key, failure.outcomes()), Map.of(key, recorded)) >= FITS
+                    && Outcomes.likeness(answer, m.outcomes()) >= FITS;
+        }).findFirst().orElse(null);
     }
 
     private static Mistake likest(List<Mistake> candidates, ToDoubleFunction<Mistake> like) {

@@ -26,6 +26,20 @@ final class Outcomes {
         return "" + letter(kind.hashCode()) + letter(hash) + letter(hash >>> 6);
     }
 
+    /** Whether one of these runs has a violation with this headline, as far as one letter can tell. */
+    static boolean shows(String runs, String headline) {
+        for (int i = 0; i < runs.length(); i += width(runs, i)) {
+            if (runs.charAt(i) == letter(headline.hashCode())) return true;
+        }
+        return false;
+    }
+
+    static int runs(String outcomes) {
+        int runs = 0;
+        for (int i = 0; i < outcomes.length(); i += width(outcomes, i)) runs++;
+        return runs;
+    }
+
     private static char letter(int hash) {
         return LETTERS.charAt(Math.floorMod(hash, LETTERS.length()));
     }

@@ -42,8 +42,8 @@ public @interface Property {
     Rule[] rules() default {};
 
     /**
-     * For an exercise whose wrong answers have no hints of their own ({@link Mistakes}): from a nudge to nearly the answer, shown one at a
-     * time, each after a new failure of this property.
+     * Shown one at a time, on request: where to look in the failing run, the rule, and nearly the answer. They must hold for any answer
+     * that fails this property. An answer that matches one of the known {@link Mistakes} gets that one's hints, then the last of these.
      */
     String[] hints() default {};
 }
