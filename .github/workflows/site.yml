@@ -1,7 +1,15 @@
 # Publishes the site (docs/site.md) on GitHub Pages. It runs only when the owner of this copy starts it: Actions, "site", "Run workflow".
 # The two jobs and their permissions: https://docs.github.com/en/pages/getting-started-with-github-pages/using-custom-workflows-with-github-pages
 name: site
-on: workflow_dispatch
+on:
+  workflow_dispatch:
+    # A boolean is shown as a tick box, and stays a boolean in `inputs`:
+    # https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-syntax#onworkflow_dispatchinputs
+    inputs:
+      solutions:
+        description: Include worked solutions (anyone can then read them)
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -30,7 +38,7 @@ jobs:
       # Its output base_url is the site's address: https://github.com/actions/configure-pages/blob/main/action.yml
       - id: pages
         uses: actions/configure-pages@v6
-      - run: ./course site target/site --url "$SITE"
+      - run: ./course site target/site --url "$SITE" ${{ inputs.solutions && '--with-solutions' || '' }}
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

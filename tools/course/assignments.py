@@ -17,13 +17,13 @@ from pathlib import Path
 import nbformat
 from nbformat import NotebookNode
 
-from . import attachments, kernel, library, nbgrader
+from . import attachments, kernel, library, nbgrader, worked
 from .check_cells import without_checks
 from .contents import GRADED
 from .copies import WRITTEN
 from .excerpts import expanded
 from .failure import Failure
-from .lessons import BEGIN, END, notebook_of, number_of, parsed
+from .lessons import BEGIN, END, notebook_of, number_of, parsed, with_solutions
 from .normalise import normalise, text_of
 from .paths import COURSE, EXERCISES, OURS, ROOT, SOLUTIONS, shown
 from .process import must
@@ -47,6 +47,7 @@ class Assignment:
     id: str
     lesson: str
     text: str  # of the notebook with the reference answer
+    answer: str = ""  # the reference class; a written question has none
 
     @property
     def solution(self) -> Path:
@@ -74,8 +75,9 @@ def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
                 raise Failure(f"{where}: the library has no exercise {identity}; it has {', '.join(worth)}.")
             parts = coded(identity, name, setup, with_helpers(cells, at), cells[at], later_parts(cells[at + 1:index + 1], name),
                           own_run(identity, cells[index + 1:]), worth[identity])
+            answer = with_solutions(cells[at].source)
         elif written:
-            identity = written
+            identity, answer = written, ""
             if not FOLD.search(cell.source):
                 raise Failure(f"{shown(lesson)}, cell {index + 1}: a written question needs its answer in a <details> fold.")
             parts = answered(identity, section(cells, index), cell)
@@ -84,7 +86,7 @@ def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
         number = number_of(lesson.stem)
         first = next(parts)
         first.source = f"# Lesson {number} · " + first.source
-        yield Assignment(identity, lesson.stem, text_of(notebook([first, *parts])))
+        yield Assignment(identity, lesson.stem, text_of(notebook([first, *parts])), answer)
 
 
 def tags(cell: NotebookNode) -> list[str]:
@@ -213,7 +215,8 @@ def is_generated(folder: Path) -> bool:
     file = folder / f"{folder.name}.ipynb"
     if not file.is_file() or f'"grade_id": "{folder.name}-answer"'.encode() not in file.read_bytes():
         return False
-    return set(filter(Path.is_file, folder.rglob("*"))) == {file, *(folder / path for path in attachments.beside(file))}
+    generated = {file, *worked.built(folder), *(folder / path for path in attachments.beside(file))}
+    return set(filter(Path.is_file, folder.rglob("*"))) == generated
 
 
 def attach(assignment: Assignment, folder: Path) -> None:
@@ -237,16 +240,19 @@ def build(chosen: list[Path], *, check: bool, complete: bool, release: bool = Tr
     folders = {lesson.stem: notebook_of(lesson).parent for lesson in chosen}
     outcomes = []
     for assignment in assignments:
-        wanted = {assignment.solution: assignment.text}
+        wanted = {assignment.solution: assignment.text} | (worked.wanted(assignment.id, assignment.answer) if assignment.answer else {})
         if release:
             wanted[assignment.exercise] = fresh[assignment.id]
         stale = [file for file, text in wanted.items() if not file.exists() or file.read_text(encoding="utf-8") != text]
+        obsolete = [file for file in worked.built(assignment.solution.parent) if file not in wanted]
         if not check:
+            for file in obsolete:
+                file.unlink()
             attach(assignment, folders[assignment.lesson])
             for file in stale:
                 write_atomically(file, wanted[file])
-        outcomes.append((assignment.id, f"not as ./course build {assignment.lesson} makes it: {', '.join(map(shown, stale))}"
-                         if check and stale else ""))
+        outcomes.append((assignment.id, f"not as ./course build {assignment.lesson} makes it: {', '.join(map(shown, stale + obsolete))}"
+                         if check and (stale or obsolete) else ""))
     if complete:
         known = {assignment.id for assignment in assignments}
         for old in sorted(folder for top in (SOLUTIONS, EXERCISES) if top.exists() for folder in top.iterdir() if folder.name not in known):

@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 from . import packages
-from .paths import COURSE, DESK, LOCKS, ROOT, STATE, VENV
+from .paths import COURSE, DESK, LOCKS, ROOT, SOLUTIONS, STATE, VENV
 from .process import logged
 from .steps import Step, digest, write_atomically
 
@@ -29,7 +29,8 @@ def for_kernels() -> dict[str, str]:
     """
     if not IN_PLACE_DESK.exists():
         return {}
-    return {"DISTSYS_DEFAULT_DESK": IN_PLACE_DESK.read_text(encoding="utf-8"), "DISTSYS_COURSE": str(ROOT)}
+    return {"DISTSYS_DEFAULT_DESK": IN_PLACE_DESK.read_text(encoding="utf-8"), "DISTSYS_COURSE": str(ROOT),
+            "DISTSYS_SOLUTIONS": str(SOLUTIONS)}
 
 
 def in_place() -> bool:

@@ -169,7 +169,8 @@ def server(port: int, page: str, token: str) -> Iterator[subprocess.Popen[bytes]
     LOGS.mkdir(parents=True, exist_ok=True)
     with (LOGS / "lab.log").open("wb") as log:
         child = subprocess.Popen([str(part) for part in command], stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT,
-                                 cwd=TOP, env=os.environ | {"JUPYTER_TOKEN": token, "DISTSYS_DESK": str(DESK)}, start_new_session=True)
+                                 cwd=TOP, start_new_session=True,
+                                 env=os.environ | {"JUPYTER_TOKEN": token, "DISTSYS_DESK": str(DESK), "DISTSYS_SOLUTIONS": str(SOLUTIONS)})
     try:
         yield child
     finally:

@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from . import contents, kernel, leaks, own_checks, packages, site_editor, site_front, tab
+from . import contents, kernel, leaks, own_checks, packages, site_editor, site_front, tab, worked
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
-from .paths import COMMAND, COURSE, ENGINE, LOCKS, OURS, ROOT, STATE, TOOLS, WEB
+from .paths import COMMAND, COURSE, ENGINE, LOCKS, OURS, ROOT, SOLUTIONS, STATE, TOOLS, WEB
 from .process import must
 from .say import counted, progress, result
 from .steps import Step, digest, ensure
@@ -36,7 +36,17 @@ def parser() -> Parser:
     parser.add_argument("folder", metavar="FOLDER", help="a new or empty folder, or one that this command has written before")
     parser.add_argument("--url", default="", help="where the site will be, such as https://example.org/course/; for its sitemap, "
                                                   "the pictures in link previews, and the links on its 404 page")
+    parser.add_argument("--with-solutions", action="store_true",
+                        help="offer worked solutions to the exercises; anyone who can open the site can then read them")
     return parser
+
+
+def solved_exercises() -> list[str]:
+    """The exercises of all lessons. Raises a Failure if one has no worked solution."""
+    exercises = [name for lesson in contents.lessons() for name in lesson.exercises]
+    if missing := next((name for name in exercises if not worked.built(SOLUTIONS / name)), None):
+        raise Failure(f"site: solutions/ has no worked solution for {missing}; run {COMMAND} build first, or leave out --with-solutions.")
+    return exercises
 
 
 def written_before(folder: Path) -> list[Path]:
@@ -126,11 +136,14 @@ def main(arguments: list[str]) -> int:
         raise Failure(f"site: a site needs a README.md and built lessons; {COMMAND} build makes the lessons.", WRONG_USE)
     if not OURS:
         leaks.require_current_build()
+    solved = solved_exercises() if given.with_solutions else []
     ensure([STEP, *tab.STEPS, site_editor.STEP, *[site_front.STEP] * OURS])
     progress("writing the pages …")
     with tempfile.TemporaryDirectory() as draft:
         count = write(Path(draft), url)
+        worked.publish(Path(draft), solved)
         replace(old, Path(draft), folder)
     serve = shlex.join(["python3", "-m", "http.server", "--bind", "127.0.0.1", "--directory", str(folder)])
-    result(f"{counted(count, 'page')} in {folder}. To open them: {serve}")
+    included = f", with solutions to {counted(len(solved), 'exercise')}" if solved else ""
+    result(f"{counted(count, 'page')} in {folder}{included}. To open them: {serve}")
     return YES

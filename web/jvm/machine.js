@@ -63,7 +63,7 @@ const callKernel = (key, ...args) => reporting(() => callStatic(KERNEL, key, ...
  * - `host.download(name)`: the inflated bytes of a file in the folder of the packs
  * - `host.send(type, content)`: stream, display, result, error, answer, completions, help or saved
  * - `host.isStopped()`: whether the stop button was pressed since the last call
- * - `host.overview(progress)`: see distsys.tab.Page.overview
+ * - `host.overview(progress)`, `host.hasSolution(file)` and `host.solution(file)`: see distsys.tab.Page
  * - `host.pause(milliseconds)`: returns after about that time
  *
  * `folder` is the working directory, `environment` has the environment variables, and `files` maps paths to bytes.

@@ -11,6 +11,8 @@ let kernel, stopAddress = null, unreachable = false;
 const fetched = new Map();
 /** A sandbox cannot download anything, so it is given its packs, by name. */
 let given = null;
+/** The paths of the site's worked solutions, once they have been needed. */
+let solutions = null;
 
 /** A class is needed in the middle of running Java code, which cannot wait for a promise. Workers may still use synchronous requests. */
 function request(address) {
@@ -36,6 +38,12 @@ function sleeper() {
   }
 }
 
+/** The text of a file that tools/course/worked.py has published; null if it cannot be downloaded. */
+function solution(file) {
+  const bytes = given ? null : request(new URL(`../solutions/${file}`, PACKS).href);
+  return bytes && new TextDecoder().decode(bytes);
+}
+
 const host = {
   download(name) {
     const address = new URL(name, PACKS).href, known = fetched.get(name), bytes = known ?? (given ? given.get(name) : request(address));
@@ -54,6 +62,11 @@ const host = {
   },
   pause: sleeper(),
   overview: progress => JSON.stringify(overview(JSON.parse(progress), settings.lessons)),
+  hasSolution(file) {
+    solutions ??= JSON.parse(solution('index.json'));
+    return Boolean(solutions?.includes(file));
+  },
+  solution,
 };
 
 /** Before the JVM asks, the browser can do the inflating, which is several times as fast. If this fails, `download` tries again. */

@@ -19,6 +19,11 @@ implement('distsys/tab/Page', {
   lacks: name => +world.packs.lacks(textOf(name)),
   timeWorked: () => BigInt(Math.round(timeWorked() * 1e6)),
   overview: progress => string(world.host.overview(textOf(progress))),
+  hasSolution: file => +world.host.hasSolution(textOf(file)),
+  solution(file) {
+    const text = world.host.solution(textOf(file));
+    return text === null ? null : string(text);
+  },
   random(bytes) { crypto.getRandomValues(bytes); },
   send(type, fields) {
     const content = {};

@@ -26,6 +26,12 @@ public final class Page {
     /** What {@code ./course progress --json} would print for this content of progress.json. */
     static native String overview(String progress);
 
+    /** Whether the site has a worked solution with this path below {@code solutions/}. */
+    static native boolean hasSolution(String file);
+
+    /** Downloads it; null if that fails. */
+    static native String solution(String file);
+
     /** Fills the array from the browser's cryptographic generator. */
     static native void random(byte[] bytes);
 

@@ -29,6 +29,14 @@ final class TabPlatform extends Platform {
         return Optional.of(Page.overview(Files.exists(file) ? new ObjectMapper().readTree(Files.readAllBytes(file)).toString() : "{}"));
     }
 
+    @Override public boolean hasSolution(String file) {
+        return Page.hasSolution(file);
+    }
+
+    @Override public Optional<String> solution(String file) {
+        return Optional.ofNullable(Page.solution(file));
+    }
+
     @Override public void requireProcesses() {
         throw new NeedsInstallation("Running nodes as processes");
     }

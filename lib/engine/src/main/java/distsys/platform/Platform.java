@@ -2,6 +2,7 @@ package distsys.platform;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,27 @@ public class Platform {
      */
     public Optional<String> answerOfCommand(String verb, Path desk) throws IOException {
         return Optional.empty();
+    }
+
+    /** Whether there is a worked solution with this path below {@code solutions/}. */
+    public boolean hasSolution(String file) {
+        return solutionPath(file).isPresent();
+    }
+
+    /** The text of that file; empty if it cannot be read. */
+    public Optional<String> solution(String file) {
+        Optional<Path> path = solutionPath(file);
+        try {
+            return path.isEmpty() ? Optional.empty() : Optional.of(Files.readString(path.get()));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** {@code ./course lab} and {@code setup --in-place} set the variable. */
+    private static Optional<Path> solutionPath(String file) {
+        String folder = System.getenv("DISTSYS_SOLUTIONS");
+        return folder == null || folder.isEmpty() ? Optional.empty() : Optional.of(Path.of(folder, file)).filter(Files::isReadable);
     }
 
     /** Throws an error that tells the learner, if nodes cannot run as processes here. */

@@ -1,0 +1,41 @@
+"""Worked solutions: the Java files in solutions/ that a learner can ask for. distsys.judge.progress.WorkedSolutions reads them."""
+
+import json
+import re
+from pathlib import Path
+
+from .failure import Failure
+from .paths import LESSONS, ROOT, SOLUTIONS, shown
+from .steps import write_atomically
+from .text_files import read_text
+
+STAGES = LESSONS / "stages"  # written by hand: EXERCISE/STAGE.java is the whole class after that stage
+PLACE = Path("run", "solutions")  # in a site
+
+
+def stage_sources(exercise: str) -> list[Path]:
+    """An instructor's course gets our stages with the lessons that it borrows, unless it has its own."""
+    folder = STAGES / exercise if (STAGES / exercise).is_dir() else ROOT / "lessons" / "stages" / exercise
+    return sorted(folder.glob("[!.]*.java"))
+
+
+def wanted(exercise: str, answer: str) -> dict[Path, str]:
+    """The files that the build writes for an exercise whose reference class is `answer`."""
+    files = {SOLUTIONS / exercise / "answer.java": answer.strip() + "\n"}
+    for source in stage_sources(exercise):
+        if not re.fullmatch(r"[\w-]+", source.stem, re.ASCII):
+            raise Failure(f"rename {shown(source)} after its stage's id, which has only letters, digits and hyphens.")
+        files[SOLUTIONS / exercise / f"stage-{source.name}"] = read_text(source)
+    return files
+
+
+def built(folder: Path) -> list[Path]:
+    """The worked solutions in one assignment's folder."""
+    return sorted([*folder.glob("answer.java"), *folder.glob("stage-*.java")])
+
+
+def publish(site: Path, exercises: list[str]) -> None:
+    """Adds these exercises' solutions to a site, with an index from which a page learns what it can offer without downloading one."""
+    files = {f"{exercise}/{file.name}": read_text(file) for exercise in exercises for file in built(SOLUTIONS / exercise)}
+    for name, text in (files | {"index.json": json.dumps(sorted(files))}).items():
+        write_atomically(site / PLACE / name, text)
