@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -179,9 +180,14 @@ public final class Grader {
         return methods(exercise).stream().map(m -> new Judgement(m, new Judgement.NotRun(verdict), null).finding()).toList();
     }
 
+    /** The properties that carry points. */
     static List<Method> methods(Exercise exercise) {
+        return methods(exercise.properties()).stream().filter(m -> m.getAnnotation(Property.class).points() > 0).toList();
+    }
+
+    private static List<Method> methods(List<Class<?>> holders) {
         var all = new ArrayList<Method>();
-        for (Class<?> c : exercise.properties()) {
+        for (Class<?> c : holders) {
             var own = new ArrayList<Method>();
             for (Class<?> above = c; above != Object.class; above = above.getSuperclass()) {
                 for (Method m : above.getDeclaredMethods()) {
@@ -196,9 +202,10 @@ public final class Grader {
         return all;
     }
 
-    /** The property with this {@linkplain Finding#key() key}. */
+    /** The property or stage's check with this {@linkplain Finding#key() key}. */
     static Method method(Exercise exercise, String key) {
-        return methods(exercise).stream().filter(m -> m.getName().equals(key)).findFirst().orElseThrow();
+        return methods(Stages.holders(exercise)).stream().filter(m -> m.getName().equals(key)).findFirst()
+                .orElseThrow(() -> new NoSuchElementException(exercise.id() + " has no property " + key));
     }
 
     private static String later(Exercise exercise, Scope scope) {

@@ -39,7 +39,8 @@ record Judgement(Method property, Result result, Trials<?> trials) {
 
     /** Calls a property on a new object of its class, and throws whatever it throws. */
     static void call(Exercise exercise, Method property, Trials<?> trials) {
-        Class<?> holder = exercise.properties().stream().filter(property.getDeclaringClass()::isAssignableFrom).findFirst().orElseThrow();
+        Class<?> holder = Stages.holders(exercise).stream().filter(property.getDeclaringClass()::isAssignableFrom)
+                .findFirst().orElseThrow();
         try {
             var constructor = holder.getDeclaredConstructor();
             constructor.setAccessible(true);

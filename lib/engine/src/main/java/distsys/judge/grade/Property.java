@@ -29,7 +29,7 @@ public @interface Property {
     /** What kind of promise it is. */
     Kind kind();
 
-    /** What it is worth. */
+    /** What it is worth. With 0, it runs only in the {@linkplain Stage stages} that name it. */
     int points();
 
     /**

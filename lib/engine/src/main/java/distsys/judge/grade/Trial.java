@@ -41,7 +41,7 @@ public final class Trial<T> {
     private final int size, length;
     private final boolean shown;
     private final Set<String> seen = new HashSet<>();
-    private boolean acted;
+    private boolean acted, tested;
     private long digest, events;
     /** Null unless a learner is touching this run. */
     private FailingRun.Tap tap;
@@ -243,6 +243,15 @@ public final class Trial<T> {
     /** In this run the answer did something that the property judges: {@link Trials#ifNever}. */
     public void acted() {
         acted = true;
+    }
+
+    /** This run put the property to the test: {@link Trials#untestedIf}. */
+    public void tested() {
+        tested = true;
+    }
+
+    boolean wasTested() {
+        return tested;
     }
 
     boolean hasActed() {

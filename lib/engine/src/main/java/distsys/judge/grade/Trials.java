@@ -45,7 +45,8 @@ public final class Trials<T> {
     private Consumer<Trial<T>> once;
     private String idle = "";
     private String note = "";
-    private boolean acted;
+    private String untested = "";
+    private boolean acted, tested;
     /** Null unless a learner is touching or debugging the only run. */
     private FailingRun.Tap tap;
 
@@ -88,6 +89,22 @@ public final class Trials<T> {
     public Trials<T> ifNever(String idle) {
         this.idle = idle;
         return this;
+    }
+
+    /**
+     * Shows the property as "not tested yet" if it holds but no run has {@linkplain Trial#tested() tested} it. It keeps its points, but
+     * does not pass a {@link Stage}.
+     *
+     * @param reason such as {@code no node became leader}
+     */
+    public Trials<T> untestedIf(String reason) {
+        untested = reason;
+        return this;
+    }
+
+    /** Why no run tested the property; empty if one did. */
+    String untested() {
+        return tested ? "" : untested;
     }
 
     /** Sets a sentence that the report shows if the property passes, such as a measurement or advice. It costs no points. */
@@ -209,6 +226,7 @@ public final class Trials<T> {
             return isHopeless(fault) ? fault : shared(fault);
         } finally {
             acted |= trial.hasActed();
+            tested |= trial.wasTested();
             digest = Keyed.mix(digest + trial.digest());
             events += trial.events();
         }

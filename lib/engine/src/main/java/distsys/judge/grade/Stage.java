@@ -1,0 +1,49 @@
+package distsys.judge.grade;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * One step toward an exercise's answer, with a short task and a quick check. An exercise's class has two to five of these, in order, or
+ * none. Stages carry no points, and the last one passes only if the whole visible check does.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Repeatable(Stage.All.class)
+public @interface Stage {
+
+    /** Such as {@code no-faults}. Saved progress refers to it, so it never changes. */
+    String id();
+
+    /** Two or three words. */
+    String title();
+
+    /** What to write, in at most 40 words, with code in backticks. */
+    String task();
+
+    /** The calls that are new in this stage, each as {@code "disk().sync(): makes writes survive a crash"}. */
+    String[] calls() default {};
+
+    /**
+     * The names of {@link Property} methods. One with 0 points runs only in stages. The first that fails is the verdict; if all pass, the
+     * first one's run is shown. {@link Property#despite} and {@link Trials#andOnce} are left to the visible check.
+     */
+    String[] checks();
+
+    /** Other classes than the exercise's own in which to look for the checks. */
+    Class<?>[] in() default {};
+
+    /** How many of the visible check's seeds are run. */
+    int seeds() default 4;
+
+    /** Lets the annotation be repeated. */
+    @Target(ElementType.TYPE)
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface All {
+        /** The stages, in order. */
+        Stage[] value();
+    }
+}
