@@ -18,7 +18,7 @@ from urllib.parse import quote
 from . import environment, setup
 from .cli_parser import Parser
 from .failure import OUR_FAULT, WRONG_USE, YES, Failure
-from .paths import DESK, LOGS, NOTEBOOKS, OURS, ROOT, WELCOME, shown
+from .paths import DESK, LOGS, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME, shown
 from .process import stop
 from .say import progress, result
 
