@@ -16,9 +16,8 @@ CHECKS, TESTS = (LIBRARY / "src" / side / "java/distsys/exercise" for side in ("
 if not OURS:
     CHECKS = paths.CHECKS / "distsys" / "exercise"
 TOPIC = re.compile(r"distsys\.algo\.(\w+)")
-# An instructor's course has no mutants, whose tests need a checkout, so its hints belong to the property.
-RULES = 'rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne")'
-HINTS = 'hints = "broadcast(…) sends to every other node."'
+# An instructor's course has no mutants, whose tests need a checkout, and so no rules that name them.
+RULES = 'rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne"),\n            '
 END = "// %% [markdown]\n// ## The "  # the part after the exercises: the reading, or the paper
 
 
@@ -53,7 +52,7 @@ def main(arguments: list[str]) -> int:
     if not re.fullmatch(r"[a-z][a-z0-9]*", topic):
         raise Failure(f"{topic!r} is no topic; a word in small letters, like clock.", WRONG_USE)
     marks = {"@ID@": options.name, "@NUMBER@": number, "@TITLE@": name.replace("-", " "), "@CLASS@": camel(name),
-             "@TOPIC@": topic, "@TOPICCLASS@": camel(topic), "@HELP@": RULES if OURS else HINTS}
+             "@TOPIC@": topic, "@TOPICCLASS@": camel(topic), "@RULES@": RULES if OURS else ""}
     files = {CHECKS / topic / f"{camel(name)}Exercise.java": "exercise.java", TESTS / topic / f"{camel(name)}Mutants.java": "mutants.java",
              TESTS / topic / f"{camel(topic)}GradersTest.java": "graders.java", CHECKS / topic / "package-info.java": "package-info.java"}
     text = read_text(lesson)

@@ -6,7 +6,7 @@ from course import new_exercise
 
 class Templates(unittest.TestCase):
     MARKS = {"@ID@": "16-marker", "@NUMBER@": "16", "@TITLE@": "marker", "@CLASS@": "Marker",
-             "@TOPIC@": "snapshot", "@TOPICCLASS@": "Snapshot", "@HELP@": new_exercise.RULES}
+             "@TOPIC@": "snapshot", "@TOPICCLASS@": "Snapshot", "@RULES@": new_exercise.RULES}
 
     def test_nothing_is_left_to_fill_in(self) -> None:
         for template in new_exercise.TEMPLATES.iterdir():

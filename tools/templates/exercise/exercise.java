@@ -27,7 +27,10 @@ public final class @CLASS@Exercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 1, despite = {LATE_MESSAGE, QUICK_RESTART, CRASH_IN_HANDLER, LONG_OUTAGE},
-            @HELP@)
+            @RULES@hints = {
+                "Pick a node in the run. Whom did it greet, and whom did it leave out?",
+                "Each node must send a message to every other node, whatever the size of the cluster.",
+                "Call broadcast(…) in start(): it sends to every other node."})
     @DisplayName("Every node greets every other node")
     void greets(Trials<Node<?>> trials) {
         trials.each(trial -> {

@@ -75,7 +75,7 @@ final class Behaviour {
         return finding(report, mutant).verdict() == Verdict.FAIL;
     }
 
-    /** A learner who makes this mistake is shown its hints. */
+    /** The mutant resembles its own record most. {@code HintsTest} checks that a record leads to its hints. */
     static void hasItsHints(Exercise exercise, Wrong mutant, Report visible) {
         if (mutant.hints().isEmpty() || List.of("No answer:", "Your code failed:").contains(visible.failure().headline())) return;
         Mistake like = Mistakes.of(exercise).like(visible.findings(), visible.failure().key());

@@ -49,7 +49,13 @@ public final class TabletExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "read returns the newest version of the key, or null if there is none", mutant = "First"),
-            @Rule(value = "Only null is a deletion: an empty text is a value", mutant = "EmptyDeletes")})
+            @Rule(value = "Only null is a deletion: an empty text is a value", mutant = "EmptyDeletes")},
+            hints = {
+                "This run has no crash and no compaction. Find the last write to the key: where did your code put it, and where does "
+                        + "read look?",
+                "A later version replaces an earlier one of the same key. A deletion is a version, too, and an empty string is an "
+                        + "ordinary value.",
+                "In write, put every version into memory under its key. In newest(), let memory override whatever the files hold."})
     @DisplayName("A read returns what was written last, and nothing after a deletion")
     void newest(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).andOnce(trial -> reads(trial, Script.unusual(false))).each(trial -> reads(trial, World.CALM));
@@ -60,7 +66,13 @@ public final class TabletExercise implements Exercise {
             @Rule(value = "A minor compaction puts everything that is in memory into a file, even deletions", mutant = "NoTombstones"),
             @Rule(value = "A major compaction keeps the newest version of each key that has a value", mutant = "OldestWins"),
             @Rule(value = "This holds however many files there are", mutant = "NewestFiles"),
-            @Rule(value = "It holds however soon one write follows another", mutant = "Milliseconds")})
+            @Rule(value = "It holds however soon one write follows another", mutant = "Milliseconds")},
+            hints = {
+                "Follow the key from its last write to the wrong read. After each compaction, where is its newest version?",
+                "A read must find the newest version in memory or in any file. A deletion must be kept as long as any file holds an "
+                        + "older value.",
+                "Let newest() pick the greatest time() from memory and all files. minor() writes all of memory, deletions included; "
+                        + "major() writes newest() without them. Give each new file an unused name, made from now().toNanos()."})
     @DisplayName("Compactions do not change what a read returns")
     void compacted(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).andOnce(trial -> {
@@ -75,7 +87,13 @@ public final class TabletExercise implements Exercise {
             @Rule(value = "It is safe however long the log is", mutant = "EndOfLog"),
             @Rule(value = "What was not synced may be there, record by record", mutant = "NoHoles"),
             @Rule(value = "The power may fail even while the server recovers", mutant = "RewritesLog"),
-            @Rule(value = "Then, too, any part of what was not synced may survive", mutant = "RewritesLogInOneSync")})
+            @Rule(value = "Then, too, any part of what was not synced may survive", mutant = "RewritesLogInOneSync")},
+            hints = {
+                "Find the key's last acknowledged write. Was it synced by then, and what did recover() read after the crash?",
+                "A crash erases memory and may erase any unsynced record, even during recover(). A lost record reads as null, and good "
+                        + "ones may follow it.",
+                "In write, append to the log, sync, and update memory. In recover(), only read: replay the whole log into memory in "
+                        + "order, skipping nulls."})
     @DisplayName("A write that was acknowledged survives a crash")
     void survives(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).andOnce(trial -> {
@@ -88,7 +106,14 @@ public final class TabletExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The power may fail in the middle of a minor compaction", mutant = "EmptiesFirst"),
             @Rule(value = "The power may fail in the middle of a major compaction", mutant = "NewestGoesFirst"),
-            @Rule(value = "This holds with more than nine files, too", mutant = "DeletesByName")})
+            @Rule(value = "This holds with more than nine files, too", mutant = "DeletesByName")},
+            hints = {
+                "Get the properties above to pass first. Then find the last crash before the read: which files had been written, synced "
+                        + "or deleted by then?",
+                "Reads must be right after a crash between any two file operations. Nothing may go before its replacement is durable, "
+                        + "and a deletion must outlive the values that it hides.",
+                "Write a file with an unused name, sync, delete the files that it replaces (oldest first, the log last), and sync "
+                        + "again. Names sort as text, so pad their numbers. Skip null records in every file."})
     @DisplayName("A crash in the middle of a compaction does not change what a read returns")
     void halfway(Trials<Tablet> trials) {
         trials.ifNever(NO_READ).andOnce(trial -> {
@@ -174,7 +199,14 @@ public final class TabletExercise implements Exercise {
             @Rule(value = "After a minor compaction the log is empty", mutant = "KeepsLog"),
             @Rule(value = "Older files stay as they are", mutant = "AlwaysMajor"),
             @Rule(value = "A major compaction leaves one file, without deletions", mutant = "KeepsTombstones"),
-            @Rule(value = "No other file is left, not even one from before a crash", mutant = "KeepsUnfinished")})
+            @Rule(value = "No other file is left, not even one from before a crash", mutant = "KeepsUnfinished")},
+            hints = {
+                "The report counts versions and files after one compaction. List what should be on disk at that point. What is extra or "
+                        + "missing?",
+                "minor() replaces the log with one new file and leaves the other files alone. major() leaves one file, with one version "
+                        + "of each live key.",
+                "minor() writes only memory and deletes the log. major() leaves out versions where deletes() is true, and deletes every "
+                        + "other file in files().names(). Both clear memory."})
     @DisplayName("A minor compaction adds a file and empties the log; a major one leaves one file, and only what can be read")
     void small(Trials<Tablet> trials) {
         trials.ifNever("was anything compacted").andOnce(trial -> {

@@ -55,7 +55,12 @@ public final class ExitExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.BUDGET, points = 2,
-            rules = @Rule(value = "The number of messages that one request costs in the load test", mutant = "AllMessages"))
+            rules = @Rule(value = "The number of messages that one request costs in the load test", mutant = "AllMessages"),
+            hints = {
+                "Run the load test in a cell of its own, and compare each setting with the task, including the seed.",
+                "Only messages between servers count, and this test has no partitions.",
+                "Run workload(\"broadcast\", Courier::new).nodes(5).rate(20).time(seconds(20)).latency(ms(50)).seed(6). Take the number "
+                        + "beside \"messages\", to two decimal places."})
     @DisplayName("Load test: how many messages a request costs")
     void loadTest(Trials<ExitTest> trials) {
         judge(trials, test -> {
@@ -71,7 +76,11 @@ public final class ExitExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2,
             rules = @Rule(value = "The number of values that are lost with a partition in every other five-second interval",
-                    mutant = "LongInterval"))
+                    mutant = "LongInterval"),
+            hints = {
+                "Compare your test with the task: does it have partitions, and how long is each interval?",
+                "The count depends on every setting, so keep those of the load test, including seed 6, and add only the partitions.",
+                "Add .nemesis(seconds(5), \"partition\") to the load test. The sentence beside \"valid\" says how many values are lost."})
     @DisplayName("Logical test: how many values are lost when partitions come and go under load")
     void logicalTest(Trials<ExitTest> trials) {
         judge(trials, test -> {
@@ -84,7 +93,11 @@ public final class ExitExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 1,
-            rules = @Rule(value = "The value that is still not everywhere at the end", mutant = "LateValue"))
+            rules = @Rule(value = "The value that is still not everywhere at the end", mutant = "LateValue"),
+            hints = {
+                "Go to the last event of the incident's trace.",
+                "A value that arrives after the partition heals is late, not lost. You want one that some node never gets.",
+                "Compare the field seen of all four nodes at the end, and return the value that is missing from some of them."})
     @DisplayName("Incident: which value does not reach every node")
     void lostValue(Trials<ExitTest> trials) {
         judge(trials, test -> {
@@ -99,7 +112,13 @@ public final class ExitExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The event after which no node tries to send the value any more", mutant = "LastDrop"),
-            @Rule(value = "It is the arrival of a message, not what the node does in response", mutant = "Effect")})
+            @Rule(value = "It is the arrival of a message, not what the node does in response", mutant = "Effect")},
+            hints = {
+                "Find a node that has the lost value and whose neighbour lacks it. Follow its field owed.",
+                "A node retries a value as long as it is in owed. The attempts end when it is removed although the neighbour never "
+                        + "acknowledged it.",
+                "Find the last time that the value leaves owed without being acknowledged. Return the number of the message's arrival, "
+                        + "not of what the node does next."})
     @DisplayName("Incident: after which event does no node try any more")
     void fatalEvent(Trials<ExitTest> trials) {
         judge(trials, test -> {
@@ -113,7 +132,13 @@ public final class ExitExercise implements Exercise {
 
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 1,
-            rules = @Rule(value = "What is wrong with the program, by its name", mutant = "LostAcknowledgement"))
+            rules = @Rule(value = "What is wrong with the program, by its name", mutant = "LostAcknowledgement"),
+            hints = {
+                "Look at the event in which the lost value leaves owed. Which message arrives there?",
+                "Each of the five bugs predicts something. Rule them out: are there retries? Does a value stay in owed after it is "
+                        + "sent?",
+                "Compare the values in that message with those that leave owed. Return the name of the bug that explains the "
+                        + "difference, exactly as it is spelled in the task."})
     @DisplayName("Incident: what is wrong with the program")
     void cause(Trials<ExitTest> trials) {
         judge(trials, test -> {
@@ -128,7 +153,13 @@ public final class ExitExercise implements Exercise {
     @Order(6)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "It meets both demands, on a healthy day and after a cut", mutant = "Cheapest"),
-            @Rule(value = "Among those that do, it needs the fewest messages", mutant = "Fastest")})
+            @Rule(value = "Among those that do, it needs the fewest messages", mutant = "Fastest")},
+            hints = {
+                "The report names the application. Find its two time limits in the task, and the matching column of each table.",
+                "chat limits the slowest value, and sensors the median. Both limit the time to heal. Being faster than required earns "
+                        + "nothing.",
+                "For each application, cross out every row that is too slow in either table. Return the letter of the remaining row "
+                        + "with the fewest messages."})
     @DisplayName("Configurations: which one suits which application")
     void configuration(Trials<ExitTest> trials) {
         judge(trials, test -> {

@@ -37,7 +37,11 @@ public final class KeeperExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2,
-            rules = @Rule(value = "A value that is sent twice appears only once in a read", mutant = "KeepsList"))
+            rules = @Rule(value = "A value that is sent twice appears only once in a read", mutant = "KeepsList"),
+            hints = {
+                "Look at the repeated value in the response. At which steps did your node add it?",
+                "A client may send a value again. Storing it a second time must change nothing.",
+                "Keep the values in one Set, and build each ReadOk from that set alone."})
     @DisplayName("A value that is sent twice appears only once in a read")
     void onceEach(Trials<Node<?>> trials) {
         trials.ifNever("did your node tell a client a value").each(trial -> {
@@ -53,7 +57,13 @@ public final class KeeperExercise implements Exercise {
             @Rule(value = "Each response carries the number of its request", mutant = "OwnNumbers"),
             @Rule(value = "A value that is sent twice is acknowledged twice", mutant = "SilentWhenKnown"),
             @Rule(value = "A read returns every acknowledged value", mutant = "ShowsNews"),
-            @Rule(value = "A read returns only values that a client has sent", mutant = "KeepsNumbers")})
+            @Rule(value = "A read returns only values that a client has sent", mutant = "KeepsNumbers")},
+            hints = {
+                "Find the request that the report is about. Did your node respond, with which number, and with which values?",
+                "Every request needs a response with the request's own number, even Topology and a repeated Broadcast. A read returns "
+                        + "all values so far.",
+                "Answer Topology with TopologyOk. For Broadcast, store its value (not its number) and always send BroadcastOk. Answer "
+                        + "Read with a ReadOk that holds a copy of all values."})
     @DisplayName("Every request is answered, and a read returns every value acknowledged before it, and only values that a client has sent")
     void readsAll(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -76,7 +86,11 @@ public final class KeeperExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2,
-            rules = @Rule(value = "A response does not change after it has been sent", mutant = "LiveReference"))
+            rules = @Rule(value = "A response does not change after it has been sent", mutant = "LiveReference"),
+            hints = {
+                "Compare the ReadOk as it was sent with what the client holds later. What did your node do in between?",
+                "A message holds a reference to its list. If you change that list later, you change the message.",
+                "Give each ReadOk a copy of its own: List.copyOf(values)."})
     @DisplayName("A response does not change after it has been sent")
     void answersStand(Trials<Node<?>> trials) {
         trials.ifNever("did your node tell a client a value").each(trial -> {
@@ -109,7 +123,13 @@ public final class KeeperExercise implements Exercise {
             @Rule(value = "A value is acknowledged again after a crash, too", mutant = "SilentWhenRecovered"),
             @Rule(value = "A crash can come between any two syncs", mutant = "CompactsInPlace"),
             @Rule(value = "After a crash, too, a read returns each value only once", mutant = "TwiceAfterRestart"),
-            @Rule(value = "After a crash, too, a read returns only values that a client has sent", mutant = "TornWrite")})
+            @Rule(value = "After a crash, too, a read returns only values that a client has sent", mutant = "TornWrite")},
+            hints = {
+                "Follow the value in the report. What was synced when the node crashed, and what did start() restore?",
+                "A crash erases all fields and may erase any unsynced write. It can come between any two calls, so a value must be "
+                        + "durable before you acknowledge it.",
+                "For a Broadcast: add the value, write a copy of the whole set under one key, sync, and only then send BroadcastOk, "
+                        + "also for a repeat. In start(), read that key back into the set."})
     @DisplayName("Acknowledged values survive every crash, and a crash neither repeats a value nor makes one up")
     void survives(Trials<Node<?>> trials) {
         trials.ifNever("did your node acknowledge a value and later answer a read").andOnce(Marathon::manyValues).each(trial -> {

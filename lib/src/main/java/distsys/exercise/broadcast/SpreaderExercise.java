@@ -48,7 +48,13 @@ public final class SpreaderExercise implements Exercise {
             @Rule(value = "That holds in clusters of any size", mutant = "KnowsTwentyFive"),
             @Rule(value = "That includes clusters of more than 64 nodes", mutant = "NodesInALong"),
             @Rule(value = "It holds for every value, whatever the number", mutant = "SmallestIsNone"),
-            @Rule(value = "It also holds for a single node", mutant = "DropsWhenAlone")})
+            @Rule(value = "It also holds for a single node", mutant = "DropsWhenAlone")},
+            hints = {
+                "Follow the missing value from the node that got it first. Where does it stop, and who are that node's neighbours?",
+                "The neighbour lists must connect all nodes, at any cluster size. A new value is stored and passed on, whether it came "
+                        + "from a client or a node.",
+                "In spread, add the value to seen first. If it is new, send a Gossip to every neighbour but the sender. In choose, make "
+                        + "each link go both ways, and take the size from members()."})
     @DisplayName("Every value eventually reaches every node, in clusters of any size, including a single node")
     void everywhere(Trials<Node<?>> trials) {
         trials.andOnce(Extremes::spreadsEverywhere);
@@ -88,7 +94,12 @@ public final class SpreaderExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A node passes a value on only once", mutant = "Storm"),
             @Rule(value = "Once the last value is everywhere, all nodes are silent", mutant = "Repeats"),
-            @Rule(value = "They stay silent for good", mutant = "SlowHeartbeat")})
+            @Rule(value = "They stay silent for good", mutant = "SlowHeartbeat")},
+            hints = {
+                "Pick a late message. Did its receiver already have the value? What made the sender send it?",
+                "This network loses nothing, so a node needs to pass each value on only once.",
+                "Send a value to your neighbours only if seen.add(value) returns true. If you batch, set an alarm only while something "
+                        + "is waiting to be sent."})
     @DisplayName("Once the last value is everywhere, all nodes are silent")
     void quiet(Trials<Node<?>> trials) {
         trials.ifNever("did a node of yours send another one anything").andOnce(Extremes::fallsSilent).each(trial -> {
@@ -124,26 +135,39 @@ public final class SpreaderExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "Fewer than 30 messages per request", mutant = "TellsAll"),
-            @Rule(value = "Half of the values are everywhere within 400 ms, the slowest within 600 ms", mutant = "OnTheGrid")})
+            @Rule(value = "Half of the values are everywhere within 400 ms, the slowest within 600 ms", mutant = "OnTheGrid")},
+            hints = {
+                "Which does the report name: messages, latency, or a broadcast that doesn't work yet? Count the messages and hops that "
+                        + "one value needs.",
+                "Each hop takes 100 ms, so a median below 400 ms allows three. On a tree each node hears a value once; extra links cost "
+                        + "extra messages.",
+                "Ignore the given topology, and let choose build a star: the first of members() tells all its peers(), and they tell "
+                        + "only it. Pass each new value on at once, but not back to its sender."})
     @DisplayName("Challenge 3d: 25 nodes, 100 ms per hop: fewer than 30 messages per request, median below 400 ms, slowest below 600 ms")
     void firstTarget(Trials<Node<?>> trials) {
         trials.each(trial -> {
-            if (trial.length() == FIRST) within(Spreading.of(trial, Load.GLOMERS), 30, 400, 600);
+            if (trial.length() == FIRST) within(trials, Spreading.of(trial, Load.GLOMERS), 30, 400, 600);
         });
     }
 
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Fewer than 20 messages per request", mutant = "Acknowledges"),
-            @Rule(value = "Half of the values are everywhere within 1 s, the slowest within 2 s", mutant = "WaitsLong")})
+            @Rule(value = "Half of the values are everywhere within 1 s, the slowest within 2 s", mutant = "WaitsLong")},
+            hints = {
+                "Compare the report with the three limits. How many messages does one value cause, and how long does it wait on its "
+                        + "way?",
+                "One message to each of the other 24 nodes is enough. About half of the requests are reads, which cost none.",
+                "Use a star or a flat tree. Pass each new value on once, not back to its sender, with no acknowledgements and no long "
+                        + "waits."})
     @DisplayName("Challenge 3e: the same cluster: fewer than 20 messages per request, median below 1 s, slowest below 2 s")
     void secondTarget(Trials<Node<?>> trials) {
         trials.each(trial -> {
-            if (trial.length() == FIRST) within(Spreading.of(trial, Load.GLOMERS), 20, 1_000, 2_000);
+            if (trial.length() == FIRST) within(trials, Spreading.of(trial, Load.GLOMERS), 20, 1_000, 2_000);
         });
     }
 
-    private static void within(Spreading run, double messages, double median, double slowest) {
+    private static void within(Trials<?> trials, Spreading run, double messages, double median, double slowest) {
         if (run.isEndless()) {
             throw broken("A broadcast storm.", String.format(Locale.ROOT,
                     "After %,d events the 25 nodes are still sending messages.", run.trace().total()));
@@ -161,6 +185,8 @@ public final class SpreaderExercise implements Exercise {
         if (!(run.slowestMillis() < slowest)) {
             throw tooMuch("Too slow at worst.", "ms until the slowest value is everywhere", run.slowestMillis(), slowest, run);
         }
+        trials.note(String.format(Locale.ROOT, "Last run: %.2f messages per request, median %.0f ms, slowest %.0f ms.",
+                run.messagesPerRequest(), run.medianMillis(), run.slowestMillis()));
     }
 
     private static Violation tooMuch(String headline, String what, double is, double below, Spreading run) {

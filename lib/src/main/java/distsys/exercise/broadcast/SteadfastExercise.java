@@ -18,6 +18,9 @@ import distsys.trace.Times;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -46,7 +49,13 @@ public final class SteadfastExercise implements Exercise {
             @Rule(value = "An outage may last more than an hour", mutant = "ThousandAttempts"),
             @Rule(value = "A node may have any number of neighbours", mutant = "SixtyFourAlarms"),
             @Rule(value = "An acknowledgement settles only the values that it names", mutant = "OneSettlesAll"),
-            @Rule(value = "A value that arrives late is passed on like any other", mutant = "KeepsLateNews")})
+            @Rule(value = "A value that arrives late is passed on like any other", mutant = "KeepsLateNews")},
+            hints = {
+                "Follow the value or request in the report. Where does it stop? Look at that node's owed and its alarms.",
+                "Sending proves nothing. A value is owed to a neighbour until a GossipOk from it names that value, and an alarm must be "
+                        + "set all that time.",
+                "In spread, add the value to owed and make sure that the alarm is set. On Gossip, spread and acknowledge. On GossipOk, "
+                        + "remove only the named values. On Alarm, resend what is owed and set the alarm again."})
     @DisplayName("Whatever is lost or duplicated, every node eventually has every value that was acknowledged to a client")
     void nothingLost(Trials<Node<?>> trials) {
         trials.andOnce(Extremes::losesNothing).each(trial -> {
@@ -73,13 +82,23 @@ public final class SteadfastExercise implements Exercise {
             @Rule(value = "The wait starts at 250 ms again after each outage", mutant = "StaysSlow"),
             @Rule(value = "New values do not delay a repair", mutant = "PutsOff"),
             @Rule(value = "The deadlines hold however many values are owed", mutant = "ThousandAtATime"),
-            @Rule(value = "Each neighbour has a wait of its own: one that is gone does not delay the others", mutant = "OneAlarmForAll")})
+            @Rule(value = "Each neighbour has a wait of its own: one that is gone does not delay the others", mutant = "OneAlarmForAll")},
+            hints = {
+                "Go to the end of the outage. When is the missing value next sent, and what decided that time?",
+                "Each neighbour needs its own wait, which starts short and has a cap. after(…) restarts an alarm that is already set, "
+                        + "so it can postpone a retry.",
+                "When a neighbour that was owed nothing is owed a value, set its wait and alarm to 250 ms. On Alarm, resend all that it "
+                        + "is owed in one Gossip, double its wait up to 4 s, and set the alarm again."})
     @DisplayName("After an outage of half a second everything is repaired within 1.5 s, after one of twelve seconds within 5 s")
     void inTime(Trials<Node<?>> trials) {
+        var slowest = new TreeMap<String, Long>();
         trials.andOnce(Extremes::repairsABacklog).each(trial -> {
             var run = Outage.of(trial, World.CUT);
             trial.saw(run.isShort() ? "a short outage" : "a long outage");
             repaired(run);
+            slowest.merge(run.isShort() ? "a short outage" : "a long outage", repairNanos(run), Math::max);
+            trials.note(slowest.entrySet().stream().map(e -> Times.text(e.getValue()) + " after " + e.getKey())
+                    .collect(Collectors.joining(", ", "Slowest repair in the runs with one outage: ", ".")));
             if (trial.size() < 3) {
                 repaired(Outage.of(trial, World.CUT_TWICE));
                 return;
@@ -94,7 +113,13 @@ public final class SteadfastExercise implements Exercise {
             @Rule(value = "On a healthy network a value crosses each link at most once in each direction", mutant = "Impatient"),
             @Rule(value = "That holds even if a client sends the value again", mutant = "FloodsRepeats"),
             @Rule(value = "There is one acknowledgement for each message with values", mutant = "AcknowledgesTwice"),
-            @Rule(value = "Nodes that compare digests send at most two a second", mutant = "ManyDigests")})
+            @Rule(value = "Nodes that compare digests send at most two a second", mutant = "ManyDigests")},
+            hints = {
+                "Nothing is lost in this run. Follow one value over one link: which message is unnecessary, and what triggered it?",
+                "On a healthy network the acknowledgement arrives within 40 ms, and must prevent the retry. Only new values are passed "
+                        + "on.",
+                "Answer each Gossip with exactly one GossipOk. Wait 250 ms before a retry. On GossipOk, remove its values from owed, "
+                        + "and cancel the alarm if none is left. Space any digests 500 ms apart."})
     @DisplayName("On a healthy network a value crosses each link at most once in each direction, with one "
             + "acknowledgement; digests: at most two per second and node")
     void calm(Trials<Node<?>> trials) {
@@ -117,6 +142,8 @@ public final class SteadfastExercise implements Exercise {
                 throw broken("Too many acknowledgements.", gossip.size() + " messages were answered with " + acknowledged + ".")
                         .expected("at most " + gossip.size(), acknowledged).in(run.trace());
             }
+            trials.note("Last run: values crossed links " + Plural.of(carried, "time") + " (limit " + most + "), with "
+                    + Plural.of(acknowledged, "acknowledgement") + " and " + Plural.of(digests, "digest") + ".");
             long allowed = DIGESTS * run.nodes().size() * (1 + run.trace().end() / 1_000_000_000);
             if (digests > allowed) {
                 throw broken("Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
@@ -129,13 +156,20 @@ public final class SteadfastExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "Ten seconds after the last fault, no node sends a value", mutant = "NeverSilent"),
-            @Rule(value = "That holds for every value, whatever the number", mutant = "NeverSettlesNegatives")})
+            @Rule(value = "That holds for every value, whatever the number", mutant = "NeverSettlesNegatives")},
+            hints = {
+                "Look at the late Gossip. What is in its sender's owed, and did the neighbour answer the previous attempt?",
+                "An acknowledgement can be lost, too, so a repeated Gossip needs an answer as well. Retries stop once nothing is owed.",
+                "Answer every Gossip with a GossipOk of all its values, new or not. On GossipOk, remove those values from "
+                        + "owed.get(from), and cancel that neighbour's alarm if none is left."})
     @DisplayName("Ten seconds after the last fault, no node sends a value any more")
     void quiet(Trials<Node<?>> trials) {
+        var busy = new LongSummaryStatistics();
         trials.ifNever("did a node of yours send another one a value").andOnce(Extremes::settlesEveryDebt).each(trial -> {
             var run = Outage.of(trial, World.LOSSY);
             if (!run.sent("Gossip", Duration.ZERO).isEmpty()) trial.acted();
             if (run.lost("GossipOk")) trial.saw("a lost acknowledgement");
+            busy.accept(run.sent("Gossip", Outage.WHOLE).stream().mapToLong(e -> e.time() - Outage.WHOLE.toNanos()).max().orElse(0));
             var late = run.sent("Gossip", Outage.WHOLE.plusSeconds(10));
             if (late.isEmpty()) return;
             Event first = late.getFirst();
@@ -143,19 +177,29 @@ public final class SteadfastExercise implements Exercise {
                     + Times.text(first.time()) + " " + first.from() + " still sends a value to " + first.to() + ".")
                     .expected("silence", Plural.of(late.size(), "message")).upTo(run.trace(), first);
         });
+        if (busy.getCount() > 0) {
+            trials.note("The nodes stopped sending values within " + Times.text(busy.getMax()) + " of the last fault.");
+        }
     }
 
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "A neighbour that is gone forever gets at most ten messages in half a minute", mutant = "NoBackOff"),
-            @Rule(value = "That holds however many values it is owed", mutant = "HundredPerMessage")})
+            @Rule(value = "That holds however many values it is owed", mutant = "HundredPerMessage")},
+            hints = {
+                "Look at the messages to the dead neighbour. How far apart are the retries, and how many messages does each send?",
+                "Ten messages in 30 s is one every 3 s. You may not give up, so the wait has to grow beyond that.",
+                "On Alarm, send all that this neighbour is owed in one Gossip. Double its wait up to 4 s, store it in wait, and use it "
+                        + "for the next alarm."})
     @DisplayName("A neighbour that is gone forever is sent at most ten messages in the second half of a minute")
     void gone(Trials<Node<?>> trials) {
+        var sent = new LongSummaryStatistics();
         trials.andOnce(trial -> Extremes.sparesTheDead(trial, IN_VAIN));
         trials.ifNever("did a node of yours send another one anything").each(trial -> {
             var run = Outage.of(trial, World.GONE);
             if (run.nodes().stream().anyMatch(node -> !run.sentTo(node, Duration.ZERO).isEmpty())) trial.acted();
             if (!run.sentTo(run.gone(), Outage.GOES).isEmpty()) trial.saw("a neighbour that is gone");
+            sent.accept(run.sentTo(run.gone(), LAST).values().stream().mapToInt(List::size).max().orElse(0));
             run.sentTo(run.gone(), LAST).forEach((sender, messages) -> {
                 if (messages.size() <= IN_VAIN) return;
                 throw broken("A dead neighbour is flooded.", run.gone() + " has been gone since " + Times.text(Outage.GOES.toNanos())
@@ -164,6 +208,9 @@ public final class SteadfastExercise implements Exercise {
                         .upTo(run.trace(), messages.get(IN_VAIN));
             });
         });
+        if (sent.getCount() > 0) {
+            trials.note("The dead neighbour got up to " + Plural.of(sent.getMax(), "message") + " from one node.");
+        }
     }
 
     private static void onceEach(Outage run, List<Event> gossip) {
@@ -175,6 +222,25 @@ public final class SteadfastExercise implements Exercise {
                         + value + " to " + e.to() + " for the second time.").expected("once", "twice").upTo(run.trace(), e);
             }
         }
+    }
+
+    /** From the end of the outage until the last node hears of a value that had been acknowledged by then. */
+    private static long repairNanos(Outage run) {
+        long healed = run.whole().toNanos(), last = healed;
+        var due = new HashSet<String>();
+        for (int value = 1; value <= run.values(); value++) {
+            if (run.safe(value).toNanos() <= healed) due.add(String.valueOf(value));
+        }
+        var known = new HashSet<List<Object>>();
+        for (Event e : run.trace().events()) {
+            boolean arrives = e.kind() == distsys.trace.Kind.DELIVER;
+            if (!arrives && e.kind() != distsys.trace.Kind.SEND || !e.type().equals("Gossip")) continue;
+            for (Object value : Outage.carried(e)) {
+                boolean isNew = known.add(List.of(e.node(), value.toString()));
+                if (arrives && isNew && due.contains(value.toString())) last = Math.max(last, e.time());
+            }
+        }
+        return last - healed;
     }
 
     private static void repaired(Outage run) {

@@ -92,7 +92,15 @@ public final class OralExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules =
-            @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered", mutant = "OthersOnly"))
+            @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered", mutant = "OthersOnly"),
+            hints = {
+                "Take a lieutenant who decided wrongly. List the letters that he got, with the report's lies. Which did your code "
+                        + "count?",
+                "Loyal votes outnumber lies only if letters are passed on and each lieutenant has one vote. The letter that you got "
+                        + "directly is your own vote.",
+                "Store each letter by path, and pass it on if the path has at most post.traitors() generals. A longer path is worth "
+                        + "what it says. Any other is worth the majority of itself and worth(of.by(g)), for every other lieutenant g "
+                        + "not on it."})
     @DisplayName("Loyal lieutenants obey a loyal commander")
     void obey(Trials<Lieutenant> trials) {
         trials.andOnce(trial -> {
@@ -133,7 +141,15 @@ public final class OralExercise implements Exercise {
             @Rule(value = "A tie means retreat", mutant = "EvenAttack"),
             @Rule(value = "With m traitors a path has up to m + 1 hands", mutant = "AtMostThree"),
             @Rule(value = "A tie about what another general was told means retreat, too", mutant = "InnerTie"),
-            @Rule(value = "There can be more than ten generals", mutant = "Digits")})
+            @Rule(value = "There can be more than ten generals", mutant = "Digits")},
+            hints = {
+                "Work out by hand the votes of two loyal lieutenants in the report. Do they count the same value for each general? Is "
+                        + "there a tie?",
+                "A traitor tells each general something different, so what he said is itself decided by a majority, recursively. At "
+                        + "every level, a tie means retreat.",
+                "Store letters by path, and pass them on until the path has post.traitors() + 1 generals; there worth returns the "
+                        + "stored value. Otherwise it counts that value and worth(of.by(g)) for every other lieutenant g not on the "
+                        + "path. Attack needs more than half."})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Lieutenant> trials) {
         trials.andOnce(trial -> {
@@ -190,7 +206,12 @@ public final class OralExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A letter is passed on only to generals whose hands it has not gone through", mutant = "WritesBack"),
-            @Rule(value = "With m traitors no path has more than m + 1 hands", mutant = "CountsGenerals")})
+            @Rule(value = "With m traitors no path has more than m + 1 hands", mutant = "CountsGenerals")},
+            hints = {
+                "Take the numbers in the report. To whom does your code send one letter, and how long can a path get?",
+                "With m traitors a path lists at most m + 1 generals, and none of them twice.",
+                "Pass a letter on only if its path has at most post.traitors() generals. Send letter.by(post.me()) once to each general "
+                        + "who is neither you nor on the path."})
     @DisplayName("No letter is sent that is not needed")
     void few(Trials<Lieutenant> trials) {
         trials.andOnce(trial -> {
@@ -198,7 +219,9 @@ public final class OralExercise implements Exercise {
             frugal(scripted(trial, MANY, 1, Set.of(), true, (_, _) -> true));
         }).each(trial -> {
             frugal(of(trial, true));
-            frugal(of(trial, false));
+            Story story = of(trial, false);
+            frugal(story);
+            trials.note("Last run: " + Plural.of(story.outcome().letters(), "letter") + " among " + story.generals() + " generals.");
         });
     }
 

@@ -54,7 +54,13 @@ public final class SignedExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "If the commander is loyal, the loyal lieutenants do what he ordered: a forged order does not count",
                     mutant = "Believes"),
-            @Rule(value = "That also holds if a forgery arrives first", mutant = "ForgeryBlocks")})
+            @Rule(value = "That also holds if a forgery arrives first", mutant = "ForgeryBlocks")},
+            hints = {
+                "Read the orders that the disobedient lieutenant received. Which of them ended up in seen?",
+                "A loyal commander signs only one order, so the opposite one is forged. A forgery must leave no trace, even if it "
+                        + "arrives first.",
+                "Test order.genuine() before you add order.attack() to seen. The commander's own order, with one signature in round 1, "
+                        + "must count. Attack if attack is the only order seen."})
     @DisplayName("Loyal lieutenants obey a loyal commander")
     void obey(Trials<Signer> trials) {
         trials.andOnce(HeldBack::obey).each(trial -> {
@@ -74,7 +80,14 @@ public final class SignedExercise implements Exercise {
             @Rule(value = "With m traitors there are m + 1 rounds", mutant = "StopsEarly"),
             @Rule(value = "A general who has seen both orders does not simply follow the first", mutant = "FirstWins"),
             @Rule(value = "That also holds among more than 64 generals", mutant = "Bits"),
-            @Rule(value = "An order is passed on however often a traitor has signed it", mutant = "TooLong")})
+            @Rule(value = "An order is passed on however often a traitor has signed it", mutant = "TooLong")},
+            hints = {
+                "Compare two loyal lieutenants who disagree. Which orders did each accept, in which round, and with how many "
+                        + "signatures?",
+                "All must end up with the same set of orders and decide from that set alone. An order with fewer than r signers in "
+                        + "round r was held back, and may be too late to share.",
+                "Ignore an order that is forged or has hands() < round. Record any other, and pass it on if it is new and round <= "
+                        + "seal.traitors(). Attack only if attack is the only order seen."})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Signer> trials) {
         trials.andOnce(HeldBack::unite).each(trial -> {
@@ -88,7 +101,12 @@ public final class SignedExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "An order is passed on only when it is seen for the first time", mutant = "PassesAll"),
-            @Rule(value = "This holds for the second order, too", mutant = "RepeatsTheSecond")})
+            @Rule(value = "This holds for the second order, too", mutant = "RepeatsTheSecond")},
+            hints = {
+                "The same order reaches a lieutenant from several generals. How often does your code call passOn for it?",
+                "There are only two orders, attack and retreat. Other signatures don't make an order new, and one passOn reaches "
+                        + "everyone who needs it.",
+                "Call seal.passOn(order) once, when seen.add(order.attack()) returns true for a valid order."})
     @DisplayName("Each general passes on an order once")
     void once(Trials<Signer> trials) {
         trials.ifNever("did a lieutenant pass on an order").andOnce(HeldBack::once).each(trial -> {
@@ -96,6 +114,7 @@ public final class SignedExercise implements Exercise {
             int letters = SignedCouncil.hold(trial.size(), trial.size() - 2, List.of(), true, trial::make, trial.draws(3),
                     _ -> { }).letters();
             if (letters > lieutenants) trial.acted();
+            trials.note("Last run: " + Plural.of(letters, "letter") + " among " + trial.size() + " generals (limit " + needed + ").");
             if (letters <= needed) return;
             throw broken("There are too many letters.", "None of " + trial.size() + " generals is a traitor. The commander writes to "
                     + lieutenants + " lieutenants, and each of them to the " + (lieutenants - 1) + " others.")

@@ -15,6 +15,7 @@ import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -42,7 +43,13 @@ public final class CacheExercise implements Exercise {
             @Rule(value = "Different keys have different values, even if their hash codes are equal", mutant = "KeepsHashes"),
             @Rule(value = "An entry stays until its room is needed", mutant = "EntriesExpire"),
             @Rule(value = "Each client is answered, even if another one uses the same number", mutant = "RemembersByNumber"),
-            @Rule(value = "If there is no value, the answer is null", mutant = "SilentIfAbsent")})
+            @Rule(value = "If there is no value, the answer is null", mutant = "SilentIfAbsent")},
+            hints = {
+                "Follow the Put and the Get for the key in the report. Which member handled each, and did the answers reach the client?",
+                "Each key has one owner, which all members compute from alive(). Only the owner stores or looks up the value, and every "
+                        + "request gets an answer.",
+                "Build the ring in begin(), joined(…) and left(…). Answer if you own the key; otherwise send Passed to the owner and "
+                        + "relay its Answered to the client. A Put replaces the entry, and a missing key gives GetOk(number, null)."})
     @DisplayName("Whichever member a client asks, it finds the value that was put last")
     void routes(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -59,9 +66,15 @@ public final class CacheExercise implements Exercise {
             @Rule(value = "A member holds at most 20 entries", mutant = "Unbounded"),
             @Rule(value = "Entries that it is handed count towards the 20, too", mutant = "HandedWithoutLimit"),
             @Rule(value = "A new entry replaces only one old one", mutant = "EvictsTwo"),
-            @Rule(value = "When it is full, a new entry replaces an old one", mutant = "Full")})
+            @Rule(value = "When it is full, a new entry replaces an old one", mutant = "Full")},
+            hints = {
+                "Does the report show too many entries, or a missing one? Find every place where your code stores or removes an entry.",
+                "The limit of 20 includes entries that were handed over. A full member still accepts a new entry, and evicts exactly "
+                        + "one.",
+                "Get requests to reach their owner first. Then keep every entry in the one Lru(20), and let its put(…) do the evicting."})
     @DisplayName("A member holds at most " + Filled.ROOM + " entries, and a new one replaces an old one")
     void bounded(Trials<Node<?>> trials) {
+        var entries = new LongSummaryStatistics();
         trials.ifNever("did your cache find anything").andOnce(Extremes::room).each(trial -> {
             if (Filled.isLeftOut(trial, World.FULL)) {
                 trial.acted();
@@ -82,12 +95,16 @@ public final class CacheExercise implements Exercise {
                         .expected(last.wanted(), "nothing").upTo(run.trace(), last.heard());
             }
             List<Look> held = run.foundAlone();
+            entries.accept(held.size());
             if (held.size() > Filled.ROOM) {
                 throw broken("A member holds too much.", "n" + held.getFirst().node() + " came back after a crash, and a client put many "
                         + "keys there. Later it was cut off from the others, and still found " + held.size() + " keys.")
                         .expected("at most " + Filled.ROOM, held.size()).upTo(run.trace(), held.getLast().heard());
             }
         });
+        if (entries.getCount() > 0) {
+            trials.note("Entries found on a member that was cut off: up to " + entries.getMax() + ".");
+        }
     }
 
     @Order(3)
@@ -95,7 +112,12 @@ public final class CacheExercise implements Exercise {
             @Rule(value = "When a member has crashed and the others know it, they own its keys", mutant = "StaleRing"),
             @Rule(value = "The same holds when a second member crashes", mutant = "DropsOnlyTheLast"),
             @Rule(value = "Only the entries that it held may be lost", mutant = "ClearsOnChange"),
-            @Rule(value = "An entry that another member held is still found", mutant = "Modulo")})
+            @Rule(value = "An entry that another member held is still found", mutant = "Modulo")},
+            hints = {
+                "Follow the failed Get. Which member was it passed to? Is that member alive, and did it ever hold the key?",
+                "Ownership follows alive(). On a ring only the crashed member's keys move, so the others must keep their entries.",
+                "Rebuild the ring from alive() in both left(…) and joined(…), always with Ring.random(1). Route every request by that "
+                        + "ring, and don't clear entries."})
     @DisplayName("When a member has crashed, the others own its keys and keep their entries")
     void crash(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -128,7 +150,15 @@ public final class CacheExercise implements Exercise {
             @Rule(value = "When the member comes back, every key that was put in the meantime is still found", mutant = "HandsNothingOver"),
             @Rule(value = "That holds each time it comes back", mutant = "HandsEachKeyOverOnce"),
             @Rule(value = "A new value stays, however many were put while the member was away", mutant = "StampsStop"),
-            @Rule(value = "A new value that it gets then is not replaced by an older one", mutant = "TakesWhatItIsHanded")})
+            @Rule(value = "A new value that it gets then is not replaced by an older one", mutant = "TakesWhatItIsHanded")},
+            hints = {
+                "Who stored the key's latest value, and who owns the key after the restart? Did an entry travel between them, and with "
+                        + "which stamp?",
+                "A member comes back empty, so the others must hand over its keys. A handover can arrive after a newer Put, and must "
+                        + "lose to it.",
+                "Rebuild the ring in joined(…). On a repeating Tidy timer, remove each entry that you don't own and send it to its "
+                        + "owner as Yours. Keep the entry with the higher stamp. Stamp a Put with ++latest, and raise latest to every "
+                        + "stamp that you receive."})
     @DisplayName("When a member comes back, its keys are still found, and it keeps new values")
     void join(Trials<Node<?>> trials) {
         trials.andOnce(Extremes::comebacks).each(trial -> {
@@ -143,7 +173,13 @@ public final class CacheExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Forty seconds after a partition has healed, there is one value per key, from either side",
                     mutant = "StaysApart"),
-            @Rule(value = "A value that is put from then on is not replaced by an older one", mutant = "KeepsBoth")})
+            @Rule(value = "A value that is put from then on is not replaced by an older one", mutant = "KeepsBoth")},
+            hints = {
+                "After the partition heals, which members hold the key in the report, and whom does each consider its owner?",
+                "Each side had its own owner for the key. Afterwards only one copy may remain: a leftover comes back when ownership "
+                        + "changes again.",
+                "Keep withReconnect(…), and rebuild the ring on every change. Every second, hand over and remove the entries that you "
+                        + "don't own. The higher stamp wins, and a Put gets a stamp above all that its member has seen."})
     @DisplayName("After a partition there is one value per key, and no old value comes back")
     void old(Trials<Node<?>> trials) {
         trials.ifNever("did your cache find anything").andOnce(trial -> {

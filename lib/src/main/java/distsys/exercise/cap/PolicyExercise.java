@@ -34,7 +34,11 @@ public final class PolicyExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules =
-            @Rule(value = "READ is never stale: a replica without a majority refuses it", mutant = "ReadsAnywhere"))
+            @Rule(value = "READ is never stale: a replica without a majority refuses it", mutant = "ReadsAnywhere"),
+            hints = {
+                "How many replicas could the reader's replica reach? How many could the replica reach that accepted the newer value?",
+                "A READ sees the latest WRITE only if the two groups of replicas overlap. Any two majorities do.",
+                "Serve READ and WRITE on the same condition: reachable.size() is more than half of members.size()."})
     @DisplayName("A READ is never stale: it returns no value that had been replaced before the READ began")
     void noOldRead(Trials<Policy> trials) {
         trials.ifNever("was a READ served").each(trial -> {
@@ -55,7 +59,11 @@ public final class PolicyExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A majority is more than half of all members, not of those that can be reached", mutant = "MajorityOfReachable"),
             @Rule(value = "Exactly half is not enough", mutant = "HalfIsEnough"),
-            @Rule(value = "A replica without a majority refuses every WRITE", mutant = "WritesAnywhere")})
+            @Rule(value = "A replica without a majority refuses every WRITE", mutant = "WritesAnywhere")},
+            hints = {
+                "Count the replicas on each side of the partition, and put both numbers into your condition.",
+                "Only one side can have more than half of all members. Two sides can each have exactly half.",
+                "Serve a WRITE only if twice reachable.size() is greater than members.size(). reachable already includes this replica."})
     @DisplayName("During a partition, at most one side acknowledges a WRITE")
     void oneSideWrites(Trials<Policy> trials) {
         trials.ifNever("was a WRITE served").each(trial -> {
@@ -83,7 +91,12 @@ public final class PolicyExercise implements Exercise {
             @Rule(value = "The replica itself counts", mutant = "ForgetsItself"),
             @Rule(value = "Any majority will do, whoever is in it", mutant = "Primary"),
             @Rule(value = "There may be three replicas, or four, or seven", mutant = "Five"),
-            @Rule(value = "A single replica is a majority of one", mutant = "NeverAlone")})
+            @Rule(value = "A single replica is a majority of one", mutant = "NeverAlone")},
+            hints = {
+                "The report says how many replicas were reachable. What does your condition return for those numbers?",
+                "Any majority is enough, whoever is in it: 1 of 1, 2 of 3, 3 of 4. reachable already includes this replica.",
+                "Serve READ and WRITE whenever twice reachable.size() is greater than members.size(). Use no fixed sizes, and remember "
+                        + "nothing between calls."})
     @DisplayName("A replica that reaches more than half of all members, itself included, serves every READ and WRITE")
     void majorityServes(Trials<Policy> trials) {
         trials.andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && majority)).each(trial -> {
@@ -100,7 +113,11 @@ public final class PolicyExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A replica that reaches exactly half refuses READ, too", mutant = "HalfReads"),
             @Rule(value = "No member breaks a tie", mutant = "TieBreaker"),
-            @Rule(value = "That holds in a cluster of any size", mutant = "AtMostFour")})
+            @Rule(value = "That holds in a cluster of any size", mutant = "AtMostFour")},
+            hints = {
+                "Put the report's operation and numbers into your code. Which branch returns true?",
+                "READ and WRITE both need more than half of all members. Exactly half is not enough, and no member breaks a tie.",
+                "Except for BROWSE, return true only if twice reachable.size() is greater than members.size()."})
     @DisplayName("Any other replica refuses every READ and WRITE")
     void othersRefuse(Trials<Policy> trials) {
         trials.andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && !majority));
@@ -125,7 +142,11 @@ public final class PolicyExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "BROWSE is served without a majority", mutant = "StrictBrowsing"),
             @Rule(value = "BROWSE is served even by a replica that reaches no other", mutant = "LonelyBrowsing"),
-            @Rule(value = "BROWSE is served however long a partition lasts", mutant = "TiresOfBrowsing")})
+            @Rule(value = "BROWSE is served however long a partition lasts", mutant = "TiresOfBrowsing")},
+            hints = {
+                "Follow your code for Op.BROWSE with the numbers in the report. Where does it return false?",
+                "A BROWSE may show an old price, so it needs no other replica.",
+                "Return true for Op.BROWSE before you count anything."})
     @DisplayName("Every BROWSE is served, even by a replica that reaches no other")
     void browseAlways(Trials<Policy> trials) {
         trials.andOnce(trial -> Interview.hold(trial, (op, _) -> op == Op.BROWSE)).each(trial -> {

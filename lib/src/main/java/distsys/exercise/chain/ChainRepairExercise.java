@@ -60,7 +60,13 @@ public final class ChainRepairExercise implements Exercise {
             @Rule(value = "A write's reply carries the value written", mutant = "RepliesCurrentValue"),
             @Rule(value = "No acknowledged write is lost", mutant = "RollsBack"),
             @Rule(value = "A crashed server's messages may still arrive, however late", mutant = "TakesRepeats"),
-            @Rule(value = "Reads continue during a repair", mutant = "TakesRepeatsOfTheLiving")})
+            @Rule(value = "Reads continue during a repair", mutant = "TakesRepeatsOfTheLiving")},
+            hints = {
+                "Find the replies that the report lists. Which server sent each, and which updates had it applied, in what order?",
+                "Every server applies each update once, in order and without gaps, and only the tail replies. After a crash an update "
+                        + "can be missing, or arrive twice.",
+                "In onUpdate, apply an update only if its seq is greater than last. In repair, set chain and keep your data. Then "
+                        + "resend sent to your successor, oldest first, or, if you are the tail, call reply(…) for each update in it."})
     @DisplayName("The history is linearizable, so no acknowledged write is lost")
     void linearizable(Trials<ChainServer> trials) {
         onEachRun(trials.ifNever("did a client read a value that had been written"), (trial, run) -> {
@@ -104,7 +110,13 @@ public final class ChainRepairExercise implements Exercise {
             @Rule(value = "A server may crash during a repair", mutant = "ForgetsAfterResend"),
             @Rule(value = "Servers learn of a new chain at different times", mutant = "OnlyFromPredecessor"),
             @Rule(value = "One NewChain may remove several servers", mutant = "OneChangeAtATime"),
-            @Rule(value = "Up to 300 updates may be pending", mutant = "ResendsSome")})
+            @Rule(value = "Up to 300 updates may be pending", mutant = "ResendsSome")},
+            hints = {
+                "Follow the request down the chain. Where does it stop, and which survivor still has it in sent?",
+                "Clients never retry, so a repair must repeat what a crashed server swallowed. Servers learn of the new chain at "
+                        + "different times, and both neighbours may change at once.",
+                "In repair, set chain first. Then, for each update in sent, reply if you are the tail, or else send it to successor(); "
+                        + "keep it until it is acknowledged. In onUpdate, apply every new seq, whoever sent it."})
     @DisplayName("Every request that a surviving server has taken on gets its reply")
     void replies(Trials<ChainServer> trials) {
         onEachRun(trials, (trial, run) -> {
@@ -128,7 +140,13 @@ public final class ChainRepairExercise implements Exercise {
     @Order(3)
     @Property(kind = Property.Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Ack(n) is sent only when updates 1 to n have reached every running server", mutant = "AcksWhatItHas"),
-            @Rule(value = "That also holds for an update that arrives twice", mutant = "AcksRepeats")})
+            @Rule(value = "That also holds for an update that arrives twice", mutant = "AcksRepeats")},
+            hints = {
+                "Look at the marked Ack. Where did its number come from, and why does the server in the report lack that update?",
+                "Ack(n) says that the tail has all updates from 1 to n. Having applied an update yourself, or receiving it twice, "
+                        + "doesn't prove that.",
+                "Only the tail may acknowledge last. Any other server repeats at most the highest Ack that it has received. In repair, "
+                        + "resend all of sent in order, so that the tail has no gaps."})
     @DisplayName("A server acknowledges only updates that have reached every running server")
     void honest(Trials<ChainServer> trials) {
         onEachRun(trials.ifNever("did a server send an Ack"), (trial, run) -> {
@@ -153,7 +171,14 @@ public final class ChainRepairExercise implements Exercise {
     @Property(kind = Property.Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Every forwarded update is acknowledged, although a middle server crashes", mutant = "NoAckAgain"),
             @Rule(value = "Every forwarded update is acknowledged, although the tail crashes", mutant = "NewTailNoAck"),
-            @Rule(value = "A server that has received Ack(n) sends no update up to n again", mutant = "ResendsEverything")})
+            @Rule(value = "A server that has received Ack(n) sends no update up to n again", mutant = "ResendsEverything")},
+            hints = {
+                "Follow the update in the report down to the tail, and its Ack back up. Where does that break off, or why is the update "
+                        + "sent again?",
+                "A crashed server can swallow an Ack as well as an update. And no server is left to acknowledge what a new tail had "
+                        + "forwarded.",
+                "In repair, set chain and resend only what is still in sent. Then call acknowledge(…): with last if you are the tail, "
+                        + "otherwise with the highest seq that has left sent."})
     @DisplayName("Sent lists drain: every forwarded update is acknowledged, and then never sent again")
     void drains(Trials<ChainServer> trials) {
         onEachRun(trials.ifNever("did a server forward an update"), (trial, run) -> {

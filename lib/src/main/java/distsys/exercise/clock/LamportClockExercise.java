@@ -40,7 +40,13 @@ public final class LamportClockExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The stamps of one process grow with each event", mutant = "TickStandsStill"),
-            @Rule(value = "They grow even if an earlier stamp arrives", mutant = "SetBack")})
+            @Rule(value = "They grow even if an earlier stamp arrives", mutant = "SetBack")},
+            hints = {
+                "Look at the stamps in the report. Did the later one come from tick() or receive(…), and what was time before and "
+                        + "after?",
+                "Every event moves the clock forward, even the arrival of a message with an old stamp.",
+                "tick() adds one to time. receive(stamp) sets time to one more than the larger of time and stamp. Both store the new "
+                        + "value, as a long, and then return it."})
     @DisplayName("Each event of a process is stamped later than the one before it")
     void processOrder(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {
@@ -67,7 +73,12 @@ public final class LamportClockExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "An arrival has a later stamp than its sending", mutant = "PassesOver"),
-            @Rule(value = "A stamp is a long", mutant = "Ints")})
+            @Rule(value = "A stamp is a long", mutant = "Ints")},
+            hints = {
+                "Compare the message's stamp with the receiver's time just before it arrived. What does receive(…) return for those "
+                        + "two?",
+                "Rule IR2: an arrival's stamp is greater than the message's stamp. Equal is not enough.",
+                "In receive(stamp), take the larger of time and stamp, then add one. Store and return the result, with no cast to int."})
     @DisplayName("A message's arrival is stamped later than its sending")
     void messageOrder(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {
@@ -103,7 +114,13 @@ public final class LamportClockExercise implements Exercise {
             @Rule(value = "An event counts one; on an arrival the clock moves to one more than the larger of the two stamps",
                     mutant = "CountsTwo"),
             @Rule(value = "An arrival counts one even if the clock is ahead of the message", mutant = "TicksFirst"),
-            @Rule(value = "An event counts one, however large the stamps are", mutant = "Doubles")})
+            @Rule(value = "An event counts one, however large the stamps are", mutant = "Doubles")},
+            hints = {
+                "Redo the event in the report by hand. Where does your code's result depart from the expected stamp?",
+                "The clock starts at 0, and each event counts exactly once. An arrival first catches up with the message, and then "
+                        + "counts.",
+                "tick() adds one. receive(stamp) takes the larger of the two values, not their sum, and only then adds one. Use only "
+                        + "longs, and no time of day."})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {

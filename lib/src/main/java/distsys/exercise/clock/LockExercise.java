@@ -69,7 +69,14 @@ public final class LockExercise implements Exercise {
             @Rule(value = "That also holds among more than 64 processes", mutant = "HeardBits"),
             @Rule(value = "That also holds however long a message or an owner takes", mutant = "LosesPatience"),
             @Rule(value = "That also holds however many processes are waiting", mutant = "ShortQueue"),
-            @Rule(value = "The smaller stamp comes first, however large the number of its process is", mutant = "PackedOrder")})
+            @Rule(value = "The smaller stamp comes first, however large the number of its process is", mutant = "PackedOrder")},
+            hints = {
+                "Stop at the second entry, and compare queue and heard of the two processes. Which of them should have waited?",
+                "Rule 5 has two parts: your request is first in your queue, and every other process has sent you something later. All "
+                        + "must order requests alike: by stamp, then by process.",
+                "Queue every request, your own too, with the stamp that was sent, and remove it only on its owner's release. Update "
+                        + "clock and heard on every message. Enter only if queue.first() is yours and heard is later than it for all "
+                        + "peers()."})
     @DisplayName("At most one process is inside")
     void exclusive(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(trial -> {
@@ -96,7 +103,12 @@ public final class LockExercise implements Exercise {
 
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "A process enters only after it has been told that the previous owner has left", mutant = "CountsOnTime"))
+            @Rule(value = "A process enters only after it has been told that the previous owner has left", mutant = "CountsOnTime"),
+            hints = {
+                "Look at the step in which the second process entered. What made it believe that the resource was free?",
+                "Only a message can prove that the previous owner has left. Time passing proves nothing.",
+                "Broadcast Release in release(), and remove another process's request only when its Release arrives. Enter only when "
+                        + "yours is first and all peers() have sent a later stamp."})
     @DisplayName("A process that enters has been told that the previous owner has left")
     void informed(Trials<Lock<?>> trials) {
         trials.ifNever("did a process of yours enter after another one").each(trial -> {
@@ -120,7 +132,12 @@ public final class LockExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A request that happened before another is served before it", mutant = "DeafClock"),
-            @Rule(value = "That also holds for a process that has received fewer messages than the others", mutant = "CountsArrivals")})
+            @Rule(value = "That also holds for a process that has received fewer messages than the others", mutant = "CountsArrivals")},
+            hints = {
+                "Compare the stamps of the two marked requests. Does the later one have the larger stamp? If so, why did it go first?",
+                "Requests are served in stamp order. That respects happened-before only if the stamps come from a Lamport clock.",
+                "On every message, set clock to one more than the larger of clock and msg.stamp(). Add one before you request. Queue "
+                        + "each request under its sender's stamp, and enter only by rule 5."})
     @DisplayName("A request that happened before another is served before it")
     void inOrder(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(trial -> {
@@ -167,7 +184,14 @@ public final class LockExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.LIVENESS, points = 2, rules = @Rule(value = "Every request is served", mutant = "LooksSeldom"))
+    @Property(kind = Kind.LIVENESS, points = 2, rules = @Rule(value = "Every request is served", mutant = "LooksSeldom"),
+            hints = {
+                "Look at the waiting process at the end. Whose request is first in its queue, and from whom has it heard nothing later?",
+                "Every request needs a later message from each peer, and must leave every queue when it is released. Any message can be "
+                        + "the one that lets you enter.",
+                "Queue and broadcast your Request. Acknowledge each one that arrives, with a later stamp. In release(), remove your "
+                        + "request and broadcast Release; the receivers remove it, too. Test rule 5 after every message while "
+                        + "waiting()."})
     @DisplayName("Every request is served")
     void served(Trials<Lock<?>> trials) {
         trials.andOnce(trial -> {
@@ -204,10 +228,19 @@ public final class LockExercise implements Exercise {
 
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 1, rules =
-            @Rule(value = "An entry costs at most 3(N − 1) messages", mutant = "AcknowledgesToAll"))
+            @Rule(value = "An entry costs at most 3(N − 1) messages", mutant = "AcknowledgesToAll"),
+            hints = {
+                "Follow one request to its release, and count the messages of each type.",
+                "An entry needs N − 1 each of Request, Acknowledge and Release, and nothing else.",
+                "Broadcast Request and Release once each. Send Acknowledge only in reply to a Request, and only to its sender."})
     @DisplayName("An entry costs at most 3(N − 1) messages")
     void cost(Trials<Lock<?>> trials) {
-        trials.ifNever(ENTERED).andOnce(trial -> cheap(trial, Scripted.duel(trial, true))).each(trial -> cheap(trial, run(trial)));
+        trials.ifNever(ENTERED).andOnce(trial -> cheap(trial, Scripted.duel(trial, true))).each(trial -> {
+            Outcome<?> outcome = run(trial);
+            cheap(trial, outcome);
+            trials.note("Last run: " + Plural.of(outcome.sent(), "message") + " for "
+                    + Plural.of(MutualExclusion.entries(outcome.trace()), "entry") + ", with N = " + trial.size() + ".");
+        });
     }
 
     private static void cheap(Trial<Lock<?>> trial, Outcome<?> outcome) {

@@ -46,7 +46,14 @@ public final class VectorClockExercise implements Exercise {
             @Rule(value = "An arrival knows what its process knew and what the sender knew", mutant = "PassesOver"),
             @Rule(value = "An arrival is an event, too", mutant = "NoPlusOne"),
             @Rule(value = "before(a, b) is true for any two stamps of which the first led to the second", mutant = "AllGrow"),
-            @Rule(value = "That also holds after millions of events", mutant = "Shorts")})
+            @Rule(value = "That also holds after millions of events", mutant = "Shorts")},
+            hints = {
+                "Work out the stamps in the report by hand. If yours differ, look at tick() and receive(…); otherwise look at "
+                        + "before(…).",
+                "An event knows all that its causes knew, and itself. So no component shrinks and at least one grows; the others may "
+                        + "stay equal.",
+                "tick() adds one at index me. receive(…) takes the maximum at each index, then ticks. Both store the result in known. "
+                        + "before(a, b) is true if no component of a is larger and the lists differ."})
     @DisplayName("If a happened before b, then before(V(a), V(b)) is true")
     void causesAreLess(Trials<CausalClock> trials) {
         trials.andOnce(trial -> {
@@ -76,7 +83,13 @@ public final class VectorClockExercise implements Exercise {
             @Rule(value = "before(a, b) is false if neither event led to the other", mutant = "Sums"),
             @Rule(value = "There can be any number of processes", mutant = "ThreeProcesses"),
             @Rule(value = "No event happened before itself", mutant = "AllowsEqual"),
-            @Rule(value = "That also holds among more than 64 processes", mutant = "BitMask")})
+            @Rule(value = "That also holds among more than 64 processes", mutant = "BitMask")},
+            hints = {
+                "Compare the stamps in the report component by component. Are the stamps wrong, or is the result of before(…)?",
+                "Each process counts only its own events. If each stamp is larger somewhere, the events are concurrent. No event is "
+                        + "before itself.",
+                "Add one at index me for every event, and merge by maximum. before(a, b) is false if any component of a is larger, or "
+                        + "if a.equals(b). Don't compare lists or Integers with == or !=."})
     @DisplayName("If before(V(a), V(b)) is true, then a happened before b")
     void lessIsCaused(Trials<CausalClock> trials) {
         trials.andOnce(trial -> {
@@ -106,7 +119,12 @@ public final class VectorClockExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A stamp never changes after it was returned", mutant = "GivesItself"),
-            @Rule(value = "That holds however many events follow", mutant = "Recycles")})
+            @Rule(value = "That holds however many events follow", mutant = "Recycles")},
+            hints = {
+                "Look at what tick() and receive(…) return. Does your code write to that same list later?",
+                "A stamp is a list with one number per process. Returning or receiving a list doesn't copy it, so a later write changes "
+                        + "the old stamp.",
+                "Build a new list for each event and return List.copyOf(…) of it. Never write to the stamp that receive(…) is given."})
     @DisplayName("A stamp never changes after it was returned")
     void stampsStay(Trials<CausalClock> trials) {
         trials.andOnce(Extremes::stay).each(trial -> {

@@ -16,6 +16,7 @@ import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -63,7 +64,13 @@ public final class AdversaryExercise implements Exercise {
             @Rule(value = "Moves may lead back to an earlier configuration", mutant = "GoesRound"),
             @Rule(value = "A protocol may go on after a decision", mutant = "EndsAtDecision"),
             @Rule(value = "A decision may be hundreds of moves away", mutant = "DepthLimit"),
-            @Rule(value = "There are protocols with thousands of configurations", mutant = "CutOffAt2000")})
+            @Rule(value = "There are protocols with thousands of configurations", mutant = "CutOffAt2000")},
+            hints = {
+                "Compare the expected list with yours. Starting from that configuration, which ones does your search visit?",
+                "The valence holds every value decided in any reachable configuration, this one included. Moves can form cycles and go "
+                        + "on after a decision, and −1 is not a value.",
+                "Search the graph with a stack and a fresh visited set for each call. Follow every move, collect each decided() >= 0 in "
+                        + "a TreeSet, and return it as a list."})
     @DisplayName("valence(c) is every value that can still be decided from c")
     void valence(Trials<Adversary> trials) {
         trials.andOnce(trial -> {
@@ -109,7 +116,14 @@ public final class AdversaryExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "next(c) is a move that keeps both values possible", mutant = "FirstMove"),
-            @Rule(value = "It is called 50 times, one configuration after another", mutant = "GivesUp")})
+            @Rule(value = "It is called 50 times, one configuration after another", mutant = "GivesUp")},
+            hints = {
+                "Take the configuration in the report, and print the valence that each of its moves leads to. Which move did you "
+                        + "choose?",
+                "Undecided is not the same as open. A move keeps the outcome open only if both values can be reached after it, so "
+                        + "valence(…) must be right first.",
+                "Choose a move for which valence(move.to()) has two values, and return its index in moves(), not its to(). Return −1 "
+                        + "only if there is none."})
     @DisplayName("From a bivalent configuration, both values are still possible 50 moves later")
     void open(Trials<Adversary> trials) {
         trials.each(trial -> {
@@ -126,29 +140,41 @@ public final class AdversaryExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "In any 6 consecutive moves, each of the three processes has at least one", mutant = "Starves"),
             @Rule(value = "That is so even after one process has had fewer moves for a while", mutant = "EvensOut"),
-            @Rule(value = "That is so even if a process cannot move whenever its turn comes", mutant = "TakesTurns")})
+            @Rule(value = "That is so even if a process cannot move whenever its turn comes", mutant = "TakesTurns")},
+            hints = {
+                "Did the game end early, or was a process left out? If it ended early, fix that first. Otherwise, how do you choose "
+                        + "among several good moves?",
+                "Fairness depends on how long ago each process last moved. Totals and fixed turns fail, because a process doesn't "
+                        + "always have a good move.",
+                "Among the moves that keep both values possible, take the one whose process has the largest waited. Then add one to "
+                        + "each entry of waited, and reset that process's to 0."})
     @DisplayName("In 50 moves, each of the three processes has at least one in any 6 consecutive moves")
     void fair(Trials<Adversary> trials) {
+        var waits = new IntSummaryStatistics();
         trials.each(trial -> {
-            fair(game(trial), "");
+            fair(waits, game(trial), "");
             Protocol uneven = Protocols.uneven(FORCED, STEPS, trial.draws(PROTOCOLS + 4 + ASKED));
-            fair(play(trial.make(uneven), uneven, Protocols.truth(uneven), 0), " The protocol was a made-up one: for the first " + FORCED
+            fair(waits, play(trial.make(uneven), uneven, Protocols.truth(uneven), 0),
+                    " The protocol was a made-up one: for the first " + FORCED
                     + " moves only one process could keep both values possible each time, and after that all three could.");
             int blocked = Math.floorMod(trial.seed(), PROCESSES);
             for (int phase = 0; phase < PROCESSES; phase++) {
                 Protocol periodic = Protocols.periodic(blocked, phase, STEPS, trial.draws(PROTOCOLS + 5 + ASKED + phase));
-                fair(play(trial.make(periodic), periodic, Protocols.truth(periodic), 0), " The protocol was a made-up one: every move kept "
+                fair(waits, play(trial.make(periodic), periodic, Protocols.truth(periodic), 0),
+                        " The protocol was a made-up one: every move kept "
                         + "both values possible, except those of process " + blocked + " at move " + (phase + 1)
                         + " and at every third move after it.");
             }
         });
+        trials.note("No process sat out more than " + waits.getMax() + " moves in a row.");
     }
 
-    private static void fair(Game game, String where) {
+    private static void fair(IntSummaryStatistics waits, Game game, String where) {
         var last = new int[PROCESSES];
         for (int step = 1; step <= game.processes().size(); step++) {
             last[game.processes().get(step - 1)] = step;
             for (int i = 0; i < last.length; i++) {
+                waits.accept(step - last[i]);
                 if (step - last[i] < PATIENCE) continue;
                 throw broken("A process is starved.", "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
                         + ". These moves went to the processes " + game.processes().subList(last[i], step) + "." + where)
@@ -202,7 +228,12 @@ public final class AdversaryExercise implements Exercise {
             @Rule(value = "Where every move settles the outcome, next(c) is −1", mutant = "NeverSaysSo"),
             @Rule(value = "The move may be the last of many", mutant = "FirstMovesOnly"),
             @Rule(value = "Where something is decided, but both values are still possible later, there is a move",
-                    mutant = "StopsAtDecision")})
+                    mutant = "StopsAtDecision")},
+            hints = {
+                "For the configuration in the report, list the valence after each move. Does any have two values?",
+                "Only the valences after the moves matter. A bivalent configuration may have no good move, and one with a decision may "
+                        + "still have one.",
+                "Start with −1 as the result. Go through all moves, and take an index only if valence(move.to()) has two values."})
     @DisplayName("next(c) is −1 where every move settles the outcome, and elsewhere a move that does not")
     void honest(Trials<Adversary> trials) {
         trials.andOnce(trial -> {

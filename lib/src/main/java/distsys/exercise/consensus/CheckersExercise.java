@@ -47,7 +47,12 @@ public final class CheckersExercise implements Exercise {
             @Rule(value = "Only the first decision of a process counts", mutant = "LastCounts"),
             @Rule(value = "A value can be any int", mutant = "ByIdentity"),
             @Rule(value = "Large values that differ by one are different", mutant = "AsFloats"),
-            @Rule(value = "The result is the number of a line, from 0", mutant = "CountsDecisions")})
+            @Rule(value = "The result is the number of a line, from 0", mutant = "CountsDecisions")},
+            hints = {
+                "In the report's log, mark each process's first decision. Where do two differ, and what does your code do on that line?",
+                "Only a process's first decision counts, and it still counts after the process stops. Any int can be a value.",
+                "Go through log.lines() by index, with a local map from process to first decision. Skip a process that has one. Return "
+                        + "the index if the value differs from one in the map (use equals), and −1 at the end."})
     @DisplayName("agreement(log) is the first line that is the first decision of its process and differs from another process's")
     void agreement(Trials<Checkers> trials) {
         judge(trials, "agreement", checkers -> checkers::agreement,
@@ -62,7 +67,13 @@ public final class CheckersExercise implements Exercise {
                     mutant = "OwnInput"),
             @Rule(value = "It was proposed before", mutant = "ProposedLater"),
             @Rule(value = "It may have been proposed any number of lines before", mutant = "LastThousand"),
-            @Rule(value = "Every decision counts, even a second one", mutant = "FirstDecisions")})
+            @Rule(value = "Every decision counts, even a second one", mutant = "FirstDecisions")},
+            hints = {
+                "For each decision in the report's log, look for a proposal of that value before it. Where does your code disagree?",
+                "Any process may have proposed the value, even one that has stopped, but on an earlier line. Second decisions must be "
+                        + "valid, too.",
+                "In one pass, add each proposed value to a local set. Return the index of the first Decides whose value is not in the "
+                        + "set yet, or −1."})
     @DisplayName("validity(log) is the first line that decides a value that no process has proposed before")
     void validity(Trials<Checkers> trials) {
         judge(trials, "validity", checkers -> checkers::validity, log -> first(log, i -> log.lines().get(i) instanceof Decides(_, int v)
@@ -73,7 +84,13 @@ public final class CheckersExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "No process decides a second time; several may decide the same value", mutant = "ByValue"),
             @Rule(value = "There may be any number of processes", mutant = "ProcessesInBits"),
-            @Rule(value = "Not even the same value may be decided again", mutant = "SameAgain")})
+            @Rule(value = "Not even the same value may be decided again", mutant = "SameAgain")},
+            hints = {
+                "In the report's log, count the decisions of each process. Is there a second one, and on which line, counting from 0?",
+                "A second decision by the same process is a violation, even for the same value. Decisions by different processes never "
+                        + "are.",
+                "Keep a local set of the processes that have decided. Return the loop index of the first Decides whose process is "
+                        + "already in it, or −1."})
     @DisplayName("once(log) is the first line in which a process decides that has decided before")
     void once(Trials<Checkers> trials) {
         judge(trials, "once", checkers -> checkers::once,
@@ -85,7 +102,13 @@ public final class CheckersExercise implements Exercise {
             @Rule(value = "Every process owes a decision, not only one of them", mutant = "OneIsEnough"),
             @Rule(value = "The numbers are in increasing order", mutant = "SortsAsText"),
             @Rule(value = "A process that has stopped owes none", mutant = "WantsAll"),
-            @Rule(value = "A process that has not begun has not stopped either", mutant = "ProposersOnly")})
+            @Rule(value = "A process that has not begun has not stopped either", mutant = "ProposersOnly")},
+            hints = {
+                "Compare the two lists in the report. If a process is in only one, which lines does the log have for it?",
+                "Every process must decide unless it has stopped, even one that never appears in the log. The result is in increasing "
+                        + "order.",
+                "Fill a TreeSet with 0 to log.processes() − 1. Remove the process of each Decides and Stops line, and return the rest "
+                        + "as a list."})
     @DisplayName("termination(log) is every process that has neither stopped nor decided")
     void termination(Trials<Checkers> trials) {
         judge(trials, "termination", checkers -> checkers::termination, log -> IntStream.range(0, log.processes())

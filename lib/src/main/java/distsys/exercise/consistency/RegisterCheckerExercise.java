@@ -51,7 +51,15 @@ public final class RegisterCheckerExercise implements Exercise {
             @Rule(value = "A call takes effect at one moment between its call and its return: concurrent calls may do so in either order",
                     mutant = "ByCall"),
             @Rule(value = "Any number of calls may be concurrent", mutant = "FirstEight"),
-            @Rule(value = "A read returns what the register holds at that moment", mutant = "ByIdentity")})
+            @Rule(value = "A read returns what the register holds at that moment", mutant = "ByIdentity")},
+            hints = {
+                "Draw the report's calls as intervals on a time line. Which orders does your search try, and where does it accept or "
+                        + "give up?",
+                "Overlapping calls may take effect in either order. One order that explains every read is enough, so a failed choice "
+                        + "means trying the next.",
+                "Try each call that was made before the earliest returned() in left. A read must match value (use Objects.equals); a "
+                        + "write replaces it. Recurse on a copy without that call. Succeed when no answered call is left, and fail only "
+                        + "after all choices."})
     @DisplayName("It says yes where an order explains every read")
     void right(Trials<RegisterChecker> trials) {
         judge(trials, Subject.ANY);
@@ -62,7 +70,13 @@ public final class RegisterCheckerExercise implements Exercise {
             @Rule(value = "A call that had returned takes effect before every call that was made later", mutant = "NoClock"),
             @Rule(value = "A history may have twenty calls", mutant = "EighteenCalls"),
             @Rule(value = "Any long can be a value", mutant = "SmallestIsNothing"),
-            @Rule(value = "The register is empty at first", mutant = "ZeroIsNothing")})
+            @Rule(value = "The register is empty at first", mutant = "ZeroIsNothing")},
+            hints = {
+                "In the report's history, which calls had returned before others were made? What can the register hold at each read?",
+                "A call can come next only if no remaining call returned before it was made. The register starts as null, which is not "
+                        + "0.",
+                "At each level of the search, find the smallest returned() in left. Try exactly those calls whose called() is before "
+                        + "it, and compare a read with value by Objects.equals."})
     @DisplayName("It respects real time: a call that had returned comes before every call that was made later")
     void realTime(Trials<RegisterChecker> trials) {
         judge(trials, Subject.REAL_TIME);
@@ -70,7 +84,12 @@ public final class RegisterCheckerExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "There is one order for all clients", mutant = "ClientByClient"))
+            @Rule(value = "There is one order for all clients", mutant = "ClientByClient"),
+            hints = {
+                "What does each read in the report say about the order of the writes? Can all of that hold at once?",
+                "All clients share one order. Once a read has seen a write, that write has taken effect for everyone.",
+                "Search over all calls together, and ignore the client. Pick a call that may come next, pass the register's value down "
+                        + "the recursion, and backtrack if a read doesn't match it."})
     @DisplayName("It looks for one order that explains the reads of all clients")
     void oneOrder(Trials<RegisterChecker> trials) {
         judge(trials, Subject.ONE_ORDER);
@@ -83,7 +102,12 @@ public final class RegisterCheckerExercise implements Exercise {
             @Rule(value = "That time may be very much later", mutant = "UnansweredExpires"),
             @Rule(value = "It does not take effect before its call", mutant = "UnansweredEarly"),
             @Rule(value = "It takes effect only once", mutant = "UnansweredOften"),
-            @Rule(value = "It may also never take effect", mutant = "UnansweredMust")})
+            @Rule(value = "It may also never take effect", mutant = "UnansweredMust")},
+            hints = {
+                "Look for unanswered writes in the report's history. Does any read need one of them to take effect, and when?",
+                "Such a write takes effect at most once, at any time after its call. It may also never take effect.",
+                "Treat it like any other candidate, and remove it once it is used: its returned() holds no other call back. Return true "
+                        + "as soon as no answered call is left."})
     @DisplayName("It lets a write that was never answered take effect at any time after its call, or never")
     void unanswered(Trials<RegisterChecker> trials) {
         judge(trials, Subject.UNANSWERED);
@@ -92,7 +116,12 @@ public final class RegisterCheckerExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The same value may be written more than once", mutant = "DistinctValues"),
-            @Rule(value = "Concurrent writes of the same value may take effect in either order", mutant = "OneWritePerValue")})
+            @Rule(value = "Concurrent writes of the same value may take effect in either order", mutant = "OneWritePerValue")},
+            hints = {
+                "For each read in the report, list all the writes that could have supplied its value. Does your code consider each?",
+                "A value doesn't identify a write. Two writes of one value are separate calls, each with its own interval.",
+                "Don't match reads to writes. Try every call that may come next, remove only that call, and test a read against the "
+                        + "current value with Objects.equals."})
     @DisplayName("It is right where one value is written more than once")
     void repeated(Trials<RegisterChecker> trials) {
         judge(trials, Subject.REPEATED);

@@ -32,12 +32,19 @@ public final class SeparationsExercise implements Exercise {
 
     /** Operations in a history. */
     private static final int MOST = 40;
+    private static final String LOOK = "Try your history for this pair in modelMap(Story.of(…)), with one operation per line, such as "
+            + "a: write x 1. What does the map say about each of the two models?";
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps sequential", mutant = "OwnStale"),
             @Rule(value = "It breaks linearizable", mutant = "StaleMeanwhile"),
-            @Rule(value = "A history has at most forty operations", mutant = "Long")})
+            @Rule(value = "A history has at most forty operations", mutant = "Long")},
+            hints = {
+                LOOK,
+                "Both models need one order that respects each client's own order. Only linearizability also respects real time between "
+                        + "clients.",
+                "Let one client write. On the next line, let another client read that key and find nothing."})
     @DisplayName("sequential, not linearizable")
     void sequential(Trials<Separations> trials) {
         judge(trials, Model.SEQUENTIAL, Model.LINEARIZABLE);
@@ -46,7 +53,12 @@ public final class SeparationsExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps causal", mutant = "AnswerFirst"),
-            @Rule(value = "It breaks sequential", mutant = "SameOrder")})
+            @Rule(value = "It breaks sequential", mutant = "SameOrder")},
+            hints = {
+                LOOK,
+                "Sequential consistency needs one order of all writes. Causal consistency lets readers disagree about writes that don't "
+                        + "depend on each other.",
+                "Two clients write different values to one key, without reading. Two others each read both values, in opposite orders."})
     @DisplayName("causal, not sequential")
     void causal(Trials<Separations> trials) {
         judge(trials, Model.CAUSAL, Model.SEQUENTIAL);
@@ -55,7 +67,12 @@ public final class SeparationsExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps pram", mutant = "OneWriter"),
-            @Rule(value = "It breaks causal", mutant = "NoQuestion")})
+            @Rule(value = "It breaks causal", mutant = "NoQuestion")},
+            hints = {
+                LOOK,
+                "PRAM preserves the order of each single client's writes. Causal consistency also orders a write after whatever its "
+                        + "client had read.",
+                "a writes x. b reads it, then writes y. c sees y, and then finds nothing in x."})
     @DisplayName("PRAM, not causal")
     void pram(Trials<Separations> trials) {
         judge(trials, Model.PRAM, Model.CAUSAL);
@@ -64,7 +81,12 @@ public final class SeparationsExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps monotonic-reads", mutant = "BackOnOneKey"),
-            @Rule(value = "It breaks pram", mutant = "FirstOnly")})
+            @Rule(value = "It breaks pram", mutant = "FirstOnly")},
+            hints = {
+                LOOK,
+                "Monotonic reads concern one key at a time. PRAM also requires that one client's writes to different keys are seen in "
+                        + "order.",
+                "a writes x and then y. b sees y, and then finds nothing in x."})
     @DisplayName("monotonic reads, not PRAM")
     void monotonicReads(Trials<Separations> trials) {
         judge(trials, Model.MONOTONIC_READS, Model.PRAM);
@@ -73,7 +95,11 @@ public final class SeparationsExercise implements Exercise {
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps read-your-writes", mutant = "OwnForgotten"),
-            @Rule(value = "It breaks monotonic-reads", mutant = "Forth")})
+            @Rule(value = "It breaks monotonic-reads", mutant = "Forth")},
+            hints = {
+                LOOK,
+                "Read your writes promises nothing to a client that never writes. Monotonic reads forbid any reader to go back in time.",
+                "One client writes. Another reads that value, and then finds nothing in the same key."})
     @DisplayName("read your writes, not monotonic reads")
     void readYourWrites(Trials<Separations> trials) {
         judge(trials, Model.READ_YOUR_WRITES, Model.MONOTONIC_READS);
@@ -82,7 +108,12 @@ public final class SeparationsExercise implements Exercise {
     @Order(6)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps serializable", mutant = "HalfSeen"),
-            @Rule(value = "It breaks strict-serializable", mutant = "Concurrent")})
+            @Rule(value = "It breaks strict-serializable", mutant = "Concurrent")},
+            hints = {
+                LOOK,
+                "Serializability allows any order of whole transactions. The strict model also requires that order to respect real "
+                        + "time.",
+                "One client appends to a list. On the next line, another client reads that list as empty."})
     @DisplayName("serializable, not strict serializable")
     void serializable(Trials<Separations> trials) {
         judge(trials, Model.SERIALIZABLE, Model.STRICT_SERIALIZABLE);
@@ -91,7 +122,13 @@ public final class SeparationsExercise implements Exercise {
     @Order(7)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps snapshot-isolation", mutant = "LostUpdate"),
-            @Rule(value = "It breaks serializable", mutant = "InTurn")})
+            @Rule(value = "It breaks serializable", mutant = "InTurn")},
+            hints = {
+                LOOK,
+                "Snapshot isolation lets two concurrent transactions read the same old snapshot and both commit, if they write "
+                        + "different keys.",
+                "Build a write skew: each of two concurrent transactions reads one list as empty and appends to the other. Then let a "
+                        + "third read both appends."})
     @DisplayName("snapshot isolation, not serializable")
     void snapshot(Trials<Separations> trials) {
         judge(trials, Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
@@ -100,7 +137,12 @@ public final class SeparationsExercise implements Exercise {
     @Order(8)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The history keeps read-committed", mutant = "Aborted"),
-            @Rule(value = "It breaks snapshot-isolation", mutant = "AllSeen")})
+            @Rule(value = "It breaks snapshot-isolation", mutant = "AllSeen")},
+            hints = {
+                LOOK,
+                "Read committed only forbids seeing uncommitted data. A snapshot also holds either all of a transaction's writes or "
+                        + "none.",
+                "One transaction appends to x and y. A concurrent one reads x as empty, but sees the append to y."})
     @DisplayName("read committed, not snapshot isolation")
     void committed(Trials<Separations> trials) {
         judge(trials, Model.READ_COMMITTED, Model.SNAPSHOT_ISOLATION);

@@ -31,7 +31,13 @@ public final class LockRecipeExercise implements Exercise {
             @Rule(value = "The names arrive in no particular order", mutant = "FirstName"),
             @Rule(value = "If the client before you is gone, another one may still be inside", mutant = "NoLook"),
             @Rule(value = "That holds however often a client has been woken", mutant = "LosesPatience"),
-            @Rule(value = "It holds however long a client has waited", mutant = "WaitsAMinute")})
+            @Rule(value = "It holds however long a client has waited", mutant = "WaitsAMinute")},
+            hints = {
+                "Stop at the second client's entry. Which entries existed then, and which names had each of the two clients last seen?",
+                "The oldest entry holds the lock. Names arrive unsorted, and the entry before yours may vanish in a crash while an "
+                        + "older one is still inside.",
+                "Call enter() only in listed(…), when no name compares less than mine. In created(…) and gone(…), call list(). Remove "
+                        + "your entry only in unlock()."})
     @DisplayName("Two clients are never inside at the same time")
     void one(Trials<Locker> trials) {
         trials.ifNever(ENTERED).each(trial -> Door.each(trial, door -> {
@@ -48,7 +54,13 @@ public final class LockRecipeExercise implements Exercise {
             @Rule(value = "A client that is done removes its entry", mutant = "Leaves"),
             @Rule(value = "A client waits for an entry that is older than its own", mutant = "WatchesItself"),
             @Rule(value = "A client wants the lock more than once", mutant = "OnlyOnce"),
-            @Rule(value = "The number in a name can be large", mutant = "ComparesBoxes")})
+            @Rule(value = "The number in a name can be large", mutant = "ComparesBoxes")},
+            hints = {
+                "Find the waiting client's last step. Does it have an entry? Which entry is it watching, and who will remove that one?",
+                "A waiting client must always have a request or a watch outstanding. A watch fires once, and helps only if it is on an "
+                        + "older entry.",
+                "lock() creates an entry each time, and unlock() removes it. created(…) saves the name and lists. listed(…) enters if "
+                        + "no name is older, or else watches the one just before yours. gone(…) lists again."})
     @DisplayName("Every client that waits gets in, even if others crash")
     void all(Trials<Locker> trials) {
         trials.each(trial -> Door.each(trial, door -> {
@@ -66,7 +78,13 @@ public final class LockRecipeExercise implements Exercise {
             @Rule(value = "A client that waits does not keep asking", mutant = "Impatient"),
             @Rule(value = "That holds even if the client before it has crashed", mutant = "NumberBefore"),
             @Rule(value = "Setting one watch after another is polling, too", mutant = "PollsByWatching"),
-            @Rule(value = "The line can be long", mutant = "HerdInLongLine")})
+            @Rule(value = "The line can be long", mutant = "HerdInLongLine")},
+            hints = {
+                "Which entry does each waiting client watch, and what makes it call list() or watch(…) again?",
+                "Each entry should have one watcher: the next client in line. Watching an entry that is already gone fires at once, "
+                        + "which amounts to polling.",
+                "In listed(…), watch only the greatest name in the list that is less than mine. Call list() only from created(…) and "
+                        + "gone(…)."})
     @DisplayName("A client that leaves wakes only one, and no client keeps asking")
     void few(Trials<Locker> trials) {
         trials.ifNever(ENTERED).each(trial -> Door.each(trial, door -> {

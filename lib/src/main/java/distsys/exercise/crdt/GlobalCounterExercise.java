@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -62,7 +63,14 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "A client may read again and again", mutant = "RemembersItsAnswer"),
             @Rule(value = "An update that arrives several times counts once", mutant = "SpreadsOperations"),
             @Rule(value = "Additions by different clients count, even if they have the same number", mutant = "SkipsKnownNumbers"),
-            @Rule(value = "The sum may be too large for an int", mutant = "SumsInInt")})
+            @Rule(value = "The sum may be too large for an int", mutant = "SumsInInt")},
+            hints = {
+                "Follow one Add. Is it answered, what does its server spread, and how does counter change on the other servers?",
+                "Gossip can arrive twice, and one server's gossip doesn't reach everyone. So spread totals that can be merged, and pass "
+                        + "on whatever is news to you.",
+                "On Add, pass counter.addDelta(id(), delta) to learn and send AddOk. Pass incoming counters to learn, too. Unless "
+                        + "counter includes the news, learn assigns the merged counter and spreads the news. Answer Read with "
+                        + "counter.value()."})
     @DisplayName("When the network is calm, every server shows the sum of all additions, at most ten seconds after the last one")
     void sum(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -88,7 +96,13 @@ public final class GlobalCounterExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "delta may be negative", mutant = "OneMapForBoth"),
             @Rule(value = "delta may be the smallest int", mutant = "NegatesInInt"),
-            @Rule(value = "delta may be 0, and is answered like any other", mutant = "AnswersOnlyNews")})
+            @Rule(value = "delta may be 0, and is answered like any other", mutant = "AnswersOnlyNews")},
+            hints = {
+                "Get positive additions working first. Then follow an Add of 0 or less: is it answered, and does it survive a merge?",
+                "Merging keeps the larger total, so totals must never shrink: count increments and decrements separately. Adding 0 is "
+                        + "no news, but still needs an answer.",
+                "Pass delta unchanged to PnCounter's addDelta, which handles the sign, and send AddOk for every Add. In a counter of "
+                        + "your own, convert to long before you negate."})
     @DisplayName("Negative numbers and 0 can be added, too")
     void signed(Trials<Node<?>> trials) {
         trials.andOnce(Extremes::signed).each(trial -> agree(trial, World.SIGNED));
@@ -98,7 +112,13 @@ public final class GlobalCounterExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "An addition is answered immediately, whether or not any other server can be reached", mutant = "WaitsForOthers"),
             @Rule(value = "After a partition every server eventually shows the sum of all additions", mutant = "OnlySpreads"),
-            @Rule(value = "Additions that cancel each other out count, too", mutant = "ComparesValues")})
+            @Rule(value = "Additions that cancel each other out count, too", mutant = "ComparesValues")},
+            hints = {
+                "Find an Add during the partition. Was it answered at once? Which message could carry it to the other side afterwards?",
+                "Gossip stops after a few repeats, so the periodic state exchange must deliver what it missed. Two counters can differ "
+                        + "and still show the same value.",
+                "Send AddOk without waiting for other servers. Return the whole counter from localState(…), and pass what merge(…) gets "
+                        + "to learn. Detect news with includes(…), not value()."})
     @DisplayName("Additions are answered during a partition, and after it every server shows what was added on both sides")
     void cut(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -141,7 +161,14 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "It holds however long a server is down", mutant = "ExchangesOnlyRecent"),
             @Rule(value = "A server that comes back under its old name goes on from its old total", mutant = "Forgets"),
             @Rule(value = "An addition at a server that considers all others dead reaches them when they are back",
-                    mutant = "SilentWhenAlone")})
+                    mutant = "SilentWhenAlone")},
+            hints = {
+                "Compare a server's counter before its crash and after its restart. What had it acknowledged or spread, and what had it "
+                        + "synced?",
+                "A total must be durable before anyone hears of it. A server that restarts from a lower total loses additions, and one "
+                        + "that was down has to catch up.",
+                "In learn, write the whole counter and sync before spread(…) and AddOk. Read it back in begin(). Return all of it from "
+                        + "localState(…), and merge what merge(…) gets."})
     @DisplayName("Every acknowledged addition is eventually counted, even if servers crash and others are left alone")
     void crash(Trials<Node<?>> trials) {
         trials.andOnce(Extremes::crashes).each(trial -> agree(trial, World.CRASH));
@@ -152,15 +179,23 @@ public final class GlobalCounterExercise implements Exercise {
             @Rule(value = "A server does not pass on what it already knew", mutant = "PassesOnForEver"),
             @Rule(value = "Nor does it pass on an exchanged state that is no news", mutant = "SpreadsAllItMerges"),
             @Rule(value = "A read is nothing new", mutant = "SpreadsWhenRead"),
-            @Rule(value = "When there is nothing new, the servers send only what membership needs", mutant = "TellsEverySecond")})
+            @Rule(value = "When there is nothing new, the servers send only what membership needs", mutant = "TellsEverySecond")},
+            hints = {
+                "Pick a late message that carries an update. Which call of spread(…) or send(…) caused it, and had counter changed?",
+                "Gossip dies out only if servers don't pass on what they already knew. A read is no news, and you need no timer of your "
+                        + "own.",
+                "Call spread(…) only in learn. Return early there if counter.includes(news); otherwise assign the merged counter, so "
+                        + "that the same news is old next time."})
     @DisplayName("When there is nothing new, the servers send only what membership needs")
     void quiet(Trials<Node<?>> trials) {
+        var messages = new LongSummaryStatistics();
         trials.ifNever("did your server answer a client").andOnce(GlobalCounterExercise::staysQuiet).each(trial -> {
             var run = Counted.of(trial, World.CALM);
             if (run.isEndless()) throw storm(run);
             if (!run.shown().isEmpty()) trial.acted();
             List<Event> sent = run.sentWhenSettled();
             int each = sent.size() / run.size();
+            messages.accept(each);
             if (each <= BUDGET) {
                 Event extra = sent.stream().filter(e -> !isMembership(e.message())).findFirst().orElse(null);
                 if (extra == null) return;
@@ -173,6 +208,9 @@ public final class GlobalCounterExercise implements Exercise {
                     + " servers sent " + each + " messages on average; membership alone needs about 42.")
                     .expected("at most " + BUDGET, each).upTo(run.trace(), sent.getFirst());
         });
+        if (messages.getCount() > 0) {
+            trials.note("With nothing new, up to " + messages.getMax() + " messages per server in 20 s (limit " + BUDGET + ").");
+        }
     }
 
     /** For updates that are sent only every few minutes, only after a fault, or only when a client reads. */

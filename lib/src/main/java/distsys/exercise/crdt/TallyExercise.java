@@ -32,7 +32,13 @@ public final class TallyExercise implements Exercise {
             @Rule(value = "The sum may be as large as an int", mutant = "SumsInFloat"),
             @Rule(value = "totals() contains a number for each server that this copy knows to have added something",
                     mutant = "TellsOnlyItsOwn"),
-            @Rule(value = "What merge(…) takes in may be out of date, and then takes nothing away", mutant = "LastWriterWins")})
+            @Rule(value = "What merge(…) takes in may be out of date, and then takes nothing away", mutant = "LastWriterWins")},
+            hints = {
+                "Replay the report's steps by hand. After which add(…) or merge(…) is a server's total too small or missing?",
+                "Each server has its own total, which only grows. Of two totals for one server the larger is newer, whichever arrived "
+                        + "last.",
+                "add(…) increases the entry for me. merge(…) keeps the maximum for every server in theirs, including new ones. value() "
+                        + "sums all entries, and totals() returns them all."})
     @DisplayName("Everything that a copy has added or heard of is counted, even after old news")
     void nothingLost(Trials<Tally> trials) {
         judge(trials, Mistake.TOO_LITTLE);
@@ -41,7 +47,13 @@ public final class TallyExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 5, rules = {
             @Rule(value = "What merge(…) takes in may arrive twice, and then adds nothing", mutant = "MergesBySum"),
-            @Rule(value = "A server's own additions that come back from another copy are not counted again", mutant = "CountsItselfTwice")})
+            @Rule(value = "A server's own additions that come back from another copy are not counted again", mutant = "CountsItselfTwice")},
+            hints = {
+                "Replay the report's steps by hand. At which one does value() exceed what was really added?",
+                "A total already includes all of its server's earlier additions. Merging it again must change nothing, even if it is "
+                        + "your own.",
+                "In merge(…), take the maximum for each server, not the sum. add(…) increases only the entry for me, and value() counts "
+                        + "each entry once."})
     @DisplayName("Nothing is counted twice, even if the same totals arrive again, or from several copies")
     void nothingTwice(Trials<Tally> trials) {
         judge(trials.ifNever("did your counter show anything but 0"), Mistake.TOO_MUCH);

@@ -42,7 +42,7 @@ final class CodeHints {
             new Cause(" sleeps |starts a thread",
                     "The simulator calls your code for one event at a time. Nothing else happens until your method returns.",
                     "Remove the sleep or the thread. To act later, set a timer, return, and continue when the timer fires."),
-            new Cause("static field\\b",
+            new Cause("` is static",
                     "All instances of your class share a static field, in all runs. Real machines share no memory.",
                     "Remove static from every field whose value or contents change."));
 

@@ -26,7 +26,7 @@ class MistakesTest {
         assertEquals(FORGETS, KNOWN.like(List.of(finding("kept", ".aBC.aDE")), "kept"));
     }
 
-    @Test @DisplayName("one that makes two mistakes gets the hints of the one that is told")
+    @Test @DisplayName("one that makes two mistakes is nearest to the one for the property in question")
     void two() {
         List<Finding> both = List.of(finding("kept", ".aBC.aDE"), finding("quiet", "bFG.bHI."));
         assertEquals(FORGETS, KNOWN.like(both, "kept"));

@@ -1,0 +1,92 @@
+package distsys.judge.grade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.judge.grade.Mistakes.Mistake;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Hints fit the failure on screen:")
+class HintsTest {
+
+    private static final Exercise POLICY = Exercises.named("01-policy");
+    private static final String BROWSE = "browseAlways", REFUSED = "It was refused although it could be served.";
+    private static final List<String> GENERAL = List.of(Grader.method(POLICY, BROWSE).getAnnotation(Property.class).hints());
+    private static final Mistake STRICT = Mistakes.of(POLICY).known().stream().filter(m -> m.name().equals("StrictBrowsing"))
+            .findFirst().orElseThrow();
+    private static final String RECORDED = STRICT.outcomes().get(BROWSE);
+
+    private static Finding failed(String key, String headline, String detail, String got, String outcomes) {
+        return new Finding(key, "Sentence of " + key, Property.Kind.SAFETY, 1, Verdict.FAIL, 4, 2, headline, detail, "", got, 1, null,
+                List.of(), Map.of(), 0, "", null, outcomes);
+    }
+
+    private static Finding failed(String key, String headline, String outcomes) {
+        return failed(key, headline, "", "", outcomes);
+    }
+
+    private static List<String> ofFirst(Finding... findings) {
+        return Hints.of(POLICY, List.of(findings), findings[0]);
+    }
+
+    @Test @DisplayName("every property of ours has at least two")
+    void everyProperty() {
+        assertEquals(List.of(), Exercises.ids().stream().flatMap(id -> Grader.methods(Exercises.named(id)).stream()
+                .filter(m -> m.getAnnotation(Property.class).hints().length < 2).map(m -> id + " " + m.getName())).toList());
+    }
+
+    @Test @DisplayName("an answer that behaves like a mutant gets its hints, then the property's last")
+    void mutant() {
+        List<String> hints = ofFirst(failed(BROWSE, REFUSED, RECORDED));
+        assertEquals(STRICT.hints(), hints.subList(0, hints.size() - 1));
+        assertEquals(GENERAL.getLast(), hints.getLast());
+    }
+
+    @Test @DisplayName("another kind of violation, a second mistake or too few runs give the property's hints")
+    void noMatch() {
+        assertEquals(GENERAL, ofFirst(failed(BROWSE, "It was not answered.", RECORDED)));
+        assertEquals(GENERAL, ofFirst(failed(BROWSE, REFUSED, RECORDED), failed("noOldRead", "Stale.", "aBC".repeat(10))));
+        assertEquals(GENERAL, ofFirst(failed(BROWSE, REFUSED, RECORDED.replaceFirst("(\\.|[^.]{3})$", ""))));
+    }
+
+    @Test @DisplayName("a property that another mistake blocked points to that one")
+    void blocked() {
+        List<String> hints = ofFirst(failed("noOldRead", REFUSED, "", Finding.BLOCKED, "aBC"), failed(BROWSE, REFUSED, "aBC"));
+        assertTrue(hints.getFirst().contains("Sentence of " + BROWSE), hints::toString);
+        assertEquals(GENERAL, hints.subList(1, hints.size()));
+    }
+
+    @Test @DisplayName("unwritten code is not sent to look at a run")
+    void unwritten() {
+        List<String> hints = ofFirst(failed(BROWSE, Finding.NO_ANSWER, ""));
+        assertTrue(hints.getFirst().contains("not written yet"), hints::toString);
+        assertEquals(GENERAL.subList(1, GENERAL.size()), hints.subList(1, hints.size()));
+    }
+
+    @Test @DisplayName("code that throws gets hints about what it threw")
+    void thrown() {
+        Map.of(new NullPointerException(), "is null", new StackOverflowError(), "base case", new OutOfMemoryError(), "each loop",
+                new IndexOutOfBoundsException(), "size() - 1", new IllegalStateException(), "println").forEach((thrown, words) -> {
+                    List<String> hints = ofFirst(failed(BROWSE, Finding.CODE_FAILED, LearnersFault.of("f()", thrown).getMessage(), "", ""));
+                    assertTrue(hints.toString().contains(words), () -> thrown + ": " + hints);
+                });
+    }
+
+    static final class WithoutHints implements Exercise {
+        @Override public String id() {
+            return "99-own";
+        }
+
+        @Property(kind = Property.Kind.SAFETY, points = 1)
+        void greets(Trials<?> trials) {}
+    }
+
+    @Test @DisplayName("an instructor's property without hints gets some from its sentence")
+    void withoutHints() {
+        Finding finding = failed("greets", "Not greeted.", "aBC");
+        assertTrue(Hints.of(new WithoutHints(), List.of(finding), finding).getLast().contains(finding.sentence()));
+    }
+}
