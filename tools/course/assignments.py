@@ -58,7 +58,7 @@ class Assignment:
         return EXERCISES / self.id / f"{self.id}.ipynb"
 
 
-def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
+def cut(lesson: Path, worth: dict[str, int], stages: dict[str, list[dict[str, str]]] | None = None) -> Iterator[Assignment]:
     cells = without_checks(parsed(lesson).cells)
     for cell in cells:
         if cell.cell_type == "markdown":  # an assignment is in a different folder from its lesson
@@ -86,7 +86,10 @@ def cut(lesson: Path, worth: dict[str, int]) -> Iterator[Assignment]:
         number = number_of(lesson.stem)
         first = next(parts)
         first.source = f"# Lesson {number} · " + first.source
-        yield Assignment(identity, lesson.stem, text_of(notebook([first, *parts])), answer)
+        whole = notebook([first, *parts])
+        if stages and identity in stages:
+            whole.metadata["stages"] = stages[identity]  # for contents.stages
+        yield Assignment(identity, lesson.stem, text_of(whole), answer)
 
 
 def tags(cell: NotebookNode) -> list[str]:
@@ -234,8 +237,11 @@ def attach(assignment: Assignment, folder: Path) -> None:
 
 def build(chosen: list[Path], *, check: bool, complete: bool, release: bool = True) -> list[tuple[str, str]]:
     """Writes or compares; gives each assignment with what is wrong with it. A complete build also knows which ones are stale."""
-    worth = library.points(kernel.installed_jar())
-    assignments = [assignment for lesson in chosen for assignment in cut(lesson, worth)]
+    exercises = library.exercises(kernel.installed_jar())
+    worth = {name: exercise["points"] for name, exercise in exercises.items()}
+    stages = {name: [{"id": stage["id"], "title": stage["title"]} for stage in exercise["stages"]]
+              for name, exercise in exercises.items() if len(exercise["stages"]) > 1}
+    assignments = [assignment for lesson in chosen for assignment in cut(lesson, worth, stages)]
     fresh = released(assignments) if release and assignments else {}
     folders = {lesson.stem: notebook_of(lesson).parent for lesson in chosen}
     outcomes = []

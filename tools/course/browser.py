@@ -7,12 +7,13 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
-from . import compiled_tests, deadline, jdk, playwright_report
+from . import compiled_tests, deadline, jdk, playwright_report, worked
 from . import environment as course_environment
 from .failure import WRONG_USE, Failure
 from .jobs import SECONDS, Job, Result
 from .paths import LIBRARY, LOGS, ROOT, STATE, TOOLS, shown
 from .process import logged, must
+from .site import solved_exercises
 from .steps import Step, digest, ensure
 
 FOLDER = TOOLS / "browser"
@@ -67,6 +68,15 @@ def write_pages() -> None:
 def write_site() -> None:
     must([ROOT / "course", "site", SITE], "browser-site-build", "the site could not be built", environment=surroundings(),
          telling=("course:",))
+    write_twin()
+
+
+def write_twin() -> None:
+    """The same site as --with-solutions writes it, beside the first. Its other files are hard links, which take no time."""
+    twin = SITE.with_name("with-solutions")
+    shutil.rmtree(twin, ignore_errors=True)
+    shutil.copytree(SITE, twin, copy_function=os.link)
+    worked.publish(twin, solved_exercises())
 
 
 def surroundings() -> dict[str, str]:

@@ -6,11 +6,12 @@ Only the standard library is used: this works before set-up, and where the lesso
 import json
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from .paths import NOTEBOOKS
+from .paths import EXERCISES, NOTEBOOKS
+from .predictions import asked_by, first_wordings, wording
 
 GRADED = re.compile(r'grade\("([\w-]+)",\s*(\w+)\.class\)')
 PREDICTION = re.compile(r"^[^/\"]*\bpredict\(", re.M)  # not in a comment or a text
@@ -28,12 +29,16 @@ class Lesson:
     predictions: int
     exercises: tuple[str, ...]  # those that a program checks
     last: str  # the first line of its last cell
+    # What finishes it, in order: a `kind` (guess, exercise or end), a `name` and a `cell`. A reworded question has its `first` name.
+    tasks: tuple[dict[str, str], ...] = field(default=(), compare=False)
+    stages: dict[str, list[dict[str, str]]] = field(default_factory=dict, compare=False)  # by exercise, if it has some: `id` and `title`
 
 
 class Cell(NamedTuple):
     kind: str
     text: str
     identity: str  # empty in notebooks older than nbformat 4.5
+    question: str = ""  # what its saved output asks the reader to guess
 
     @property
     def first_line(self) -> str:
@@ -46,8 +51,8 @@ def cells(notebook: Path) -> list[Cell]:
     try:
         found: list[dict[str, Any]] = json.loads(notebook.read_text(encoding="utf-8"))["cells"]
         return [Cell(cell["cell_type"], cell["source"] if isinstance(cell["source"], str) else "".join(cell["source"]),
-                     str(cell.get("id", ""))) for cell in found]
-    except (OSError, ValueError, KeyError, TypeError):
+                     str(cell.get("id", "")), asked["question"] if (asked := asked_by(cell)) else "") for cell in found]
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
         return []
 
 
@@ -70,6 +75,28 @@ def find(notebook: Path, line: str) -> tuple[str, str]:
     return "", ""
 
 
+def tasks(code: list[Cell]) -> Iterator[dict[str, str]]:
+    exercises: set[str] = set()
+    for cell in code:
+        if PREDICTION.search(cell.text):
+            question = cell.question or wording(cell.text) or cell.first_line
+            first = first_wordings().get((question,))
+            yield {"kind": "guess", "name": question, "cell": cell.identity} | ({"first": first} if first else {})
+        elif (graded := GRADED.fullmatch(cell.text.strip())) and graded[1] not in exercises:
+            exercises.add(graded[1])
+            yield {"kind": "exercise", "name": graded[1], "cell": cell.identity}
+    if code and not exercises:
+        yield {"kind": "end", "name": "", "cell": code[-1].identity}
+
+
+def stages(exercise: str) -> list[dict[str, str]]:
+    """The build notes them in the assignment, so no JVM is needed here."""
+    try:
+        return list(json.loads((EXERCISES / exercise / f"{exercise}.ipynb").read_bytes())["metadata"]["stages"])
+    except (OSError, ValueError, KeyError, TypeError):
+        return []
+
+
 def lesson(file: Path) -> Lesson:
     found = cells(file)
     title = next((match[2] for cell in found if cell.kind == "markdown" and (match := HEADING.search(cell.text))), file.stem)
@@ -78,7 +105,8 @@ def lesson(file: Path) -> Lesson:
     number, _, name = file.parent.name.partition("-")
     return Lesson(name=file.stem, part=f"{number} · {name.replace('-', ' ').capitalize()}", title=title,
                   notebook=f"{file.parent.name}/{file.name}", predictions=sum(len(PREDICTION.findall(cell.text)) for cell in code),
-                  exercises=tuple(dict.fromkeys(exercises)), last=code[-1].first_line if code else "")
+                  exercises=tuple(dict.fromkeys(exercises)), last=code[-1].first_line if code else "", tasks=tuple(tasks(code)),
+                  stages={exercise: own for exercise in exercises if (own := stages(exercise))})
 
 
 def lessons(folder: Path = NOTEBOOKS) -> list[Lesson]:

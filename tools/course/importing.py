@@ -69,13 +69,27 @@ def base_of(notebook: Notebook, given: Notebook | None) -> list[Cell] | None:
     return cells if isinstance(cells, list) and all(desk.is_cell(cell) and "id" in cell for cell in cells) else None
 
 
-def joined(mine: Any, theirs: Any) -> Any:
+def settled(path: tuple[str, ...], mine: Any, theirs: Any) -> Any:
+    """What counts of two values at this place in progress.json, if it has a rule of its own (docs/progress.md); otherwise None."""
+    match path, mine, theirs:
+        case ("exercises", _, "stages", _) | ("exercises", _, "submitted"), dict(), dict():
+            return mine | theirs if str(theirs.get("at") or "") > str(mine.get("at") or "") else theirs | mine
+        case ("exercises", _, "asked", _), int(), int():
+            return max(mine, theirs)
+        case ("exercises", _, "solutions", _), str(), str():
+            return min(mine, theirs)
+    return None
+
+
+def joined(mine: Any, theirs: Any, path: tuple[str, ...] = ()) -> Any:
     """Everything that either progress file records. Where they differ mine is kept, but the better result of an exercise counts."""
+    if (ruled := settled(path, mine, theirs)) is not None:
+        return ruled
     if not isinstance(mine, dict) or not isinstance(theirs, dict):
         return mine
     if (progress.number(theirs, "points") or 0) > (progress.number(mine, "points") or 0):
         mine, theirs = theirs, mine
-    return theirs | {name: joined(value, theirs.get(name)) for name, value in mine.items()}
+    return theirs | {name: joined(value, theirs.get(name), (*path, name)) for name, value in mine.items()}
 
 
 def free_name(file: Path, content: bytes) -> Path:

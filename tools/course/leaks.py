@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from . import contents, desk, lessons
+from . import contents, desk, lessons, worked
 from .failure import Failure
 from .markers import is_marker
 from .merge import text
@@ -47,6 +47,8 @@ def inspect(files: Iterable[Path]) -> None:
     """Refuses a marked solution. An unmarked copy only gets a warning, because a check may need the same code."""
     answers = {answer: lesson for lesson in lessons.all_lessons() for answer in map(squeezed, SOLUTION.findall(read_text(lesson)))
                if len(answer) >= SHORTEST_ANSWER}
+    answers |= {answer: stage.parent for stage in worked.STAGES.glob("*/[!.]*.java")
+                if len(answer := squeezed(read_text(stage))) >= SHORTEST_ANSWER}
     for file in files:
         refuse_solutions(file)
         whole = squeezed("".join(texts(file.read_bytes())))

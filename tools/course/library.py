@@ -5,6 +5,7 @@ import shutil
 import subprocess
 from contextlib import nullcontext
 from pathlib import Path
+from typing import Any
 
 from . import jdk, maven, own_checks
 from .failure import Failure
@@ -77,14 +78,19 @@ def build() -> None:
             own_checks.add(BUILT, JAR)
 
 
-def points(jar: Path) -> dict[str, int]:
-    """What each exercise in this copy of the library is worth, by id. Raises a Failure if they cannot be loaded."""
-    done = subprocess.run([jdk.find().java, jdk.SHORT_LIVED, "-cp", jar, "distsys.judge.grade.Exercises"],
-                          capture_output=True, text=True, env=without_java_options())
+def exercises(jar: Path) -> dict[str, Any]:
+    """The title, class, points and stages of each exercise in this copy of the library. Raises a Failure if they cannot be loaded."""
+    done = subprocess.run([jdk.find().java, jdk.SHORT_LIVED, "-cp", jar, "distsys.judge.grade.Stages"],
+                          capture_output=True, encoding="utf-8", errors="replace", env=without_java_options())
     if done.returncode:
         reasons = [line.partition(": ")[2] or line for line in done.stderr.splitlines() if line[:1].strip()]  # not the stack's frames
         raise Failure(f"the library does not list its exercises: {'; '.join(reasons) or 'no reason given'}")
-    return {identity: int(worth) for identity, worth in map(str.split, done.stdout.splitlines())}
+    return dict(json.loads(done.stdout))
+
+
+def points(jar: Path) -> dict[str, int]:
+    """What each exercise is worth, by id."""
+    return {identity: exercise["points"] for identity, exercise in exercises(jar).items()}
 
 
 STEP = Step("library", "building the library", lambda: digest(sources(), own_checks.sources(), str(JAR)),

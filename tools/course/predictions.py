@@ -2,14 +2,37 @@
 
 import re
 from collections.abc import Sequence
+from functools import cache
 
 from .merge import Cell, text
+from .paths import ENGINE
 
 STRING = r'"(?:[^"\\]|\\.)*"'
 # The first argument, a variable or a string, is what ties a reveal to its prediction.
 ARGUMENT = rf"\(\s*(\w+|{STRING})"
 PREDICT, REVEAL = re.compile(rf"\bpredict{ARGUMENT}"), re.compile(rf"\breveal{ARGUMENT}")
 ANSWER_STARTS, ANSWER_ENDS = "<!-- reveal -->", "<!-- end of reveal -->"
+# What distsys.desk.Predictions returns when there is no guess yet.
+ASKED = re.compile(r"(?P<question>.+)\n  (?P<options>.+)\nPut your guess between the quotes and run this cell again\.")
+REWORDED = ENGINE / "src/main/resources/distsys/desk/reworded.txt"
+
+
+@cache
+def first_wordings() -> dict[tuple[str, ...], str]:
+    """By a question, or a question and one of its options, the words under which progress.json keeps it: distsys.desk.Reworded."""
+    found: dict[tuple[str, ...], str] = {}
+    asked = ""
+    for line in REWORDED.read_text(encoding="utf-8").splitlines():
+        if line.strip() and not line.startswith("#"):
+            *indent, first, present = line.split("\t")
+            asked = asked if indent else present
+            found[(asked, present) if indent else (asked,)] = first
+    return found
+
+
+def asked_by(cell: Cell) -> re.Match[str] | None:
+    last = (cell.get("outputs") or [{}])[-1]
+    return ASKED.fullmatch("".join(last.get("data", {}).get("text/plain", "")))
 
 
 def wording(source: str) -> str:

@@ -26,7 +26,7 @@ Part = dict[str, Any]  # an object of the file
 def parser() -> Parser:
     parser = Parser("progress", "show what you have done, lesson by lesson, where you were, and what comes next")
     parser.add_argument("--forget", metavar="NAME",
-                        help="begin a lesson or an exercise anew: forget its guesses, points and hints; your code stays")
+                        help="begin a lesson or an exercise anew: forget its guesses, points, stages and hints; your notebook stays")
     parser.add_argument("--json", action="store_true", help="print all lessons as JSON; with --forget, what was forgotten")
     return parser
 
@@ -66,13 +66,26 @@ def standing(progress: Part, lesson: Lesson, lessons: list[Lesson]) -> Part:
     """A lesson, and how far it is done."""
     own = noted(progress, lesson, lessons)
     results = [part(part(progress, "exercises"), exercise) for exercise in lesson.exercises]
-    exercises = [{"exercise": name, "points": number(found, "points"), "of": number(found, "of"), "hints": uncovered(found)}
+    exercises = [{"exercise": name, "points": number(found, "points"), "of": number(found, "of"), "hints": uncovered(found),
+                  "stages": stages(found, lesson.stages.get(name, [])), "solutionSeen": bool(part(found, "solutions"))}
                  for name, found in zip(lesson.exercises, results, strict=True)]
     guessed = min(len(part(own, "guesses")), lesson.predictions)
     worked = all(solved(exercise) for exercise in exercises) if exercises else lesson.last.startswith(str(own.get("cell", "\n")))
     state = "done" if guessed == lesson.predictions and worked else "begun" if own or any(results) else "new"
+
+    def remains(task: dict[str, str]) -> bool:
+        if task["kind"] == "guess":
+            return guessed < lesson.predictions and task.get("first", task["name"]) not in part(own, "guesses")
+        return not (solved(exercises[lesson.exercises.index(task["name"])]) if task["kind"] == "exercise" else worked)
+
     return {"lesson": lesson.name, "title": lesson.title, "part": lesson.part, "notebook": lesson.notebook, "state": state,
-            "guessed": guessed, "predictions": lesson.predictions, "exercises": exercises}
+            "guessed": guessed, "predictions": lesson.predictions, "exercises": exercises,
+            "remaining": [{key: task[key] for key in ("kind", "name", "cell")} for task in lesson.tasks if remains(task)]}
+
+
+def stages(exercise: Part, declared: list[dict[str, str]]) -> list[Part]:
+    """A solved exercise has passed them all, even if it was solved before it had stages."""
+    return [{**stage, "passed": solved(exercise) or stage["id"] in part(exercise, "stages")} for stage in declared]
 
 
 def number(of: Part, name: str) -> int | None:
@@ -81,11 +94,12 @@ def number(of: Part, name: str) -> int | None:
 
 
 def uncovered(exercise: Part) -> int:
-    return sum(len(marks) for marks in part(exercise, "hints").values() if isinstance(marks, list))
+    asked = sum(count for count in part(exercise, "asked").values() if isinstance(count, int))
+    return asked + sum(len(marks) for marks in part(exercise, "hints").values() if isinstance(marks, list))
 
 
 def solved(exercise: Part) -> bool:
-    return exercise["points"] is not None and exercise["points"] == exercise["of"]
+    return number(exercise, "points") is not None and exercise["points"] == exercise.get("of")
 
 
 def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
@@ -129,6 +143,9 @@ def text(all_of_it: Part) -> str:
         guesses = f"{lesson['guessed']} of {lesson['predictions']} guessed"
         lines.append(f"{'✓' if lesson['state'] == 'done' else '…'} {lesson['title']:<{width}}  {guesses}")
         lines += [f"    {exercise['exercise']:<{width}}{earned(exercise)}" for exercise in lesson["exercises"]]
+        if all(map(solved, lesson["exercises"])):  # otherwise the lines above show why it is not done
+            lines += [f"    still to guess: {task['name']}" if task["kind"] == "guess" else "    still to do: run the last cell"
+                      for task in lesson["remaining"]]
     if where:
         lines += ["", f"You were in {where['title']}" + (f", at “{where['heading']}”." if where["heading"] else ".")]
     if then is None:
@@ -137,10 +154,14 @@ def text(all_of_it: Part) -> str:
 
 
 def earned(exercise: Part) -> str:
-    if exercise["points"] is None:
-        return "not checked yet"
-    hints = f", {counted(exercise['hints'], 'hint')}" if exercise["hints"] and not solved(exercise) else ""
-    return f"{exercise['points']} of {exercise['of']} points{hints}"
+    facts = [] if exercise["points"] is None else [f"{exercise['points']} of {exercise['of']} points"]
+    if exercise["stages"]:
+        facts.append(f"{sum(stage['passed'] for stage in exercise['stages'])} of {len(exercise['stages'])} stages")
+    if exercise["hints"] and not solved(exercise):
+        facts.append(counted(exercise["hints"], "hint"))
+    if exercise["solutionSeen"]:
+        facts.append("solution seen")
+    return ", ".join(facts) or "not checked yet"
 
 
 @contextmanager
@@ -179,7 +200,9 @@ def told(name: str, forgotten: Part) -> str:
     guesses = sum(len(part(lesson, "guesses")) for lesson in forgotten["lessons"].values())
     parts = [counted(guesses, "guess")] if guesses else []
     for key, found in forgotten["exercises"].items():
-        parts.append(f"{key} ({found.get('points', 0)} of {found.get('of', 0)} points, {counted(uncovered(found), 'hint')})")
+        facts = [f"{found['points']} of {found.get('of', 0)} points"] if "points" in found else []
+        facts += [counted(len(found["stages"]), "passed version")] if part(found, "stages") else []
+        parts.append(f"{key} ({', '.join([*facts, counted(uncovered(found), 'hint')])})")
     if not parts:
         return f"There was nothing to forget of {name}."
     return f"Forgotten: {', '.join(parts)}. What you wrote in the notebook is still there."

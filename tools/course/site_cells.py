@@ -2,27 +2,22 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import cache
 from html import escape
 from typing import Any
 
 from .contents import GRADED
 from .copies import FOLD, WRITTEN, parts
 from .merge import Cell, text
-from .paths import ENGINE
-from .predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, STRING, answer_span
+from .predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, STRING, answer_span, asked_by, first_wordings
 from .site_text import Prose, listing
 
 ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")  # once its strings are taken out
-# What distsys.desk.Predictions returns when there is no guess yet.
-ASKED = re.compile(r"(?P<question>.+)\n  (?P<options>.+)\nPut your guess between the quotes and run this cell again\.")
 COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 LIVE = '<p class="note">This cell uses real time or real processes, so its output differs from run to run and is not shown here.</p>'
 # What these cells show is about the reader, so the build's output would be wrong.
 PERSONAL = re.compile(r"(progress|SelfTest\.run)\(\)")
 # An instruction that is only right for a notebook, and the words that replace it: docs/lessons.md.
 ON_THE_PAGE = re.compile(r"<!-- in a notebook -->.*?<!-- on the page:\s*(.*?)\s*-->", re.S)
-REWORDED = ENGINE / "src/main/resources/distsys/desk/reworded.txt"
 
 
 def joined(value: str | list[str]) -> str:
@@ -47,26 +42,8 @@ def output(one: dict[str, Any]) -> str:
     return f'<div class="shown">{html}</div>'
 
 
-@cache
-def first_wordings() -> dict[tuple[str, ...], str]:
-    """By a question, or a question and one of its options, the words under which progress.json keeps it: distsys.desk.Reworded."""
-    found: dict[tuple[str, ...], str] = {}
-    asked = ""
-    for line in REWORDED.read_text(encoding="utf-8").splitlines():
-        if line.strip() and not line.startswith("#"):
-            *indent, first, present = line.split("\t")
-            asked = asked if indent else present
-            found[(asked, present) if indent else (asked,)] = first
-    return found
-
-
 def kept_as(*words: str) -> str:
     return f' data-first="{escape(first_wordings()[words])}"' if words in first_wordings() else ""
-
-
-def asked_by(cell: Cell) -> re.Match[str] | None:
-    last = (cell.get("outputs") or [{}])[-1]
-    return ASKED.fullmatch(joined(last.get("data", {}).get("text/plain", "")))
 
 
 def question(cell: Cell, name: str) -> str | None:

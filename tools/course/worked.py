@@ -10,6 +10,9 @@ from .steps import write_atomically
 from .text_files import read_text
 
 STAGES = LESSONS / "stages"  # written by hand: EXERCISE/STAGE.java is the whole class after that stage
+# In an assignment's folder. nbgrader copies all other files there to the students' version, and beside each submission that it runs.
+# By default it skips this name, so older configurations are safe too: CourseDirectory.ignore in nbgrader/coursedir.py.
+FOLDER = "feedback"
 PLACE = Path("run", "solutions")  # in a site
 
 
@@ -21,17 +24,17 @@ def stage_sources(exercise: str) -> list[Path]:
 
 def wanted(exercise: str, answer: str) -> dict[Path, str]:
     """The files that the build writes for an exercise whose reference class is `answer`."""
-    files = {SOLUTIONS / exercise / "answer.java": answer.strip() + "\n"}
+    files = {SOLUTIONS / exercise / FOLDER / "answer.java": answer.strip() + "\n"}
     for source in stage_sources(exercise):
         if not re.fullmatch(r"[\w-]+", source.stem, re.ASCII):
             raise Failure(f"rename {shown(source)} after its stage's id, which has only letters, digits and hyphens.")
-        files[SOLUTIONS / exercise / f"stage-{source.name}"] = read_text(source)
+        files[SOLUTIONS / exercise / FOLDER / f"stage-{source.name}"] = read_text(source)
     return files
 
 
 def built(folder: Path) -> list[Path]:
     """The worked solutions in one assignment's folder."""
-    return sorted([*folder.glob("answer.java"), *folder.glob("stage-*.java")])
+    return sorted([*folder.glob(f"{FOLDER}/answer.java"), *folder.glob(f"{FOLDER}/stage-*.java")])
 
 
 def publish(site: Path, exercises: list[str]) -> None:

@@ -4,6 +4,7 @@ import json
 import tempfile
 import unittest
 from concurrent.futures import ProcessPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -50,6 +51,37 @@ class Desk(unittest.TestCase):
 
     def states(self) -> list[str]:
         return [lesson["state"] for lesson in self.overview()["lessons"]]
+
+
+class StagesAndWhatRemains(Desk):
+    def shown(self) -> dict[str, Any]:
+        stages = {"31-belief": [{"id": "calm", "title": "No faults"}, {"id": "loss", "title": "Loss"}]}
+        tasks = ({"kind": "guess", "name": "How long?", "first": "For how long?", "cell": "c1"},
+                 {"kind": "guess", "name": "Who?", "cell": "c2"}, {"kind": "exercise", "name": "31-belief", "cell": "c3"})
+        return progress.overview(progress.read(self.file), [replace(SWIM, stages=stages, tasks=tasks, predictions=2)], self.desk)
+
+    def test_an_exercise_that_was_solved_before_it_had_stages_has_passed_them_all(self) -> None:
+        at = {"at": "2026-12-21T14:55:07Z"}  # the file is in the format of release e3b53355
+        self.write(lessons={"31-swim": {"guesses": {"For how long?": "1 s"}, "notebook": SWIM.notebook, "cell": "class A {"} | at},
+                   exercises={"31-belief": {"hints": {"forward": ["79fcccae"]}} | FULL | at})
+        lesson = self.shown()["lessons"][0]
+        self.assertEqual([stage["passed"] for stage in lesson["exercises"][0].pop("stages")], [True, True])
+        self.assertEqual(lesson["exercises"], [{"exercise": "31-belief", "hints": 1, "solutionSeen": False} | FULL])
+        self.assertEqual(lesson["remaining"], [{"kind": "guess", "name": "Who?", "cell": "c2"}])
+        self.assertIn("10 of 10 points, 2 of 2 stages\n    still to guess: Who?", progress.text(self.shown()))
+
+    def test_stages_hints_and_a_solution_are_shown_without_points_and_forgotten_only_with_their_exercise(self) -> None:
+        entry = {"stages": {"calm": {"at": "2026", "source": "class A {}"}}, "asked": {"a": 2, "b": 1}, "solutions": {"loss": "2026"}}
+        self.write(exercises={"31-belief": entry, "15-lock": entry})
+        self.assertIn("15-lock (1 passed version, 3 hints)", progress.told("15", progress.forget("15", ALL, self.desk)))
+        self.assertEqual(progress.read(self.file)["exercises"], {"31-belief": entry})
+        self.assertIn("1 of 2 stages, 3 hints, solution seen", progress.text(self.shown()))
+
+    def test_every_guess_of_our_lessons_can_be_named(self) -> None:
+        for lesson in contents.lessons():
+            asked = [cell.question for cell in contents.cells(ROOT / "notebooks" / lesson.notebook) if cell.question]
+            self.assertEqual([task["name"] for task in lesson.tasks if task["kind"] == "guess"], asked, lesson.name)
+            self.assertEqual(len(asked), lesson.predictions, lesson.name)
 
 
 class WhatIsDone(Desk):

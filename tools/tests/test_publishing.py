@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 import zipfile
+import zlib
 from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 from unittest.mock import patch
@@ -19,6 +20,10 @@ from course import borrowing, tab
 from course.paths import ROOT
 from course.site_text import Prose
 
+from .solution_search import search
+
+STAGES = [{"id": "first", "title": "First"}, {"id": "last", "title": "Last"}]
+STAGE_FILE, STAGE = "lessons/stages/90-greet/first.java", 'class Greet {\n    String half = "a SECRET stage";\n}\n'
 SOURCE = "lessons/8-more/90-a.java"
 ANSWER = 'broadcast("the SECRET");'
 LESSON = f"""// %% [markdown]
@@ -67,7 +72,7 @@ class Publishing(unittest.TestCase):
         cls.addClassCleanup(unload)
         tool("execute").execute = execute
         tool("kernel").installed_jar = lambda: None
-        tool("library").points = lambda _: {"90-greet": 1}
+        tool("library").exercises = lambda _: {"90-greet": {"points": 1, "stages": STAGES}}
         tool("assignments").ensure = lambda _: None
         tool("assignments").must = cls.nbgrader
 
@@ -84,7 +89,7 @@ class Publishing(unittest.TestCase):
         self.addCleanup(self.top.rename, self.top.with_name(self.id()))
         self.write({"course.toml": 'title = "T"\nlanguage = "de" # SECRET', "README.md": "\ufeff# Mine\n[a](docs/a.zip) [b](docs/b.md)",
                     "docs/a.zip": b"\xff\0", "docs/b.md": "Rules", SOURCE: LESSON, "lessons/8-more/img/Ring.PNG": b"\x89\0",
-                    "lessons/8-more/my slides.pdf": b"\xfe\0", "checks/A.java": ""})
+                    "lessons/8-more/my slides.pdf": b"\xfe\0", "checks/A.java": "", STAGE_FILE: STAGE})
         self.write(dict.fromkeys(["lessons/8-more/exam.txt", "docs/exam.md", ".git/HEAD", "submissions-graded/gradebook.csv",
                                   "checks/notes.txt", "notebooks/8-more/notes.txt", "exercises/marks.csv"], "SECRET"))
         self.assertIn("0 failed", self.command("build"))
@@ -131,6 +136,40 @@ class Publishing(unittest.TestCase):
         self.assertEqual(tool("tab").attached(), ["8-more/img/Ring.PNG", "8-more/my slides.pdf"])
         self.assertNotIn(tab.MATHJAX, tool("tab").disabled_extensions())
         self.assertEqual(list(tool("tab").first_lessons()), [])
+
+    def test_the_build_keeps_worked_solutions_and_stages_up_to_date(self):
+        answer = {"answer.java": f"class Greet {{\n    {ANSWER}\n}}\n".encode()}
+        self.assertEqual(self.files("solutions/90-greet/feedback"), answer | {"stage-first.java": STAGE.encode()})
+        self.assertEqual(tool("contents").lessons()[0].stages, {"90-greet": STAGES})
+        (self.top / STAGE_FILE).unlink()
+        self.assertIn("stage-first.java", self.command("build", "--check"))
+        self.command("build")
+        self.assertEqual(self.files("solutions/90-greet/feedback"), answer)
+
+    def test_a_site_has_worked_solutions_only_while_the_flag_is_given(self):
+        solutions, site = tool("worked").built(self.top / "solutions/90-greet"), self.top / "site"
+        with patch.multiple(tool("site"), ensure=lambda _: None, write=lambda *_: 1):
+            self.assertIn("with solutions to 1 exercise", self.command("site", site, "--with-solutions"))
+            self.assertEqual([file.name for file in search([site], solutions)], ["answer.java", "stage-first.java"])
+            self.command("site", site)
+            self.assertEqual(self.files("site/run"), {"solutions/index.json": b"[]"})
+            for file in solutions:
+                file.unlink()
+            self.assertIn("no worked solution for 90-greet", self.command("site", site, "--with-solutions"))
+
+    def test_a_search_that_sees_into_jars_and_packs_finds_no_solution_in_a_handout(self):
+        solutions = tool("worked").built(self.top / "solutions/90-greet")
+        self.handout()
+        self.assertEqual(search([self.top / "out"], solutions), [])
+        self.write({"out/pack.bin": zlib.compress(STAGE.encode()), "out/cells.json": json.dumps(LESSON.splitlines(keepends=True)),
+                    "out/page.html": tool("site_text").listing(STAGE, "java")})
+        with zipfile.ZipFile(self.top / "out/a.jar", "w", zipfile.ZIP_DEFLATED) as jar:
+            jar.writestr("a", STAGE)
+        self.assertEqual([file.name for file in search([self.top / "out"], solutions)], ["a.jar", "cells.json", "pack.bin", "page.html"])
+
+    def test_a_copy_of_a_stage_gets_a_warning(self):
+        self.write({"docs/b.md": STAGE})
+        self.assertIn("docs/b.md, which contains a reference answer of 90-greet", self.handout())
 
     def test_copies_of_answers_and_stale_builds_are_caught(self):
         self.write({"checks/A.java": ANSWER})

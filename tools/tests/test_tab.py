@@ -31,13 +31,20 @@ def in_node(module, function, calls):
     return json.loads(subprocess.run(command, input=json.dumps(calls), capture_output=True, text=True, check=True).stdout)
 
 
+def staged(day, stage="first"):
+    at = f"2026-01-0{day}T00:00:00Z"
+    return {"stages": {stage: {"at": at, "source": f"version {day}"}}, "asked": {"safe": day}, "solutions": {stage: at},
+            "submitted": {"points": 3 - day, "of": 3, "at": at}}
+
+
 def some_progress(lessons, draw):
     begun = draw.sample(lessons, draw.choice([0, 1, 5, len(lessons)]))
     return {"version": 1,
-            "lessons": {one.name: {"guesses": {str(i): "x" for i in range(draw.randint(0, one.predictions + 1))},
+            "lessons": {one.name: {"guesses": {task.get("first", task["name"]): "x" for task in one.tasks[:draw.randint(0, len(one.tasks))]},
                                    "cell": draw.choice([one.last, "other"]), "at": f"2026-01-01T00:00:{i:02}Z"}
                         for i, one in enumerate(begun)},
-            "exercises": {name: draw.choice([{"points": 3, "of": 3}, {"points": 3, "of": 3}, {"points": 1, "of": 3}, "edited"])
+            "exercises": {name: draw.choice([{"points": 3, "of": 3}, {"points": 3, "of": 3}, {"points": 1, "of": 3}, "edited",
+                                             staged(draw.randint(1, 3), *(stage["id"] for stage in one.stages.get(name, [])[:1]))])
                           for one in begun for name in one.exercises}}
 
 
@@ -105,6 +112,16 @@ class DeskAndTab(unittest.TestCase):
         lessons, draw = contents.lessons(), random.Random(4)
         calls = [[some_progress(lessons, draw), some_progress(lessons, draw)] for _ in range(40)]
         self.assertEqual(in_node("merge.js", "joined", calls), [importing.joined(*call) for call in calls])
+
+    def test_every_merge_keeps_the_latest_versions_the_most_hints_and_the_first_look_at_a_solution(self):
+        best, other = {"points": 2, "of": 3}, staged(1, "second")["stages"]
+        old, new = staged(1) | best | {"stages": staged(1)["stages"] | other}, staged(2)
+        whole = new | best | {"stages": new["stages"] | other, "solutions": old["solutions"]}
+        old, new, whole = ({"exercises": {"41-commit": one}} for one in (old, new, whole))
+        calls = [[old, new], [new, old]]
+        self.assertEqual([importing.joined(*call) for call in calls], [whole, whole])
+        self.assertEqual(in_node("merge.js", "joined", calls), [whole, whole])
+        self.assertEqual(in_node("merge.js", "merge", [[{}, *call] for call in calls]), [whole, whole])
 
 
 class Tab(unittest.TestCase):

@@ -1,13 +1,13 @@
 // All of a learner's work as one zip, laid out like a desk. tools/course/importing.py imports it into an installed course.
 import './jszip.js';
 import { baseOf, brought, findBase, keepOld, lessonAt, oldCopies, withBase } from './bases.js';
-import { combine } from './combine.js';
+import { combine, writtenAside } from './combine.js';
 import { saveAll } from './copy.js';
 import { joined } from './merge.js';
 import { counted, notice, offerDownload } from './notice.js';
 import { isRewritten } from './rewriting.js';
 import { PROGRESS, answer, bytesOf, jsonIn, notebookIn, put, saves, stored, transaction } from './storage.js';
-import { update } from './update.js';
+import { text, update } from './update.js';
 
 const { JSZip } = globalThis;
 const MOST_BYTES = 200_000_000, MOST_FILES = 5_000;
@@ -84,16 +84,22 @@ function progressIn(record) {
   }
 }
 
-/** Returns how many cells have two versions. `known` is the saved copy as it was before the transaction, for its base. */
+/** The class that a cell declares, or else its first words. */
+const nameOf = source => /^(?:\w+ )*(?:class|record) (\w+)/m.exec(source)?.[1] ?? `“${source.trim().split('\n')[0].slice(0, 40)}”`;
+
+/** Names the cells that now have two versions. `known` is the saved copy as it was before the transaction, for its base. */
 async function addLesson(store, path, { lesson, notebook }, saved, known) {
   const shelf = { store, path, kept: await oldCopies(store, path) };
   const bring = (copy, base) => isRewritten(base, lesson.cells)
     ? brought(copy.cells, base, lesson.cells, keepOld(shelf, copy, base, lesson.cells)) : update(base, copy.cells, lesson.cells);
   const here = saved ? bring(saved, baseOf(saved) ?? baseOf(known?.notebook ?? notebook)) : lesson;
   const there = bring(notebook, baseOf(notebook));
-  const { cells, both } = combine(lesson.cells, there.cells, here.cells);
+  const { cells } = combine(lesson.cells, there.cells, here.cells);
   put(store, path, 'json', withBase({ ...saved ?? notebook, cells }, lesson.cells, path));
-  return both + there.both;
+  const before = new Set([...here.cells, ...there.cells].map(cell => cell.id));
+  const names = cells.filter(cell => !before.has(cell.id)).map(cell => nameOf(writtenAside(cell) ?? text(cell)));
+  if (there.both) names.push(`${counted(there.both, 'cell')} that the course has changed`);
+  return names.map(name => `${name} in lesson ${path.split('/').at(-1).split('-')[0]}`);
 }
 
 /** Under its own name, unless that would overwrite something else. Returns whether it got another name. */
@@ -127,13 +133,14 @@ async function add(all) {
   const copies = async (some, bases) => new Map(await Promise.all(
     some.map(async record => [record.path, await asCopy(record, bases?.get(GIVEN + record.path))])));
   const [theirs, known] = await Promise.all([copies(records, byPath), savedFiles().then(copies)]);
-  let both = 0, renamed = 0;
+  const both = [];
+  let renamed = 0;
   await transaction('readwrite', async store => {
     await checkFolders(store, records);
     for (const record of records) {
       const { path } = record, own = await answer(store.get(path));
       const isCopy = theirs.get(path) && (!own || notebookIn(own));
-      if (isCopy) both += await addLesson(store, path, theirs.get(path), notebookIn(own), known.get(path));
+      if (isCopy) both.push(...await addLesson(store, path, theirs.get(path), notebookIn(own), known.get(path)));
       else if (path !== PROGRESS || !progressIn(own)) renamed += await addFile(store, record);
       else put(store, path, 'text', JSON.stringify(joined(progressIn(own), progressIn(record)), null, 2));
     }
@@ -141,8 +148,9 @@ async function add(all) {
   // A channel does not hear itself, and this tab may have one of the notebooks open.
   const messenger = new BroadcastChannel(saves.name);
   for (const { path } of records) messenger.postMessage(path);
+  const named = new Intl.ListFormat('en').format(both.length > 4 ? [...both.slice(0, 3), 'others'] : both);
   return [`Imported ${counted(records.length, 'file')}.`,
-    both && `Both versions of ${counted(both, 'cell')} were kept. The imported one is in use; the lesson shows the other above it.`,
+    named && `Both versions of ${named} were kept. The imported one is in use; the lesson shows the other above it.`,
     renamed && 'Where a name was already in use, “(imported)” was added.'].filter(Boolean).join(' ');
 }
 

@@ -2,18 +2,35 @@
 
 const isObject = value => value?.constructor === Object;
 
+/** What counts of two values at this place in the file, if it has a rule of its own (docs/progress.md); otherwise undefined. */
+function settled([top, , field, ...keys], mine, theirs) {
+  if (top !== 'exercises' || keys.length !== (field === 'submitted' ? 0 : 1)) return undefined;
+  const both = [mine, theirs];
+  if (['stages', 'submitted'].includes(field) && both.every(isObject)) {
+    return String(theirs.at ?? '') > String(mine.at ?? '') ? { ...mine, ...theirs } : { ...theirs, ...mine };
+  }
+  if (field === 'asked' && both.every(Number.isInteger)) return Math.max(...both);
+  return field === 'solutions' && both.every(time => typeof time === 'string') ? both.sort()[0] : undefined;
+}
+
 /** `mine` and `theirs` both began as `base`. Where both changed the same value, mine wins; `undefined` is a value that is not there. */
-export function merge(base, mine, theirs) {
-  if (!isObject(mine) || !isObject(theirs)) return JSON.stringify(mine) === JSON.stringify(base) ? theirs : mine;
+export function merge(base, mine, theirs, path = []) {
+  const hasChanged = value => JSON.stringify(value) !== JSON.stringify(base), ruled = settled(path, mine, theirs);
+  if (ruled !== undefined && [mine, theirs].every(hasChanged)) return ruled;
+  if (!isObject(mine) || !isObject(theirs)) return hasChanged(mine) ? mine : theirs;
   const own = (object, name) => isObject(object) && Object.hasOwn(object, name) ? object[name] : undefined;
   return Object.fromEntries([...new Set([...Object.keys(theirs), ...Object.keys(mine)])]
-    .map(name => [name, merge(own(base, name), own(mine, name), own(theirs, name))]).filter(([, value]) => value !== undefined));
+    .map(name => [name, merge(own(base, name), own(mine, name), own(theirs, name), [...path, name])])
+    .filter(([, value]) => value !== undefined));
 }
 
 /** For an import: everything that either file records. Where they differ mine is kept, but the better result of an exercise counts. */
-export function joined(mine, theirs) {
+export function joined(mine, theirs, path = []) {
+  const ruled = settled(path, mine, theirs);
+  if (ruled !== undefined) return ruled;
   if (!isObject(mine) || !isObject(theirs)) return mine;
   const points = one => Number.isInteger(one.points) ? one.points : 0;
   const [first, second] = points(theirs) > points(mine) ? [theirs, mine] : [mine, theirs];
-  return { ...second, ...Object.fromEntries(Object.entries(first).map(([name, value]) => [name, joined(value, second[name])])) };
+  const entries = Object.entries(first).map(([name, value]) => [name, joined(value, second[name], [...path, name])]);
+  return { ...second, ...Object.fromEntries(entries) };
 }

@@ -6,14 +6,26 @@ const number = value => Number.isInteger(value) ? value : null;
 const isEmpty = object => Object.keys(object).length === 0;
 const isSolved = ({ points, of }) => points !== null && points === of;
 
+function resultOf(exercise, found, declared = []) {
+  const best = { points: number(found.points), of: number(found.of) };
+  const stages = declared.map(stage => ({ ...stage, passed: isSolved(best) || Object.hasOwn(part(found, 'stages'), stage.id) }));
+  return { exercise, ...best, stages, solutionSeen: !isEmpty(part(found, 'solutions')) };
+}
+
 function standing(progress, lesson) {
   const own = part(part(progress, 'lessons'), lesson.name), results = lesson.exercises.map(name => part(part(progress, 'exercises'), name));
-  const exercises = results.map((found, i) => ({ exercise: lesson.exercises[i], points: number(found.points), of: number(found.of) }));
+  const exercises = lesson.exercises.map((name, i) => resultOf(name, results[i], lesson.stages[name]));
   const guessed = Math.min(Object.keys(part(own, 'guesses')).length, lesson.predictions);
   const worked = exercises.length ? exercises.every(isSolved) : lesson.last.startsWith(own.cell ?? '\n');
   const state = guessed === lesson.predictions && worked ? 'done' : [own, ...results].every(isEmpty) ? 'new' : 'begun';
+  const remains = {
+    guess: task => guessed < lesson.predictions && !Object.hasOwn(part(own, 'guesses'), task.first ?? task.name),
+    exercise: task => !isSolved(exercises.find(one => one.exercise === task.name)),
+    end: () => !worked,
+  };
+  const remaining = lesson.tasks.filter(task => remains[task.kind](task)).map(({ kind, name, cell }) => ({ kind, name, cell }));
   const { name, title, part: unit, notebook, predictions } = lesson;
-  return { lesson: name, title, part: unit, notebook, state, guessed, predictions, exercises };
+  return { lesson: name, title, part: unit, notebook, state, guessed, predictions, exercises, remaining };
 }
 
 /** `lessons` are those of tools/course/contents.py. Unlike the command, this does not name the section in which the learner was. */

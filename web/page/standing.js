@@ -1,6 +1,7 @@
 // Shows the learner's progress: ticks in the lists of lessons, and where to continue.
 import { element } from './outputs.js';
 import { record, standing } from './record.js';
+import { showRemaining } from './remaining.js';
 import settings from './settings.js';
 
 const SITE = new URL('../', import.meta.url), PLACE = `distsys place ${SITE.pathname}`;
@@ -34,6 +35,14 @@ function tick(link, { state, exercises }) {
   if (words) link.prepend(element('span', { className: `tick ${state}`, role: 'img', ariaLabel: words, title: words }));
 }
 
+const lacksOnlyGuesses = ({ state, remaining }) => state === 'begun' && remaining.every(task => task.kind === 'guess');
+
+function guessesLeft(lesson) {
+  const left = lesson.predictions - lesson.guessed, words = `${left} more ${left === 1 ? 'guess' : 'guesses'}`;
+  return element('small', {}, `Lesson ${lesson.lesson.split('-')[0]} needs only `,
+    element('a', { href: `${pageOf(lesson)}#to-finish` }, words), '.');
+}
+
 function offerToContinue(box, { lessons, next, where }) {
   const read = place(), last = lessons.find(one => one.lesson === read?.lesson && one.state !== 'done');
   const done = lessons.filter(one => one.state === 'done').length, results = lessons.flatMap(one => one.exercises);
@@ -44,13 +53,15 @@ function offerToContinue(box, { lessons, next, where }) {
     where?.lesson === target.lesson || isRead ? 'Continue where you left off' : 'Continue with the next lesson');
   const points = results.reduce((sum, one) => sum + (one.points ?? 0), 0);
   box.replaceChildren(link || '', element('span', {}, !target ? '' : `${target.title}${isRead ? `, at “${read.heading}”` : ''}. `,
-    element('small', {}, `${done} of ${lessons.length} lessons done, ${points} ${points === 1 ? 'point' : 'points'} in exercises.`)));
+    element('small', {}, `${done} of ${lessons.length} lessons done, ${points} ${points === 1 ? 'point' : 'points'} in exercises.`),
+    ...lessons.filter(lacksOnlyGuesses).slice(0, 2).map(guessesLeft)));
 }
 
 export async function showStanding() {
   const all = await standing(), byPage = new Map(all.lessons.map(lesson => [pageOf(lesson), lesson]));
   for (const link of document.querySelectorAll('.lessons a, .parts a')) if (byPage.has(link.href)) tick(link, byPage.get(link.href));
   for (const box of document.querySelectorAll('.continue')) offerToContinue(box, all);
+  for (const box of document.querySelectorAll('.remaining')) showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of));
   for (const { exercise, points, of } of all.lessons.flatMap(lesson => lesson.exercises).filter(one => one.points !== null)) {
     const line = document.querySelector(`[data-exercise="${CSS.escape(exercise)}"]`);
     if (line) line.textContent = `${points === of ? '✓ Solved. ' : ''}Your best result: ${points} of ${of}.`;

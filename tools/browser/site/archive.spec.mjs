@@ -32,6 +32,7 @@ test('after importing an older backup, the page shows both versions of a cell', 
   await exerciseCode(tab, newer);
   await poll(() => savedSources(tab)).toContain(newer);
   await importZip(tab, zip);
+  expect(await notices(tab)).toEqual(containing('Both versions of LamportClock in lesson 15 were kept.'));
   await expect(other.locator('pre')).toHaveText(newer);
 
   await tab.reload();

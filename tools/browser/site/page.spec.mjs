@@ -27,6 +27,29 @@ test('a guess opens its result, is locked, and is still there after a reload', a
   await expect(page.locator('article'), 'no instructions for a notebook').not.toContainText(/Kernel and Run All|the next cell is selected/);
 });
 
+test('a lesson lists what remains, with links, until it is done', async ({ page }) => {
+  await page.goto(FIRST_PAGE);
+  const box = page.locator('.remaining'), solved = { points: 1, of: 1 };
+  await expect(box).toContainText('Solve the exercise 00-lossless');
+  const names = await box.getByRole('link', { name: /^00-/ }).allTextContents();
+  await page.evaluate(async (exercises) => (await import('/copy/run/record.js')).record({ exercises }),
+    Object.fromEntries(names.map((name) => [name, solved])));
+  await expect(box).not.toContainText('Solve');
+
+  await page.goto('./');
+  await page.getByRole('link', { name: /more guess/ }).click();
+  await expect(box).toBeInViewport();
+  await expect(box).toContainText(QUESTION);
+  for (const question of await box.getByRole('link').allTextContents()) {
+    await box.getByRole('link', { name: question }).click();
+    const form = page.getByRole('group', { name: question, exact: true });
+    await expect(form).toBeInViewport();
+    await form.getByRole('radio').first().click();
+    await expect(box).not.toContainText(question);
+  }
+  await expect(box).toHaveText('✓ You have finished this lesson');
+});
+
 test('a guess that the first release kept in localStorage moves into progress.json', async ({ page }) => {
   await page.goto(BLANK);
   await page.evaluate((key) => localStorage.setItem(key, '10'), `distsys /copy/${FIRST_PAGE} ${QUESTION}`);

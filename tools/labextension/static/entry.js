@@ -57,8 +57,9 @@
       packages = scope;
     },
     get: async () => {
-      const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }] = await Promise.all([
-        shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here))]);
+      const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, ...ui] = await Promise.all([
+        shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
+        import(new URL('remaining.js', here)), shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
         activate: (_, tracker) => {
@@ -66,6 +67,7 @@
           keepInView(NotebookActions);
           connectOutputs(tracker, NotebookActions);
           supplyScripts(tracker);
+          offerRemaining(tracker, ...ui);
         },
       };
       return () => ({ default: plugin, __esModule: true });

@@ -16,7 +16,7 @@ function lineTo(kernel) {
 }
 
 /** The answer arrives before the kernel is idle again. If there is none by then, or the kernel has gone, it does not know the output. */
-async function send(panel, question) {
+export async function send(panel, question) {
   await panel.sessionContext.ready;
   const kernel = panel.sessionContext.session?.kernel;
   if (!kernel) return UNKNOWN;

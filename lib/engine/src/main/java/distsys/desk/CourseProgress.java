@@ -6,6 +6,7 @@ import distsys.model.CourseCommand;
 import distsys.platform.Platform;
 import distsys.see.CourseMap;
 import distsys.see.Shown;
+import distsys.see.touch.Responders;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,18 @@ public final class CourseProgress {
             return CourseMap.of(new ObjectMapper().readTree(asked("progress", progress.desk())), up);
         } catch (IOException e) {
             return CourseMap.none("Your progress cannot be shown here", e.getMessage());
+        }
+    }
+
+    /** The same as JSON, for the notebook's "What remains" button; or a {@code problem} that says why there is none. */
+    public static String json(Progress progress) {
+        if (progress.desk() == null) {
+            return Responders.problem("No progress is kept here. Open the lesson with " + CourseCommand.of("lab") + ".");
+        }
+        try {
+            return asked("progress", progress.desk());
+        } catch (IOException e) {
+            return Responders.problem(e.getMessage());
         }
     }
 

@@ -38,7 +38,7 @@ public class Platform {
         return Optional.empty();
     }
 
-    /** Whether there is a worked solution with this path below {@code solutions/}. */
+    /** Whether there is a worked solution with this name, such as {@code 15-lock/answer.java}. */
     public boolean hasSolution(String file) {
         return solutionPath(file).isPresent();
     }
@@ -53,10 +53,11 @@ public class Platform {
         }
     }
 
-    /** {@code ./course lab} and {@code setup --in-place} set the variable. */
+    /** {@code ./course lab} and {@code setup --in-place} set the variable; tools/course/worked.py writes the files. */
     private static Optional<Path> solutionPath(String file) {
         String folder = System.getenv("DISTSYS_SOLUTIONS");
-        return folder == null || folder.isEmpty() ? Optional.empty() : Optional.of(Path.of(folder, file)).filter(Files::isReadable);
+        if (folder == null || folder.isEmpty()) return Optional.empty();
+        return Optional.of(Path.of(folder, file.replace("/", "/feedback/"))).filter(Files::isReadable);
     }
 
     /** Throws an error that tells the learner, if nodes cannot run as processes here. */

@@ -55,6 +55,19 @@ class CourseMapTest {
         assertFalse(html.contains("31-belief"), "a lesson that was not begun has a tile, and no row");
     }
 
+    @Test @DisplayName("shows stages, a solution that was seen, and links to what remains")
+    void stages() throws IOException {
+        CourseMap map = map("""
+                {"lessons": [{"title": "41", "part": "4", "notebook": "4/41.ipynb", "state": "begun",
+                  "remaining": [{"kind": "guess", "name": "Is a < b?", "cell": "c7"}],
+                  "exercises": [{"exercise": "41-commit", "points": null, "solutionSeen": true,
+                    "stages": [{"title": "No faults", "passed": true}, {"title": "Timeouts", "passed": false}]}]}]}""");
+        assertTrue(map.text().endsWith("41-commit 1 of 2 stages, solution seen"), map.text());
+        for (String part : new String[] {"✓ No faults · ○ Timeouts", "../4/41.ipynb#cell-id=c7", "Make a guess: Is a &lt; b?"}) {
+            assertTrue(map.html().contains(part), part);
+        }
+    }
+
     @Test @DisplayName("is one remark where there is nothing to show")
     void none() {
         CourseMap none = CourseMap.none("Nothing", "a < b");

@@ -1,5 +1,6 @@
 package distsys.see.map;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** What {@code ./course progress --json} says; docs/progress.md describes each field. */
@@ -17,7 +18,12 @@ public record Course(Place where, Place next, List<Lesson> lessons) {
         }
     }
 
-    record Lesson(String title, String part, String notebook, String state, int guessed, int predictions, List<Exercise> exercises) {
+    record Lesson(String title, String part, String notebook, String state, int guessed, int predictions, List<Exercise> exercises,
+                  List<Task> remaining) {
+        Lesson {
+            remaining = remaining == null ? List.of() : remaining;
+        }
+
         boolean isNew() {
             return state.equals("new");
         }
@@ -31,10 +37,31 @@ public record Course(Place where, Place next, List<Lesson> lessons) {
         }
     }
 
+    /** Something that a lesson still needs; {@code cell} is the id of the cell in which to do it. */
+    record Task(String kind, String name, String cell) {
+        String text() {
+            return switch (kind) {
+                case "guess" -> "Make a guess: " + name;
+                case "exercise" -> "Solve the exercise " + name;
+                default -> "Run the last cell";
+            };
+        }
+    }
+
+    record Stage(String title, boolean passed) {}
+
     /** {@code points} is null as long as nothing was checked. */
-    record Exercise(String exercise, Integer points, int of) {
+    record Exercise(String exercise, Integer points, int of, List<Stage> stages, boolean solutionSeen) {
+        Exercise {
+            stages = stages == null ? List.of() : stages;
+        }
+
         String result() {
-            return points == null ? "not checked yet" : points + " of " + of + " points";
+            var facts = new ArrayList<String>();
+            if (points != null) facts.add(points + " of " + of + " points");
+            if (!stages.isEmpty()) facts.add(stages.stream().filter(Stage::passed).count() + " of " + stages.size() + " stages");
+            if (solutionSeen) facts.add("solution seen");
+            return facts.isEmpty() ? "not checked yet" : String.join(", ", facts);
         }
     }
 

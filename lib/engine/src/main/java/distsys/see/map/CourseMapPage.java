@@ -4,6 +4,7 @@ import distsys.see.html.HtmlCard;
 import distsys.see.map.Course.Exercise;
 import distsys.see.map.Course.Lesson;
 import distsys.see.map.Course.Place;
+import distsys.see.map.Course.Task;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ public final class CourseMapPage {
         open("div", BOX);
         if (where != null) {
             out.append("You were in ");
-            link(where.notebook() + fragment(where), LINK, "", where.title());
+            link(where.notebook() + fragment(where.cell()), LINK, "", where.title());
             out.append(Markup.xml(where.at())).append(".<br>");
         }
         if (next == null) {
@@ -63,8 +64,8 @@ public final class CourseMapPage {
     }
 
     /** JupyterLab scrolls there if the notebook is open (its {@code setFragment}); headings it finds only if they are plain ASCII. */
-    private static String fragment(Place place) {
-        return place.cell() == null || place.cell().isEmpty() ? "" : "#cell-id=" + place.cell();
+    private static String fragment(String cell) {
+        return cell == null || cell.isEmpty() ? "" : "#cell-id=" + cell;
     }
 
     private void parts(List<Lesson> lessons) {
@@ -93,6 +94,7 @@ public final class CourseMapPage {
             open("tr", "background:#fff");
             open("td", CELL);
             link(l.notebook(), LINK, "", l.title());
+            if (!l.remaining().isEmpty()) remaining(l);
             close("td");
             element("td", CELL + ";white-space:nowrap", l.guesses());
             open("td", CELL);
@@ -105,11 +107,24 @@ public final class CourseMapPage {
                 out.append(Markup.xml(e.exercise())).append(' ');
                 element("span", "color:#5f6673", e.result());
                 close("div");
+                List<String> stages = e.stages().stream().map(stage -> (stage.passed() ? "✓ " : "○ ") + stage.title()).toList();
+                if (!stages.isEmpty()) element("div", "margin-left:82px;font-size:13px;color:#5f6673", String.join(" · ", stages));
             }
             close("td");
             close("tr");
         }
         close("table");
+    }
+
+    private void remaining(Lesson lesson) {
+        open("details", "font-size:13px");
+        element("summary", "cursor:pointer", lesson.remaining().size() + " still to do");
+        for (Task task : lesson.remaining()) {
+            open("div", "margin:4px 0");
+            link(lesson.notebook() + fragment(task.cell()), LINK + ";font-weight:400", "", task.text());
+            close("div");
+        }
+        close("details");
     }
 
     private void link(String notebook, String style, String title, String words) {

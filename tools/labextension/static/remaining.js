@@ -1,0 +1,56 @@
+// A button in a lesson's toolbar that lists what remains before the lesson is done. Each item leads to its cell.
+import { send } from './outputs.js';
+
+const TITLE = 'What remains', WORDS = { guess: 'Make a guess: ', exercise: 'Solve the exercise ', end: 'Run the last cell' };
+/** A lesson is a notebook such as 1-the-problem/15-time-and-clocks.ipynb: tools/course/contents.py. */
+const LESSON = /(^|\/)\d[^/]*\/\d[^/]*\.ipynb$/;
+const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
+
+function goTo(notebook, id) {
+  const index = notebook.widgets.findIndex((cell) => cell.model.id === id);
+  notebook.activeCellIndex = index;
+  notebook.scrollToItem(index, 'center');
+}
+
+/** Promises a sentence or a list. `choose(id)` is called with the cell that the learner picks. */
+async function listFor(panel, choose) {
+  const { lessons, problem } = JSON.parse(await send(panel, '{"name":"progress"}'));
+  if (!lessons) return problem ?? 'Start this notebook’s kernel, then try again.';
+  const lesson = lessons.find(({ notebook }) => `/${panel.context.path}`.endsWith(`/${notebook}`));
+  if (!lesson) return 'This notebook is not one of the lessons. Run progress() in a cell to see them all.';
+  if (lesson.state === 'done') return '✓ You have finished this lesson.';
+  const list = element('ul', { style: 'max-width:40em;margin:0;padding-left:1.2em' });
+  for (const { kind, name, cell } of lesson.remaining) {
+    const textContent = WORDS[kind] + name, item = list.appendChild(element('li', { style: 'margin:.5em 0' }));
+    const link = element('a', { href: '#', textContent, style: 'color:var(--jp-content-link-color);text-decoration:underline' });
+    link.onclick = (event) => {
+      event.preventDefault();
+      choose(cell);
+    };
+    item.append(panel.content.widgets.some((one) => one.model.id === cell) ? link : textContent);
+  }
+  return list;
+}
+
+/** `tracker` is an INotebookTracker; the others are the modules @jupyterlab/apputils and @lumino/widgets. */
+export function offerRemaining(tracker, { Dialog, ToolbarButton }, { Widget }) {
+  async function show(panel) {
+    const node = element('div', { textContent: 'Waiting for the kernel…', ariaLive: 'polite' });
+    const dialog = new Dialog({ title: TITLE, body: new Widget({ node }), buttons: [Dialog.okButton({ label: 'Close' })] });
+    // A dialog takes Enter for its default button, and sends Tab from its last button to its first: Dialog._evtKeydown.
+    const passKeys = (event) => event.key === 'Enter' && node.contains(event.target) && event.stopPropagation();
+    addEventListener('keydown', passKeys, true);
+    const closed = dialog.launch().finally(() => removeEventListener('keydown', passKeys, true));
+    node.replaceChildren(await listFor(panel, (id) => {
+      dialog.reject();
+      closed.then(() => goTo(panel.content, id));
+    }));
+    node.querySelector('a')?.focus();
+  }
+
+  tracker.widgetAdded.connect((_, panel) => {
+    if (!LESSON.test(panel.context.path)) return;
+    const button = new ToolbarButton({ label: TITLE, tooltip: 'What remains to finish this lesson', onClick: () => show(panel) });
+    if (!panel.toolbar.insertAfter('cellType', 'distsys-remaining', button)) panel.toolbar.addItem('distsys-remaining', button);
+  });
+}

@@ -1,0 +1,19 @@
+// At the end of a lesson's page: what remains before the lesson is done, with a link to each place.
+import { element } from './outputs.js';
+
+/** The link for one of the `remaining` of docs/progress.md. */
+function linkTo({ kind, name, cell }, exercises) {
+  const place = document.querySelector(kind === 'guess' ? `[data-question="${CSS.escape(name)}"]` : `[data-cell="${CSS.escape(cell)}"]`);
+  const href = place ? `#${place.closest('.cell').id}` : document.querySelector('a.notebook').href;
+  if (kind === 'guess') return ['Make a guess: ', element('a', { href }, name)];
+  const { stages, points, of } = exercises.find(one => one.exercise === name), passed = stages.filter(stage => stage.passed).length;
+  const soFar = passed ? ` (${passed} of ${stages.length} stages passed)` : points ? ` (${points} of ${of} points so far)` : '';
+  return ['Solve the exercise ', element('a', { href }, name), soFar];
+}
+
+export function showRemaining(box, { state, remaining, exercises }) {
+  const items = remaining.map(task => element('li', {}, ...task.kind === 'end' ? ['Read to the end'] : linkTo(task, exercises)));
+  const content = element('div', {}, element('h2', {}, state === 'done' ? '✓ You have finished this lesson' : 'To finish this lesson'),
+    items.length ? element('ul', {}, ...items) : '');
+  if (!content.isEqualNode(box.firstChild)) box.replaceChildren(content);  // a link must keep the focus when the window regains it
+}
