@@ -246,7 +246,9 @@ def build(chosen: list[Path], *, check: bool, complete: bool, release: bool = Tr
     folders = {lesson.stem: notebook_of(lesson).parent for lesson in chosen}
     outcomes = []
     for assignment in assignments:
-        wanted = {assignment.solution: assignment.text} | (worked.wanted(assignment.id, assignment.answer) if assignment.answer else {})
+        wanted = {assignment.solution: assignment.text}
+        if assignment.answer:
+            wanted |= worked.wanted(assignment.id, assignment.answer, exercises[assignment.id]["stages"][-1]["id"])
         if release:
             wanted[assignment.exercise] = fresh[assignment.id]
         stale = [file for file, text in wanted.items() if not file.exists() or file.read_text(encoding="utf-8") != text]

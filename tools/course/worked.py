@@ -22,13 +22,18 @@ def stage_sources(exercise: str) -> list[Path]:
     return sorted(folder.glob("[!.]*.java"))
 
 
-def wanted(exercise: str, answer: str) -> dict[Path, str]:
-    """The files that the build writes for an exercise whose reference class is `answer`."""
+def wanted(exercise: str, answer: str, last_stage: str = "") -> dict[Path, str]:
+    """The files that the build writes for an exercise whose reference class is `answer`.
+
+    A file for the last stage takes that class's place: the parts of a lab share one class, which would give the later parts away.
+    """
     files = {SOLUTIONS / exercise / FOLDER / "answer.java": answer.strip() + "\n"}
     for source in stage_sources(exercise):
         if not re.fullmatch(r"[\w-]+", source.stem, re.ASCII):
             raise Failure(f"rename {shown(source)} after its stage's id, which has only letters, digits and hyphens.")
         files[SOLUTIONS / exercise / FOLDER / f"stage-{source.name}"] = read_text(source)
+        if source.stem == last_stage:
+            files[SOLUTIONS / exercise / FOLDER / "answer.java"] = read_text(source)
     return files
 
 

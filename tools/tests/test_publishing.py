@@ -141,10 +141,10 @@ class Publishing(unittest.TestCase):
         answer = {"answer.java": f"class Greet {{\n    {ANSWER}\n}}\n".encode()}
         self.assertEqual(self.files("solutions/90-greet/feedback"), answer | {"stage-first.java": STAGE.encode()})
         self.assertEqual(tool("contents").lessons()[0].stages, {"90-greet": STAGES})
-        (self.top / STAGE_FILE).unlink()
+        (self.top / STAGE_FILE).rename((self.top / STAGE_FILE).with_stem("last"))
         self.assertIn("stage-first.java", self.command("build", "--check"))
         self.command("build")
-        self.assertEqual(self.files("solutions/90-greet/feedback"), answer)
+        self.assertEqual(self.files("solutions/90-greet/feedback"), dict.fromkeys(["answer.java", "stage-last.java"], STAGE.encode()))
 
     def test_a_site_has_worked_solutions_only_while_the_flag_is_given(self):
         solutions, site = tool("worked").built(self.top / "solutions/90-greet"), self.top / "site"

@@ -131,7 +131,8 @@ class Tab(unittest.TestCase):
         files = [some_progress(lessons, draw) for _ in range(40)]
         said = in_node("progress.js", "overview", [[file, [asdict(one) for one in lessons]] for file in files])
         for file, in_tab in zip(files, said, strict=True):
-            self.assertEqual(in_tab, without(progress.overview(file, lessons, Path("no desk")), "heading", "cell", "at", "hints"))
+            on_desk = without(progress.overview(file, lessons, Path("no desk")), "hints")
+            self.assertEqual(in_tab, on_desk | {"where": without(on_desk["where"], "heading", "cell", "at")})
 
     @needs_node
     def test_what_two_tabs_do_in_different_lessons_is_merged_without_loss(self):

@@ -7,6 +7,7 @@ import { notebookCell, notebookOf } from '../touching.mjs';
 import { clocks } from './built.mjs';
 
 const SMALL = notebookOf([
+  'assert distsys.judge.progress.WorkedSolutions.of("15-lock", null).orElseThrow().contains("class QueueLock");',
   'var run = cluster(3, distsys.algo.commit.TwoPhase::new).run(ms(200));',
   'run.spaceTime().withFields()',
   'chart("A line").x("x").y("y").line("line", new double[] {1, 2}, new double[] {0, 3})',
@@ -60,7 +61,7 @@ test('Run All on a whole lesson is saved, and its outputs are accessible', { tag
 
 test('Shift-Enter alone goes through the first lesson, and keeps each output in view', async ({ page, lab }) => {
   test.slow(isFull);
-  const path = '0-start-here/shift-enter.ipynb', lesson = lab.read('0-start-here/00-start-here.ipynb');
+  const path = 'shift-enter/0-start-here/00-start-here.ipynb', lesson = lab.read('0-start-here/00-start-here.ipynb');
   const cells = isFull ? lesson.cells : lesson.cells.slice(0, OPENING_CELLS);
   const answer = cells.findIndex((cell) => cell.source.includes('<summary>Answer to: Two clients'));
   expect(answer, 'the cell with the folded answer').toBeGreaterThan(0);
@@ -85,4 +86,12 @@ test('Shift-Enter alone goes through the first lesson, and keeps each output in 
       expect(y, `the output of cell ${index} is not below the page`).toBeLessThanOrEqual(850);
     }).toPass({ timeout: 30_000 });
   }
+
+  await test.step('the toolbar says what remains, and leads there', async () => {
+    await page.getByRole('button', { name: 'What remains' }).click();
+    await expect(page.locator('.jp-Dialog')).toContainText('Solve the exercise 00-lossless');
+    await page.getByRole('link', { name: 'Make a guess: Two clients' }).press('Enter');
+    await expect(page.locator('.jp-Cell.jp-mod-active')).toContainText('predict(');
+    await expect(page.locator('.jp-Cell.jp-mod-active')).toBeInViewport();
+  });
 });

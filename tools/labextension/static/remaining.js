@@ -37,7 +37,7 @@ export function offerRemaining(tracker, { Dialog, ToolbarButton }, { Widget }) {
   async function show(panel) {
     const node = element('div', { textContent: 'Waiting for the kernel…', ariaLive: 'polite' });
     const dialog = new Dialog({ title: TITLE, body: new Widget({ node }), buttons: [Dialog.okButton({ label: 'Close' })] });
-    // A dialog takes Enter for its default button, and sends Tab from its last button to its first: Dialog._evtKeydown.
+    // A dialog takes Enter for its default button: Dialog._evtKeydown in @jupyterlab/apputils.
     const passKeys = (event) => event.key === 'Enter' && node.contains(event.target) && event.stopPropagation();
     addEventListener('keydown', passKeys, true);
     const closed = dialog.launch().finally(() => removeEventListener('keydown', passKeys, true));
