@@ -475,8 +475,11 @@ grade("00-first-cell", MyCount.class)
 // Checks work the same way in all lessons:
 //
 // - A check tests **properties**. Each property is stated in one sentence and is worth a certain number of points. If a property does not
-//   hold, the check names it, shows the shortest failing run it found, and gives a hint. If your code then fails in a new way, you get
-//   another hint.
+//   hold, the check names it and shows a run in which it fails.
+// - Longer exercises come in **stages**. Each has a short task and a quick check, which also rechecks the stages before it. Leave the gaps
+//   of later stages as they are. Stages carry no points.
+// - If you are stuck, ask for a **hint**. Every failed property has its own, from a nudge to nearly the answer, and they cost no points.
+//   After the last one you can see a worked solution, if your copy of the course includes solutions.
 // - A check judges what your code *does*. For example, a method that prints its result instead of returning it fails.
 // - Each check is itself tested with **mutants**: wrong answers written on purpose, such as a method that prints its result. If a mutant
 //   passes, we fix the check.
@@ -504,8 +507,12 @@ grade("00-first-cell", MyCount.class)
 // **The requirement:** for any loss rate below 100% and any number of clients, every client makes each of its additions exactly once and
 // then stops sending and cancels its alarm. (Nothing is required if the store crashes: it keeps its number only in memory.)
 //
-// You have two gaps to fill. In the first, handle a response. In the second, handle the alarm, which goes off if no response has arrived
-// within 100 ms.
+// You have two gaps to fill, in three stages:
+//
+// 1. **Responses.** In the first gap, count a successful addition, and call `attempt(value)` if there are more to make.
+// 2. **Duplicates.** Ignore a response that the client is no longer waiting for. The current ticket is `attempt.ticket()`.
+// 3. **Lost messages.** In the second gap, handle the alarm, which goes off 100 ms after the latest request. After the last addition, turn
+//    it off with `cancel(new Alarm())`.
 
 // %%
 class Careful extends Node<Reply> {

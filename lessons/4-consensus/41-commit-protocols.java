@@ -558,7 +558,14 @@ narayana.stop();
 // 3. When all nodes are up again, the coordinator finishes, and so does every participant that has voted yes.
 // 4. If the coordinator never comes back, the participants finish as soon as one of them either knows the outcome or has not yet voted.
 //
-// A node that can finish must do so within three seconds.
+// A node that can finish must do so within three seconds. Build the protocol in four stages:
+//
+// 1. **No faults.** Write `begin`, `prepare`, `vote` and `decision`. Messages may already arrive twice.
+// 2. **Timeouts.** Messages are lost or late. Set timers with `patience`, and write `late` and `question`.
+// 3. **Restarts.** A crash erases fields and timers. Save what a node has promised, and write `recover`.
+// 4. **Ask the others.** The coordinator may be gone for good. Extend `late` and `question` so that the participants help each other.
+//
+// In the check's runs, `n0` is the coordinator. The `client` is outside the protocol: it only makes `possible()` false at a participant.
 //
 // **Before you write,** try to answer these questions.
 //

@@ -596,6 +596,10 @@ knob("keys updated per transaction", 0, 3,
 //
 // The committed transactions must be serializable, and every transaction must commit within 100 attempts.
 //
+// Take the rules a few at a time, in five stages: **no conflicts** (the four messages, without locks), **lock and wait** (rules 1 and 2),
+// **wound** (rule 3), **late requests** (rule 4) and **crashes** (rule 5). `start()` also runs when a shard first starts, so delete its
+// `throw` now and leave it empty until the last stage.
+//
 // **Before you write any code**, try to answer these questions:
 //
 // - An `Abort` arrives for an attempt that you have never heard of. What must you do?

@@ -15,12 +15,18 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import distsys.trace.Event;
-import distsys.trace.Times;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -35,16 +41,65 @@ import org.junit.jupiter.api.Order;
                 + "hears it. One question makes it fast: ask the others, too. It does not help if all have voted yes and only the "
                 + "coordinator knew more; then waiting is the only right answer.",
         visible = @Runs(seeds = 40, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 10, nodes = {2, 3, 4}))
+@Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 8,
+        checks = {"allCommit", "allAbort", "works"},
+        task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
+                + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
+                + "twice.",
+        calls = {"tell(new Prepare()), tell(new Decision(commit)): sends it to all participants except this node",
+                "send(coordinator(), new Vote(yes)): sends a participant's vote",
+                "possible(): whether this participant can vote yes",
+                "participants(): all nodes except the coordinator, which does not vote",
+                "finish(commit): commits or aborts this node's part, and saves the outcome on its disk",
+                "finished(): true if committed, false if aborted, null while the part is open"})
+@Stage(id = "timeouts", title = "Timeouts", in = CommitStages.class, seeds = 2,
+        checks = {"lostDecision", "lostVote", "safeTimeouts"},
+        task = "Messages get lost or delayed. Set timers in `begin` and `prepare`; write `late` and `question`. A coordinator that "
+                + "times out aborts, and ignores later votes. A participant that voted yes never decides alone: it keeps asking the "
+                + "coordinator.",
+        calls = {"patience(ms(50)): calls late() once after that time, unless this node has finished",
+                "coordinates(): whether this node is the coordinator",
+                "send(coordinator(), new Question()): asks for the outcome",
+                "send(from, new Decision(finished())): answers a question, once finished() is not null"})
+@Stage(id = "restarts", title = "Restarts", in = CommitStages.class, seeds = 4,
+        checks = {"coordinatorRestarts", "participantRestarts", "agree", "veto", "ends"},
+        task = "Nodes crash, even mid-method, and lose their fields and timers. Save a yes vote before sending it, and `finish` "
+                + "before announcing a decision. Write `recover`: an undecided coordinator aborts, and a participant in doubt resumes "
+                + "asking.",
+        calls = {"disk().write(\"prepared\", true): writes a value, which a crash can still erase",
+                "disk().sync(): makes all writes so far survive a crash",
+                "disk().read(\"prepared\", false): the saved value, or false if there is none",
+                "finished(): still has the outcome after a restart"})
+@Stage(id = "ask-the-others", title = "Ask the others", in = CommitStages.class, seeds = 4,
+        checks = {"othersKnow", "oneHasNotVoted", "together"},
+        task = "The coordinator may never return. In `late`, ask the other participants too. In `question`, one that knows the "
+                + "outcome answers. One that has not voted yes aborts first, then answers, and votes no if `Prepare` arrives later.",
+        calls = {"tell(new Question()): asks all other participants"})
 public final class CommitExercise implements Exercise {
 
     private static final String VOTED = "did a participant vote yes";
+
+    @Override public Description view() {
+        // Regions, because a role on a card gives way to the node's state.
+        var regions = new TreeMap<>(Map.of("coordinator", List.of("n0"),
+                "participants", IntStream.rangeClosed(1, Transaction.CROWD).mapToObj(i -> NodeId.of(i).name()).toList()));
+        return new Description(null, "n0 is the coordinator. A client, if there is one, only makes a participant's part impossible.",
+                new Description.Cards(Template.of("{finished?committed:aborted}"), null, null, null), Description.NONE.messages(),
+                new Description.Places(List.of(), regions, List.of(), Map.of()), Description.NONE.focus(), List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "While nothing fails, all nodes commit if every part is possible, the coordinator, too", mutant = "VotesItself"),
             @Rule(value = "Otherwise all abort", mutant = "IgnoresNo"),
             @Rule(value = "There may be only one participant", mutant = "NeedsTwo"),
-            @Rule(value = "A message may arrive twice", mutant = "CountsVotes")})
+            @Rule(value = "A message may arrive twice", mutant = "CountsVotes")}, hints = {
+            "Nothing is lost in this run, but messages may arrive twice. Follow Prepare, Vote and Decision to the first step "
+                    + "that is wrong or missing.",
+            "One no means abort. Commit takes a yes from each participant, however many there are, and a repeated vote counts "
+                    + "once. Every node calls `finish`, the coordinator too, and no timeout should expire within 20 ms.",
+            "Vote `possible()`. In `vote`, return if `finished() != null`, and add a yes voter to the set `yes`. On a no, or "
+                    + "once `yes.size() == participants().size()`, call `finish(vote)` and `tell(new Decision(vote))`."})
     @DisplayName("While nothing fails, all nodes commit if every part is possible, and otherwise all abort")
     void works(Trials<Party> trials) {
         trials.andOnce(trial -> {
@@ -52,20 +107,17 @@ public final class CommitExercise implements Exercise {
         }).each(trial -> works(trial, Transaction.of(trial, Weather.CALM)));
     }
 
-    private static void works(Trial<Party> trial, Transaction all) {
+    static void works(Trial<Party> trial, Transaction all) {
         boolean commit = all.impossible.isEmpty();
         trial.saw(commit ? "a transaction that can commit" : "a part that is impossible");
         for (NodeId node : all.machines()) {
             Finish finish = all.of(node);
             String expected = commit ? "commit" : "abort";
-            if (finish == null) {
-                throw broken("A node never finishes.", "Nothing failed. All " + all.machines + " nodes should " + expected + ", and "
-                        + node + " has neither committed nor aborted.")
-                        .expected(expected, "nothing").in(all.trace);
-            }
+            if (finish == null) throw new Stall(all, "A node never finishes.", node).withoutFaults().expected(expected, "nothing");
             if (finish.commit() == commit) continue;
-            throw broken("The wrong outcome.", commit ? "Every part was possible, and " + node + " aborted."
-                    : "The part of " + all.trace.nodes().get(all.impossible.first()) + " was impossible, and " + node + " committed.")
+            String parts = commit ? "Every part was possible"
+                    : "The client had made the part of " + all.trace.nodes().get(all.impossible.first()) + " impossible";
+            throw broken("The wrong outcome.", parts + ", but " + Call.name(node) + " " + all.describe(finish) + ".")
                     .expected(expected, finish.commit() ? "commit" : "abort").upTo(all.trace, finish.event());
         }
     }
@@ -83,7 +135,13 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "Nor does one that has aborted, even if the coordinator is the first to time out", mutant = "YesAfterRestart"),
             @Rule(value = "The coordinator does not say abort while it may still commit", mutant = "GuessesAbort"),
             @Rule(value = "The coordinator decides once, even if votes are late", mutant = "ChangesItsMind"),
-            @Rule(value = "It announces only what it has decided", mutant = "AnnouncesLateCommit")})
+            @Rule(value = "It announces only what it has decided", mutant = "AnnouncesLateCommit")}, hints = {
+            "Look at the node in the marked step. What had it already promised or decided, and was that on its disk?",
+            "Votes and decisions are binding, so each must be on the disk before it is sent. A node that has finished never "
+                    + "changes or contradicts its outcome, and a participant that has voted yes never decides alone.",
+            "Check four things. Call `finish` only while `finished() == null`. Send a `Decision` only after `finish`, with "
+                    + "that outcome. Sync \"prepared\" before a yes vote, and vote no after an abort. With \"prepared\" on the disk, "
+                    + "finish only in `decision`."})
     @DisplayName("It is all or nothing, whichever nodes crash and whatever is lost or late")
     void agree(Trials<Party> trials) {
         trials.ifNever(VOTED).andOnce(trial -> agree(trial, Transaction.of(trial, Weather.EXILE))).each(trial -> {
@@ -94,38 +152,42 @@ public final class CommitExercise implements Exercise {
         });
     }
 
-    private static void agree(Trial<Party> trial, Transaction all) {
+    static void agree(Trial<Party> trial, Transaction all) {
         if (!all.yes.isEmpty()) trial.acted();
         if (all.finishes.isEmpty()) return;
         Finish first = all.finishes.getFirst();
         for (Finish other : all.finishes) {
             if (other.commit() == first.commit()) continue;
-            Transaction.Cause cause = all.cause();
-            throw broken(cause.headline(), cause.evidence() + first.node() + (first.commit() ? " committed" : " aborted")
-                    + ", and after that " + other.node() + (other.commit() ? " committed." : " aborted."))
-                    .upTo(all.trace, first.event(), other.event());
+            Transaction.Cause cause = all.cause(first, other);
+            Violation torn = broken(cause.headline(), cause.sentence()).upTo(all.trace, cause.step(), other.event());
+            throw torn.in(torn.trace(), cause.step());
         }
     }
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "No node commits before all participants have voted yes", mutant = "PresumesCommit"),
-            @Rule(value = "That is so however many participants there are", mutant = "VotesInBits")})
+            @Rule(value = "That is so however many participants there are", mutant = "VotesInBits")}, hints = {
+            "Step back from the marked commit. Which participants had voted yes by then?",
+            "Only a yes from every participant justifies a commit. A timeout, a restart or a second copy of a vote is no "
+                    + "substitute.",
+            "Keep the yes voters in a `Set<NodeId>`. Call `finish(true)` in two places only: in `vote`, once the set has all "
+                    + "`participants()`, and in `decision`, if `commit` is true."})
     @DisplayName("No node commits before all participants have voted yes")
     void veto(Trials<Party> trials) {
         trials.ifNever(VOTED).andOnce(trial -> veto(trial, Transaction.of(trial, Weather.STRAGGLER, Transaction.CROWD)))
                 .each(trial -> veto(trial, Transaction.of(trial, Weather.ROUGH)));
     }
 
-    private static void veto(Trial<Party> trial, Transaction all) {
+    static void veto(Trial<Party> trial, Transaction all) {
         if (!all.yes.isEmpty()) trial.acted();
         for (Finish finish : all.finishes) {
             if (!finish.commit()) continue;
             for (NodeId node : all.machines().subList(1, all.machines)) {
                 Event vote = all.yes.get(node);
                 if (vote != null && vote.seq() < finish.event().seq()) continue;
-                throw broken("A commit without all votes.", finish.node() + " committed at " + Times.text(finish.event().time())
-                        + ", and " + node + " had not voted yes.").upTo(all.trace, finish.event());
+                throw broken("A commit without all votes.", Call.name(finish.node()) + " " + all.describe(finish)
+                        + ", although " + node + " had not voted yes.").upTo(all.trace, finish.event());
             }
         }
     }
@@ -141,7 +203,13 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "Even for minutes", mutant = "AsksForAMinute"),
             @Rule(value = "A node may crash more than once", mutant = "RecoversOnce"),
             @Rule(value = "A node that can finish does so within three seconds", mutant = "AsksTooSeldom"),
-            @Rule(value = "The coordinator finishes, too", mutant = "CoordinatorForgets")})
+            @Rule(value = "The coordinator finishes, too", mutant = "CoordinatorForgets")}, hints = {
+            "Follow the node that is left waiting. After the last fault, what wakes it up, and does it get an answer?",
+            "Any message may be lost, and every crash erases fields and timers. An undecided coordinator must reach a "
+                    + "decision, a participant in doubt must keep asking, and a node that has finished must answer.",
+            "Call `patience` in `begin` and `prepare`. In `late`, the coordinator aborts; a participant asks and calls "
+                    + "`patience(ms(50))` again, with no limit. In `recover`, do the same if the node is unfinished and is the "
+                    + "coordinator or has synced \"prepared\". Answer questions from `finished()`."})
     @DisplayName("When all nodes are up again, the coordinator finishes, and so does every participant that has voted yes")
     void ends(Trials<Party> trials) {
         trials.ifNever(VOTED).andOnce(trial -> {
@@ -157,17 +225,11 @@ public final class CommitExercise implements Exercise {
         });
     }
 
-    private static void ends(Trial<Party> trial, Transaction all) {
-        String up = " From " + all.whole() + " on all nodes were up, and no message was lost.";
-        waits(all, trial::acted, up);
-        Finish finish = all.of(all.machines().getFirst());
-        if (finish == null) {
-            Event[] lastStep = all.trace.events().reversed().stream()
-                    .filter(e -> e.kind().runsHandler() && e.node().equals(all.machines().getFirst())).limit(1).toArray(Event[]::new);
-            throw broken("The coordinator never finishes.", "At " + Times.text(all.end)
-                    + " the coordinator's own part was still open." + up).in(all.trace, lastStep);
-        }
-        inTime(all, finish, up);
+    static void ends(Trial<Party> trial, Transaction all) {
+        waits(trial, all);
+        NodeId coordinator = all.machines().getFirst();
+        if (all.of(coordinator) == null) throw new Stall(all, "The coordinator never finishes.", coordinator).afterFaults();
+        inTime(all, all.of(coordinator));
     }
 
     @Order(5)
@@ -176,35 +238,40 @@ public final class CommitExercise implements Exercise {
                     mutant = "AsksTheTop"),
             @Rule(value = "Their questions to each other may be lost, too", mutant = "AsksTheOthersOnce"),
             @Rule(value = "The one that knows may have restarted", mutant = "ParticipantForgetsOutcome"),
-            @Rule(value = "They finish if one of them has not voted yet", mutant = "Shy")})
+            @Rule(value = "They finish if one of them has not voted yet", mutant = "Shy")}, hints = {
+            "The coordinator is gone. Which participant could settle the outcome? Does a question reach it, and does it "
+                    + "answer?",
+            "A participant in doubt keeps asking all the others, even after a restart. One that has finished answers with its "
+                    + "outcome. One that has not voted yes aborts, and then answers.",
+            "In every `late` of a participant, call `tell(new Question())` and `patience(ms(50))`. In `question`, an "
+                    + "unfinished participant with no \"prepared\" on its disk first calls `finish(false)`; then any finished node sends "
+                    + "`new Decision(finished())` to `from`."})
     @DisplayName("If the coordinator never comes back, the participants finish if one of them knows the outcome or has not voted yet")
     void together(Trials<Party> trials) {
         trials.ifNever(VOTED).each(trial -> {
             var all = Transaction.of(trial, Weather.ALONE);
             if (all.yes.size() < all.machines - 1) trial.saw("a participant that has not voted yes");
             else if (all.canEnd()) trial.saw("a decision that one participant did not hear");
-            String why = " The coordinator was gone, but another participant had finished or had not voted yes.";
-            if (all.canEnd()) waits(all, trial::acted, why);
-            if (Weather.extra(trial) != Weather.RELAY) return;
-            var relay = Transaction.of(trial, Weather.RELAY);
-            if (relay.canEnd()) waits(relay, trial::acted, why + " From " + relay.whole() + " on no message between them was lost.");
+            together(trial, all);
+            if (Weather.extra(trial) == Weather.RELAY) together(trial, Transaction.of(trial, Weather.RELAY));
         });
     }
 
-    private static void waits(Transaction all, Runnable acted, String why) {
-        for (var vote : all.yes.entrySet()) {
-            acted.run();
-            if (all.of(vote.getKey()) != null) continue;
-            throw broken("A participant waits forever.", vote.getKey() + " voted yes at " + Times.text(vote.getValue().time())
-                    + ", and at " + Times.text(all.end) + " its part was still open." + all.crashOf(vote.getKey()) + all.restarted() + why)
-                    .in(all.trace, vote.getValue());
-        }
-        for (NodeId voter : all.yes.keySet()) inTime(all, all.of(voter), why);
+    static void together(Trial<Party> trial, Transaction all) {
+        if (all.canEnd()) waits(trial, all);
     }
 
-    private static void inTime(Transaction all, Finish finish, String why) {
+    private static void waits(Trial<Party> trial, Transaction all) {
+        for (NodeId voter : all.yes.keySet()) {
+            trial.acted();
+            if (all.of(voter) == null) throw new Stall(all, "A participant waits forever.", voter).afterFaults();
+        }
+        for (NodeId voter : all.yes.keySet()) inTime(all, all.of(voter));
+    }
+
+    private static void inTime(Transaction all, Finish finish) {
         if (!all.isOverdue(finish)) return;
-        throw broken("A node takes more than three seconds.", finish.node() + " finished only at " + Times.text(finish.event().time()) + "."
-                + why).upTo(all.trace, finish.event());
+        throw broken("A node takes more than three seconds.", Call.name(finish.node()) + " " + all.describe(finish)
+                + ", although nothing new had failed since " + all.whole() + ".").upTo(all.trace, finish.event());
     }
 }

@@ -17,6 +17,7 @@ import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -118,6 +119,25 @@ final class Transaction {
         read();
     }
 
+    private Transaction(Trial<Party> trial, Scene scene) {
+        machines = trial.size() + 1;
+        end = END;
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(machines, trial.nodes()));
+        if (scene == Scene.IMPOSSIBLE_PART) {
+            impossible.add(trial.size());
+            nodes.add(() -> new Client(impossible));
+        }
+        Settings settings = trial.settings().withUntil(end).withLatency(Scene.LATENCY);
+        Outcome<Node<?>> outcome = trial.run(machines, with(settings, scene.faults(trial.size())), nodes);
+        trace = outcome.trace();
+        cutShort = outcome.ending() == Outcome.Ending.BUDGET;
+        read();
+    }
+
+    static Transaction of(Trial<Party> trial, Scene scene) {
+        return trial.once(scene, () -> new Transaction(trial, scene));
+    }
+
     static Transaction of(Trial<Party> trial, Weather weather) {
         return of(trial, weather, trial.size());
     }
@@ -183,6 +203,11 @@ final class Transaction {
             case RELAPSE -> faults.addAll(relapse(draws, chosen));
             case STRAGGLER -> faults.add(new Fault.Lag(ms(0), ms(11), List.of(0), List.of(machines - 1), ms(10)));
         }
+        return with(settings, faults);
+    }
+
+    /** Adds the faults, and notes when they are over. */
+    private Settings with(Settings settings, List<Fault> faults) {
         for (Fault fault : faults) {
             Duration over = fault instanceof Fault.Lag lag ? lag.until().plus(lag.by()) : fault.until();
             if (over != null && over.compareTo(whole) > 0) whole = over;
@@ -279,52 +304,64 @@ final class Transaction {
         return finish.event().time() > whole.plus(IN_TIME).toNanos();
     }
 
-    /** A sentence about this node's last crash; empty if it had none. */
-    String crashOf(NodeId node) {
-        var crashes = trace.ofKind(Kind.CRASH).stream().filter(e -> e.node().equals(node)).toList();
-        return crashes.isEmpty() ? "" : " It had crashed at " + Times.text(crashes.getLast().time()) + ", and restarted.";
+    /** Whether the faults were over when this happened. */
+    boolean isHealed(Event event) {
+        return event.time() >= whole.toNanos();
     }
 
-    /** A sentence about the other nodes that restarted when they had finished; empty if there are none. */
-    String restarted() {
-        List<String> names = trace.ofKind(Kind.RESTART).stream().filter(e -> of(e.node()) != null && of(e.node()).event().seq() < e.seq())
-                .map(e -> e.node().toString()).distinct().sorted().toList();
-        return names.isEmpty() ? "" : " " + String.join(" and ", names) + " had finished, and restarted after that.";
+    /** Such as {@code aborted in late() at 110 ms}. */
+    String describe(Finish finish) {
+        return (finish.commit() ? "committed" : "aborted") + where(finish.event());
+    }
+
+    private String where(Event effect) {
+        return " in " + Call.containing(effect, trace).method() + " at " + Times.text(effect.time());
     }
 
     Finish of(NodeId node) {
         return finishes.stream().filter(f -> f.node().equals(node)).findFirst().orElse(null);
     }
 
-    /** @param evidence a sentence, followed by a space, that names the node; empty if the two outcomes say it all */
-    record Cause(String headline, String evidence) {}
+    /** @param step the event at which the node went wrong */
+    record Cause(String headline, String sentence, Event step) {}
 
-    /** What a node did that led to two outcomes, as far as the trace tells. */
-    Cause cause() {
-        for (Finish one : finishes) {
-            if (finishes.stream().anyMatch(f -> f.node().equals(one.node()) && f.commit() != one.commit())) {
-                return new Cause("A node changes its decision.", one.node() + " both committed and aborted. ");
-            }
+    /** What a node did that led to these two different outcomes, as far as the trace tells. */
+    Cause cause(Finish first, Finish other) {
+        for (Finish again : finishes) {
+            Finish before = of(again.node());
+            if (before.commit() == again.commit()) continue;
+            return new Cause("A node changes its decision.",
+                    Call.name(again.node()) + " " + describe(before) + ", and then " + describe(again) + ".", again.event());
         }
+        String result = "; " + (first.commit() ? first : other).node() + " committed, but " + (first.commit() ? other : first).node()
+                + " aborted.";
         for (Event e : trace.ofKind(Kind.SEND)) {
             if (!e.message().type().equals("Decision") || !e.message().has("commit")) continue;
             boolean commit = e.message().text("commit").equals("true");
             if (finishes.stream().anyMatch(f -> f.node().equals(e.node()) && f.commit() == commit && f.event().seq() < e.seq())) continue;
             if (commit && finishes.stream().anyMatch(f -> f.node().equals(e.node()) && f.event().seq() < e.seq())) {
-                return new Cause("A node says commit after it has aborted.", e.node() + " had aborted when it sent Decision(true). ");
+                return new Cause("A node says commit after it has aborted.",
+                        Call.name(e.node()) + " had aborted when it sent Decision(true)" + where(e) + result, e);
             }
             String role = e.node().index() == 0 ? "The coordinator" : "A participant";
             return new Cause(role + (commit ? " says commit before it has committed." : " says abort before it has aborted."),
-                    e.node() + " sent Decision(" + commit + ") to " + e.to() + " without having called finish(" + commit + "). ");
+                    e.node() + " sent Decision(" + commit + ") to " + e.to() + " without having called finish(" + commit + "),"
+                            + where(e) + result, e);
         }
         for (Finish f : finishes) {
             Event vote = yes.get(f.node());
             if (!f.commit() && vote != null && vote.seq() < f.event().seq() && trace.ofKind(Kind.DELIVER).stream()
                     .noneMatch(e -> e.node().equals(f.node()) && e.type().equals("Decision") && e.seq() < f.event().seq())) {
-                return new Cause("A participant votes yes, and then aborts on its own.", f.node() + " did not wait for the decision. ");
+                return new Cause("A participant votes yes, and then aborts on its own.",
+                        f.node() + " " + describe(f) + " without waiting for the decision" + result, f.event());
+            }
+            if (!f.commit() && vote != null && vote.seq() > f.event().seq()) {
+                return new Cause("A participant aborts, and then votes yes.",
+                        f.node() + " " + describe(f) + ", and still voted yes" + where(vote) + result, vote);
             }
         }
-        return new Cause("One node commits, another aborts.", "");
+        return new Cause("One node commits, another aborts.", Call.name(first.node()) + " " + describe(first) + ", but "
+                + Call.name(other.node()) + " " + describe(other) + ".", other.event());
     }
 
     List<NodeId> machines() {

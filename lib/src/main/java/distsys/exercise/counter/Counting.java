@@ -139,6 +139,16 @@ final class Counting {
         return each * made.size();
     }
 
+    /** How many additions the store has made for this client. */
+    int made(NodeId client) {
+        return made.get(client);
+    }
+
+    /** The client for which the store has made the fewest additions. */
+    NodeId furthestBehind() {
+        return made.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow().getKey();
+    }
+
     /** The store's number at the end. */
     int value() {
         return Store.in(outcome.nodes()).value();

@@ -8,6 +8,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -32,6 +33,23 @@ import org.junit.jupiter.api.Order;
                 + "move the decision to the store, the one place where the order of requests is known. One fault remains: a store "
                 + "that crashes and forgets.",
         visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {2, 3, 5, 8}))
+@Stage(id = "responses", title = "Responses", in = LosslessStages.class, seeds = 2,
+        checks = {"reliable"},
+        task = "Fill in the `CasDone` case. If `set` is true, one addition is done: count it in `left`. Otherwise another client was "
+                + "faster. Either way, make a new attempt if additions are left. The network is reliable for now.",
+        calls = {"attempt(value): asks the store, with a new ticket, to change the number from value to value + 1"})
+@Stage(id = "duplicates", title = "Duplicates", in = LosslessStages.class, seeds = 6,
+        checks = {"duplicates"},
+        task = "Now messages can arrive twice, and out of order. Ignore a response unless the client is still waiting for it: it must "
+                + "have the current attempt's ticket, and there must be additions left.",
+        calls = {"attempt.ticket(): the ticket of the current attempt",
+                "return;: leaves receive without doing anything more"})
+@Stage(id = "losses", title = "Lost messages", in = LosslessStages.class, seeds = 2,
+        checks = {"retries", "silent"},
+        task = "Now messages can be lost. Fill in the `Alarm` case: send the same request again, with the same ticket, however often "
+                + "it takes. After the last addition, cancel the alarm so that the client falls silent.",
+        calls = {"ask(): sends the current attempt again, and sets the alarm again",
+                "cancel(new Alarm()): turns the alarm off"})
 public final class LosslessExercise implements Exercise {
 
     /** Where most messages are lost an addition takes long: so many by so many clients are enough. */
@@ -50,7 +68,13 @@ public final class LosslessExercise implements Exercise {
             @Rule(value = "The number is set only if no other client has changed it in the meantime", mutant = "ReadThenWrite"),
             @Rule(value = "A refused request has added nothing", mutant = "RefusalIsDone"),
             @Rule(value = "A refused client tries again", mutant = "StopsWhenRefused"),
-            @Rule(value = "A response that comes late or twice does not count again", mutant = "HearsTwice")})
+            @Rule(value = "A response that comes late or twice does not count again", mutant = "HearsTwice")}, hints = {
+            "Step through one client's responses. After each, compare `left` with the additions that the store has really made "
+                    + "for it.",
+            "An addition counts only when the store answers the current `Cas` with `set` true, and it counts once. After that, "
+                    + "or after a refusal, a client with additions left makes a new attempt.",
+            "In the `CasDone` case, return if `ticket != attempt.ticket()` or `left == 0`. If `set`, subtract 1 from `left`. "
+                    + "Then, if `left > 0`, call `attempt(value)`."})
     @DisplayName("No addition is lost when clients compete and messages arrive late, out of order or twice")
     void nothingLost(Trials<Node<?>> trials) {
         trials.ifNever(ADDED).each(trial -> {
@@ -92,7 +116,13 @@ public final class LosslessExercise implements Exercise {
             @Rule(value = "A request without a response is sent again with the same ticket", mutant = "NewTicketOnAlarm"),
             @Rule(value = "That holds however many responses are lost in a row", mutant = "NewTicketAtLast"),
             @Rule(value = "A response to an earlier ticket starts no new attempt", mutant = "LateResponseStartsAnew"),
-            @Rule(value = "A client makes no more additions than it was given", mutant = "OneTooMany")})
+            @Rule(value = "A client makes no more additions than it was given", mutant = "OneTooMany")}, hints = {
+            "List the tickets for which the store set the number for one client. Which of them did the client count, and when "
+                    + "did it stop?",
+            "Every new ticket can add 1. So take one only after you have counted the response to the current ticket, and only "
+                    + "if additions are left. A retry keeps its ticket.",
+            "In the `Alarm` case, call only `ask()`. In the `CasDone` case, return if `ticket != attempt.ticket()` or `left == "
+                    + "0`; count the addition if `set`, and call `attempt(value)` only if `left > 0`."})
     @DisplayName("No addition is made twice, even though requests and responses are lost")
     void nothingTwice(Trials<Node<?>> trials) {
         trials.ifNever(ADDED).andOnce(LosslessExercise::sameTicket).each(trial -> {
@@ -140,7 +170,13 @@ public final class LosslessExercise implements Exercise {
             @Rule(value = "A client does not give up even after a thousand refusals", mutant = "ThousandRefusals"),
             @Rule(value = "A response to an earlier ticket is ignored, however late it comes", mutant = "RecentTickets"),
             @Rule(value = "After a refusal the client tries the number in the response", mutant = "RefusedForever"),
-            @Rule(value = "A client that has made all its additions falls silent", mutant = "NeverSilent")})
+            @Rule(value = "A client that has made all its additions falls silent", mutant = "NeverSilent")}, hints = {
+            "Look at how a client ends. Does it stop with additions left, repeat a request that cannot succeed, or go on when "
+                    + "it is done?",
+            "While additions are left, a client never gives up: it resends on every alarm, and makes a new attempt after the "
+                    + "response to its current ticket. When none are left, it cancels its alarm.",
+            "In the `Alarm` case, always call `ask()`. In the `CasDone` case, ignore every ticket but `attempt.ticket()` and "
+                    + "count a success once; then `if (left > 0) attempt(value); else cancel(new Alarm());`."})
     @DisplayName("Every client eventually makes all its additions, at any loss rate, and then falls silent")
     void allDone(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {

@@ -10,7 +10,6 @@ import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,19 +54,22 @@ final class Watch {
 
     private final Trace trace;
     private final NodeId shard;
-    private final Map<Topic, Violation> found = new EnumMap<>(Topic.class);
+    private final Map<Topic, Violation> found = new LinkedHashMap<>();
     /** By the text of the Txn. The open ones hold locks or wait, as far as the shard can know. */
     private final Map<String, Attempt> all = new HashMap<>(), open = new LinkedHashMap<>();
     private final Map<String, Long> values = new HashMap<>();
     private final List<Runnable> later = new ArrayList<>();         // judged when the handler has returned
+    private Violation brokenPromise;
     private Event last;
     private Attempt voting;                                         // the one whose Prepare is being handled
 
-    Watch(Trace trace, NodeId shard) {
+    /** The first {@code shards} nodes of the trace are shards, and the others are clients. */
+    Watch(Trace trace, NodeId shard, int shards) {
         this.trace = trace;
         this.shard = shard;
         for (Event e : trace.events()) {
-            boolean isRequest = shard.equals(e.to()) && e.from() != null && e.from().index() >= Customer.SHARDS;
+            boolean isRequest = shard.equals(e.to()) && e.from() != null && e.from().index() >= shards;
+            if (e.kind() == Kind.FAIL) return;                      // the handler was cut short, so it cannot be judged
             if (e.kind().runsHandler() || e.kind() == Kind.CRASH) settle();
             if (e.kind() == Kind.CRASH && shard.equals(e.node())) crash();
             if (e.kind() == Kind.SEND && isRequest && e.type().equals("Abort")) attempt(e.message(), e.from()).optional = true;
@@ -79,6 +81,16 @@ final class Watch {
 
     void judge(Topic topic) {
         if (found.containsKey(topic)) throw found.get(topic);
+    }
+
+    /** Throws the first violation of any topic: later ones are often only its consequences. */
+    void judgeAll() {
+        if (!found.isEmpty()) throw found.values().iterator().next();
+    }
+
+    /** Throws if the shard aborted a prepared attempt. The damage shows only later, at a step that is itself correct. */
+    void judgePromises() {
+        if (brokenPromise != null) throw brokenPromise.against("locks");
     }
 
     static String name(Txn txn) {
@@ -166,7 +178,10 @@ final class Watch {
         boolean inTheWay = open.values().stream().filter(other -> other.txn.isOlderThan(victim.txn))
                 .anyMatch(other -> wanted.stream().anyMatch(other::waitsAgainst) || victim.locks.stream().anyMatch(other::holdsAgainst));
         String deed = "aborted " + name(victim.txn) + ", although ";
-        if (victim.isFirm() && victim.prepared) report(Topic.LOCKS, "A prepared attempt was aborted.", deed + "it had voted yes for it.");
+        if (victim.isFirm() && victim.prepared && brokenPromise == null) {
+            brokenPromise = violation("A prepared attempt was aborted.", deed + "it had voted yes for it.");
+            found.putIfAbsent(Topic.LOCKS, brokenPromise);
+        }
         if (victim.isFirm() && !inTheWay) report(Topic.PRIORITY, "An abort was needless.", deed + "it was in no older attempt's way.");
         victim.aborted = true;
         victim.refused = victim == voting;
@@ -196,7 +211,10 @@ final class Watch {
     }
 
     private void report(Topic topic, String headline, String deed) {
-        found.computeIfAbsent(topic,
-                _ -> Violation.broken(headline, "At " + Times.text(last.time()) + " shard " + shard + " " + deed).upTo(trace, last));
+        found.computeIfAbsent(topic, _ -> violation(headline, deed));
+    }
+
+    private Violation violation(String headline, String deed) {
+        return Violation.broken(headline, "At " + Times.text(last.time()) + " shard " + shard + " " + deed).upTo(trace, last);
     }
 }

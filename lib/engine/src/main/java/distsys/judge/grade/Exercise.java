@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.see.view.Description;
 import distsys.trace.Trace;
 import java.util.List;
 
@@ -81,6 +82,11 @@ public interface Exercise {
      */
     default Trace ownRun(Trial<?> trial) {
         return null;
+    }
+
+    /** How a report draws the check's runs, such as the nodes' roles. The report supplies the title and the marks. */
+    default Description view() {
+        return Description.NONE;
     }
 
     /** The name under which the answer was worked out, if that chooses its task; otherwise null. A class's grader notes it. */

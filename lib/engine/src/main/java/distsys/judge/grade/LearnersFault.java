@@ -132,7 +132,8 @@ public final class LearnersFault extends Error implements Spoken {
         return placeless;
     }
 
-    Trace trace() {
+    /** The run up to the fault; null if it happened outside a run. */
+    public Trace trace() {
         return trace;
     }
 

@@ -114,12 +114,22 @@ final class Narrator {
 
     private String inNetwork(Step step) {
         Event e = step.event;
-        String where = e.node() == null ? " in the network" : " at " + e.node().name();
         return switch (e.kind()) {
             case CUT -> "A partition " + (e.payload().contains("/>") ? "blocked messages from " : "separated ") + sides(e.payload());
             case HEAL -> "The partition healed";
             case DROP -> quoted(run.label(e.payload())) + " from " + e.from() + " to " + e.to() + " was lost" + reason(step.message);
-            default -> "The fault " + quoted(Shorthand.cut(e.type())) + (e.kind() == Kind.FAULT ? " began" : " ended") + where;
+            default -> fault(e);
+        };
+    }
+
+    private static String fault(Event e) {
+        boolean begins = e.kind() == Kind.FAULT;
+        String where = e.node() == null ? " in the network" : " at " + e.node().name();
+        return switch (e.type()) {
+            case "CrashInside" -> begins ? "A crash in the middle of a method became possible" + where : "No crash happened" + where;
+            case "Lag" -> begins ? "The network began to delay some messages" : "The network stopped delaying new messages";
+            case "Weather" -> begins ? "The network became unreliable" : "The network recovered";
+            default -> "The fault " + quoted(Shorthand.cut(e.type())) + (begins ? " began" : " ended") + where;
         };
     }
 
