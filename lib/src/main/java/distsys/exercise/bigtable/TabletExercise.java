@@ -210,12 +210,12 @@ public final class TabletExercise implements Exercise {
     @DisplayName("A minor compaction adds a file and empties the log; a major one leaves one file, and only what can be read")
     void small(Trials<Tablet> trials) {
         trials.ifNever("was anything compacted").andOnce(trial -> {
-            small(trial, new Customer(trial, Script.leftovers()));
-            small(trial, new Customer(trial, Script.manyFiles()));
-        }).each(trial -> small(trial, Customer.of(trial, World.COMPACTIONS)));
+            small(trials, trial, new Customer(trial, Script.leftovers()));
+            small(trials, trial, new Customer(trial, Script.manyFiles()));
+        }).each(trial -> small(trials, trial, Customer.of(trial, World.COMPACTIONS)));
     }
 
-    private static void small(Trial<Tablet> trial, Customer run) {
+    private static void small(Trials<Tablet> trials, Trial<Tablet> trial, Customer run) {
         var live = new TreeSet<String>();
         int writes = 0, stored = 0, files = 0;                          // since the last compaction, and right after it
         for (Step step : run.steps) {
@@ -248,6 +248,8 @@ public final class TabletExercise implements Exercise {
                         + Plural.of(files, "file") + ", and " + Plural.of(writes, "write") + " followed.")
                         .expected("at least " + Plural.of(files + 1, "file"), filesNow).upTo(run.trace, line);
             }
+            trials.note("The last compaction left " + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + "; the limit is "
+                    + Plural.of(all ? live.size() : stored + writes, "version") + ".");
             stored = now;
             files = filesNow;
             writes = 0;

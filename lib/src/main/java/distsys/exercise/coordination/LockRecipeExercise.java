@@ -11,6 +11,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
+import distsys.trace.Plural;
 import distsys.trace.Times;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -97,6 +98,8 @@ public final class LockRecipeExercise implements Exercise {
             }
             door.questions.forEach((client, all) -> {
                 int most = 2 * (all.wanted + all.gone.size()) + 2;
+                trials.note("Last run: " + client + " asked for all names " + Plural.of(all.asked, "time") + " (limit: " + most
+                        + "), and called watch(…) " + Plural.of(all.watched, "time") + " (limit: " + 2 * most + ").");
                 if (all.asked <= most && all.watched <= 2 * most) return;
                 String what = all.asked > most ? " asked for all names " + all.asked : " called watch(…) " + all.watched;
                 throw broken("A client keeps asking.", client + what + " times. Its calls of lock(): "

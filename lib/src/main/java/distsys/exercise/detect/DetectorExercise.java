@@ -48,7 +48,12 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "Until it has seen ten gaps, the detector suspects no process", mutant = "Hurried"),
             @Rule(value = "That holds however long the silence is", mutant = "NineGaps"),
             @Rule(value = "A heartbeat helps after any silence", mutant = "GivesUpAtLast"),
-            @Rule(value = "A heartbeat helps however long the machine has been running", mutant = "IntTime")})
+            @Rule(value = "A heartbeat helps however long the machine has been running", mutant = "IntTime")},
+            hints = {
+                "At the moment in the report, how many gaps had your detector seen, and how long ago was the last heartbeat?",
+                "Suspicion depends on the current silence alone, and needs ten known gaps. Ten gaps take eleven heartbeats.",
+                "In heartbeat(…), always set last from now.steady(), as a long. In suspects(…), return false with fewer than ten gaps; "
+                        + "otherwise compare the time since last with your timeout."})
     @DisplayName("A process is not suspected when it has just been heard from, nor before ten gaps are known")
     void takenBack(Trials<Detector> trials) {
         trials.ifNever(SUSPECTED).andOnce(Rehearsal::returns).each(trial -> {
@@ -103,7 +108,13 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "After 40 gaps, the share of heartbeats that arrive while their process is suspected is at most twice the budget",
                     mutant = "Survivors"),
             @Rule(value = "This holds for any network", mutant = "Hasty"),
-            @Rule(value = "That includes a network with long outages", mutant = "Capped")})
+            @Rule(value = "That includes a network with long outages", mutant = "Capped")},
+            hints = {
+                "Work out your timeout for this run. What share of the gaps between heartbeats is longer?",
+                "The budget is the share of gaps that may exceed the timeout. So the timeout is a quantile of the gaps, including the "
+                        + "long ones.",
+                "Record every gap, even after a false alarm. Sort a copy, skip the budget's share at the long end, and suspect only when "
+                        + "the silence exceeds the next gap."})
     @DisplayName("After 40 gaps, at most twice the budget's share of heartbeats (and ten more) find their process suspected")
     void withinBudget(Trials<Detector> trials) {
         trials.ifNever(SUSPECTED).andOnce(Rehearsal::outages).each(trial -> {
@@ -120,6 +131,8 @@ public final class DetectorExercise implements Exercise {
             judged -= Vigil.LEARNING + 1;
             if (detector.suspects(vigil.longAfter())) trial.acted();
             double most = mostAlarms(vigil.budget(), judged);
+            trials.note("Last run: " + Plural.of(alarms, "false alarm") + " in " + judged + " heartbeats; the limit is "
+                    + (int) most + ".");
             if (alarms <= most) return;
             throw broken("Too many false alarms.", "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
                     + " heartbeats arrived while their process was suspected.").expected("at most " + (int) most, alarms).in(vigil.trace());
@@ -138,7 +151,12 @@ public final class DetectorExercise implements Exercise {
             @Rule(value = "This holds if the first heartbeat arrives at time 0", mutant = "ZeroIsNone"),
             @Rule(value = "This holds for heartbeats at any pace", mutant = "AtLeast"),
             @Rule(value = "This holds after an outage, too", mutant = "StartsAfresh"),
-            @Rule(value = "A crashed process stays suspected", mutant = "IntSilence")})
+            @Rule(value = "A crashed process stays suspected", mutant = "IntSilence")},
+            hints = {
+                "Work out what suspects(…) computes after the last heartbeat. Why is the silence not long enough?",
+                "From ten gaps on, the timeout should be the shortest that the budget allows. A few very long gaps must not decide it.",
+                "Record gaps from the second heartbeat on; the first may come at time 0. Take the (1 - budget) quantile as the timeout, "
+                        + "and suspect whenever the silence, a long, exceeds it."})
     @DisplayName("After a crash, the process is suspected within twice the ideal timeout and half a heartbeat interval")
     void inTime(Trials<Detector> trials) {
         trials.andOnce(Rehearsal::crashes).each(trial -> {
@@ -175,7 +193,11 @@ public final class DetectorExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A step of the wall clock changes nothing", mutant = "WallClock"),
-            @Rule(value = "That holds for small steps, too", mutant = "SmallSteps")})
+            @Rule(value = "That holds for small steps, too", mutant = "SmallSteps")},
+            hints = {
+                "Two detectors got the same heartbeats, and only their wall clocks differed. Which clock does your code read?",
+                "A wall clock can be set forward or back. Measure durations with a monotonic clock.",
+                "Use now.steady() for both the gaps and the current silence, and never now.wall(). Keep all state in instance fields."})
     @DisplayName("A step of the wall clock changes nothing")
     void steady(Trials<Detector> trials) {
         trials.ifNever("did your detector suspect a process at one moment and not at another").andOnce(Rehearsal::jumps).each(trial -> {

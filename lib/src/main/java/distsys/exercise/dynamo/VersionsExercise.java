@@ -36,7 +36,12 @@ public final class VersionsExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "A version is removed when there is another one whose writer had seen it", mutant = "KeepsAll"))
+            @Rule(value = "A version is removed when there is another one whose writer had seen it", mutant = "KeepsAll"),
+            hints = {
+                "Compare versions() after the last step with what was expected. Is a version missing, left over or wrongly numbered?",
+                "A write adds one version, and removes every version that its writer had seen.",
+                "Give the new Version this server's next number and the writer's seen. Drop an old one if seen.of(its server) is at "
+                        + "least its number."})
     @DisplayName("A customer who has read a version replaces it")
     void replaces(Trials<Versions> trials) {
         trials.each(trial -> {
@@ -54,7 +59,12 @@ public final class VersionsExercise implements Exercise {
             @Rule(value = "A version that no other writer had seen stays", mutant = "LastWins"),
             @Rule(value = "The number says which write of this key it was on this server", mutant = "CountsFromSeen"),
             @Rule(value = "Two versions may have the same value", mutant = "OneOfEach"),
-            @Rule(value = "There can be any number of versions", mutant = "KeepsAHundred")})
+            @Rule(value = "There can be any number of versions", mutant = "KeepsAHundred")},
+            hints = {
+                "For each write in the report, note what its customer had read. Which versions has no writer seen?",
+                "Concurrent writes stay as siblings, even with equal values. Each needs its own number, which the server chooses.",
+                "Number a write one higher than Seen.of(versions) has for this server. Remove only the versions that the writer's seen "
+                        + "covers."})
     @DisplayName("What the writer had not seen stays")
     void concurrent(Trials<Versions> trials) {
         trials.andOnce(VersionsExercise::manySiblings).each(trial -> {
@@ -77,7 +87,13 @@ public final class VersionsExercise implements Exercise {
             @Rule(value = "It counts those that were replaced elsewhere, too", mutant = "CountsSurvivors"),
             @Rule(value = "A version keeps everything that its writer had seen", mutant = "ShortClocks"),
             @Rule(value = "That holds for any number of servers", mutant = "PrunesClocks"),
-            @Rule(value = "Write 11 on n1 is not write 1 on n11", mutant = "JoinsNameAndNumber")})
+            @Rule(value = "Write 11 on n1 is not write 1 on n11", mutant = "JoinsNameAndNumber")},
+            hints = {
+                "Look at the last step. Which versions were here before it, which came in, and what had their writers seen?",
+                "A merge keeps the versions of both sides, except those that another version's writer had seen. A server never reuses a "
+                        + "number.",
+                "Join both lists without duplicates. Then drop each version whose number is at most another's seen().of(its server). "
+                        + "Number new writes from Seen.of(versions), which includes replaced ones."})
     @DisplayName("Servers that hear from each other keep what no other version has replaced")
     void meet(Trials<Versions> trials) {
         trials.andOnce(VersionsExercise::manyServers).each(trial -> {
@@ -91,7 +107,12 @@ public final class VersionsExercise implements Exercise {
             @Rule(value = "What another server sends may be old news: a version that was replaced here does not come back",
                     mutant = "TakesBack"),
             @Rule(value = "That holds however long ago it was replaced", mutant = "ForgetsTheReplaced"),
-            @Rule(value = "The number of a version can be large", mutant = "ShortNumbers")})
+            @Rule(value = "The number of a version can be large", mutant = "ShortNumbers")},
+            hints = {
+                "Look at the last step. Had this server already held, or replaced, any of the versions involved?",
+                "Merging must be idempotent: old news neither adds a second copy nor brings back a replaced version.",
+                "Add an incoming version only if no equal one is here. Then filter the whole list, theirs and yours, against the seen() "
+                        + "of every version in it."})
     @DisplayName("Late and repeated news does no harm")
     void late(Trials<Versions> trials) {
         trials.andOnce(VersionsExercise::longAgo).each(trial -> {

@@ -40,7 +40,11 @@ public final class EchoExercise implements Exercise {
             @Rule(value = "A list may contain null", mutant = "CopiesLists"),
             @Rule(value = "An object may contain null", mutant = "CopiesObjects"),
             @Rule(value = "Each request is answered, however many there are", mutant = "Tires"),
-            @Rule(value = "A request is answered however often it comes", mutant = "HundredRepeats")})
+            @Rule(value = "A request is answered however often it comes", mutant = "HundredRepeats")},
+            hints = {
+                "Follow the marked request through receive(…). Does it reach a send?",
+                "Every request needs a response, even a repeated one: the first response may have been lost.",
+                "Send an EchoOk to from in every call of receive(…). You need no fields and no conditions."})
     @DisplayName("Every request that arrives is answered, even one that has been answered before")
     void answered(Trials<Node<?>> trials) {
         trials.andOnce(trial -> onABusyDay(trial, EchoExercise::allAnswered));
@@ -68,7 +72,11 @@ public final class EchoExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The response goes to the client that sent the request", mutant = "AnswersThePrevious"),
             @Rule(value = "No other client gets it", mutant = "TellsAll"),
-            @Rule(value = "A request that arrives once is answered once", mutant = "AnswersTwice")})
+            @Rule(value = "A request that arrives once is answered once", mutant = "AnswersTwice")},
+            hints = {
+                "Count the messages that leave the server after the marked request. Where does each go?",
+                "One arriving request gets one response, and only its sender gets it.",
+                "Call send exactly once in receive(…), with the parameter from as the destination."})
     @DisplayName("Only the client that sent the request is answered, and only once")
     void onlyWhoAsked(Trials<Node<?>> trials) {
         trials.andOnce(trial -> onABusyDay(trial, run -> toTheClient(trial, run)));
@@ -99,7 +107,11 @@ public final class EchoExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The response is an EchoOk", mutant = "SendsItBack"),
             @Rule(value = "It carries the number of the request", mutant = "CountsItself"),
-            @Rule(value = "The number may be large", mutant = "ShortNumbers")})
+            @Rule(value = "The number may be large", mutant = "ShortNumbers")},
+            hints = {
+                "Compare the response with the request. What is its type, and which number does it carry?",
+                "The client matches a response to its request by the number that the client chose.",
+                "Reply with a new EchoOk whose first argument is the request's msgId(), unchanged."})
     @DisplayName("The response is an EchoOk that carries the number of the request")
     void namesTheRequest(Trials<Node<?>> trials) {
         trials.andOnce(trial -> onABusyDay(trial, run -> numbered(trial, run)));
@@ -129,7 +141,11 @@ public final class EchoExercise implements Exercise {
             @Rule(value = "The echo comes back as it was sent: a number stays a number", mutant = "AsText"),
             @Rule(value = "A text keeps its blanks", mutant = "Trims"),
             @Rule(value = "A number keeps its fraction", mutant = "WholeNumbers"),
-            @Rule(value = "A long text comes back whole", mutant = "Truncates")})
+            @Rule(value = "A long text comes back whole", mutant = "Truncates")},
+            hints = {
+                "Compare the echo in the request with the one in the response, including its type and any spaces.",
+                "An echo can be any JSON value. The server does not need to understand it.",
+                "Pass the request's echo() straight into the EchoOk, without converting it."})
     @DisplayName("The echo comes back exactly as it was sent")
     void unchanged(Trials<Node<?>> trials) {
         trials.andOnce(trial -> onABusyDay(trial, EchoExercise::sameBack));

@@ -44,7 +44,12 @@ public final class ProtocolExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The first init is answered with init_ok", mutant = "WrongWelcome"),
-            @Rule(value = "Any later init is malformed", mutant = "InitTwice")})
+            @Rule(value = "Any later init is malformed", mutant = "InitTwice")},
+            hints = {
+                "Is the marked init the node's first? Follow it through hear(…).",
+                "The first init names the node and gets init_ok. Any later one is malformed.",
+                "Have hear(…) return init(e) for that type. There, return error 12 if me is already set; otherwise set me from node_id, "
+                        + "and then reply."})
     @DisplayName("The first init is answered with init_ok, and no other one is")
     void initOnce(Trials<Speaker> trials) {
         trials.each(trial -> {
@@ -78,7 +83,13 @@ public final class ProtocolExercise implements Exercise {
             @Rule(value = "A msg_id may be larger than an int", mutant = "IntNumbers"),
             @Rule(value = "Any number of requests may wait for the store", mutant = "ThousandWaiting"),
             @Rule(value = "A late response is never taken for the response to a newer request", mutant = "ReusesNumbers"),
-            @Rule(value = "A response from the store that no client waits for any more is ignored", mutant = "AnswersAfterAll")})
+            @Rule(value = "A response from the store that no client waits for any more is ignored", mutant = "AnswersAfterAll")},
+            hints = {
+                "Is the line in the report a request, a response or neither? What did your node write for it?",
+                "A line with in_reply_to is a response. Any other with a msg_id gets exactly one response; an echo comes back unchanged, "
+                        + "even null.",
+                "In hear(…), test inReplyTo(), then msgId(), then the type. In both answered(…) and late(…), remove the request from "
+                        + "serving, and reply only if it was still there."})
     @DisplayName("Each request is answered once, by a message that names it in in_reply_to; an echo comes back as it was sent")
     void answeredOnce(Trials<Speaker> trials) {
         trials.andOnce(trial -> inARush(trial, MANY, ProtocolExercise::eachOnce))
@@ -127,7 +138,12 @@ public final class ProtocolExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Every line that goes out is a message", mutant = "LogsOnStdout"),
             @Rule(value = "A later init does not change the node's name", mutant = "Renamed"),
-            @Rule(value = "Its src is the node's name", mutant = "WrongName")})
+            @Rule(value = "Its src is the node's name", mutant = "WrongName")},
+            hints = {
+                "Read the line that your node wrote. Check its src, its dest and the type in its body.",
+                "Every line that you return must be a message from this node, under the name from its first init.",
+                "Build responses with reply(…) or error(…), and return an empty list to say nothing. Set me once, before the first "
+                        + "reply."})
     @DisplayName("Only messages go to stdout: src is the node's own name, dest exists, and the body has a type")
     void messagesOnly(Trials<Speaker> trials) {
         trials.ifNever("did your node write a line").each(trial -> {
@@ -158,7 +174,12 @@ public final class ProtocolExercise implements Exercise {
             @Rule(value = "A request without a type gets error 12", mutant = "MissingIsUnknown"),
             @Rule(value = "A type is known only if it is spelt exactly", mutant = "IgnoresCase"),
             @Rule(value = "An echo request with nothing to echo gets error 12", mutant = "EchoesNothing"),
-            @Rule(value = "A line that is no envelope gets no response", mutant = "AnswersNoise")})
+            @Rule(value = "A line that is no envelope gets no response", mutant = "AnswersNoise")},
+            hints = {
+                "What is wrong with the incoming line: is it no message at all, is something missing, or is its type unknown?",
+                "Code 10 means an unsupported type, and 12 a malformed request. Codes are numbers. An unreadable line gets no response.",
+                "Return nothing if Envelope.read gives null. Use 12 for an empty type, a second init or an echo request without the key "
+                        + "echo, and 10 for any type that you do not know."})
     @DisplayName("A malformed request gets error 12, an unknown type error 10, and a line that is no message nothing")
     void malformed(Trials<Speaker> trials) {
         trials.ifNever("did your node answer a malformed request").each(trial -> {
@@ -192,7 +213,13 @@ public final class ProtocolExercise implements Exercise {
             @Rule(value = "That holds for every code", mutant = "KnownCodes"),
             @Rule(value = "cas_ok is only for what the store has done", mutant = "RefusalIsDone"),
             @Rule(value = "If the store is late, the code says that it may or may not have happened", mutant = "LateIsDefinite"),
-            @Rule(value = "A compare-and-set is passed on to the store as it came", mutant = "SwapsFromAndTo")})
+            @Rule(value = "A compare-and-set is passed on to the store as it came", mutant = "SwapsFromAndTo")},
+            hints = {
+                "Follow this cas to the store and back. What could your node know about its outcome?",
+                "Only the store knows whether a cas happened. If it is silent, the cas may have happened, so the error must be "
+                        + "indefinite.",
+                "Forward the request with cas(e). In answered(…), pass on an error with the store's own code, and otherwise reply "
+                        + "cas_ok. In late(…), use code 0."})
     @DisplayName("A code tells the truth: the store's own for a refusal, 0 or 13 for what no node knows, and cas_ok only for what is done")
     void codes(Trials<Speaker> trials) {
         trials.andOnce(trial -> inARush(trial, SOME, ProtocolExercise::truthful));

@@ -36,7 +36,11 @@ public final class ResultsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A stale value is not lost", mutant = "StaleIsLost"),
             @Rule(value = "A value that was never read is not lost", mutant = "NeverReadIsLost"),
-            @Rule(value = "A lost value is the most serious failure", mutant = "UnknownFirst")})
+            @Rule(value = "A lost value is the most serious failure", mutant = "UnknownFirst")},
+            hints = {
+                "Find the number of lost values in this table. Which of your branches returns first?",
+                "A lost value outranks every other failure. Values that are stale or were never read are not lost.",
+                "Make results.lost() your first test, and return \"lost\" exactly when it is above zero."})
     @DisplayName("It says \"lost\" if and only if a value was lost")
     void lost(Trials<Reading> trials) {
         judge(trials, "lost");
@@ -47,7 +51,11 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "If no value became stable, nothing was shown", mutant = "NothingIsWell"),
             @Rule(value = "A stale value became stable late, but it did", mutant = "StaleIsUnknown"),
             @Rule(value = "Nothing shown is more serious than low availability", mutant = "AvailabilityFirst"),
-            @Rule(value = "A test without any request has shown nothing", mutant = "EmptyIsWell")})
+            @Rule(value = "A test without any request has shown nothing", mutant = "EmptyIsWell")},
+            hints = {
+                "Look at lost and stable in this table. Which of your branches returns first?",
+                "If no value became stable, the test has shown nothing. Only a lost value is more serious.",
+                "Right after the test for lost values, return \"unknown\" exactly when results.stable() is zero."})
     @DisplayName("It says \"unknown\" if and only if nothing was lost and nothing became stable")
     void unknown(Trials<Reading> trials) {
         judge(trials, "unknown");
@@ -61,7 +69,12 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "Requests that failed count as well", mutant = "WithoutFail"),
             @Rule(value = "Just as many as the target are enough", mutant = "JustEnough"),
             @Rule(value = "One request too few is too few, however many there are", mutant = "Tolerant"),
-            @Rule(value = "Low availability is more serious than many messages", mutant = "MessagesFirst")})
+            @Rule(value = "Low availability is more serious than many messages", mutant = "MessagesFirst")},
+            hints = {
+                "Work out by hand what share of all requests succeeded. Is anything more serious wrong?",
+                "All requests count: ok, fail and info. Only ok is a success, and exactly meeting the target is enough.",
+                "After \"lost\" and \"unknown\", divide ok by the sum of the three as a double, without rounding. Test whether that is "
+                        + "below asked.okFraction()."})
     @DisplayName("It says \"availability\" if and only if nothing more serious is wrong and too few of all requests succeeded")
     void availability(Trials<Reading> trials) {
         judge(trials, "availability");
@@ -72,7 +85,11 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "The messages per request must be below the target", mutant = "JustAsMany"),
             @Rule(value = "The messages per request are compared with their fraction", mutant = "WholeMessages"),
             @Rule(value = "A number just below the target is below it", mutant = "TwoDecimals"),
-            @Rule(value = "Too many messages are more serious than latency", mutant = "LatencyFirst")})
+            @Rule(value = "Too many messages are more serious than latency", mutant = "LatencyFirst")},
+            hints = {
+                "Compare messagesPerOp in the table and in the targets. Is anything more serious wrong?",
+                "The number must be strictly below its target. This failure ranks after availability and before latency.",
+                "As your fourth test, compare the two messagesPerOp() values with >=, without rounding."})
     @DisplayName("It says \"messages\" if and only if nothing more serious is wrong and the messages per request are not below the target")
     void messages(Trials<Reading> trials) {
         judge(trials, "messages");
@@ -84,7 +101,11 @@ public final class ResultsExercise implements Exercise {
             @Rule(value = "The median counts as well as the slowest value", mutant = "SlowestOnly"),
             @Rule(value = "Both must be below their targets", mutant = "JustAsSlow"),
             @Rule(value = "A target of zero is a target like any other", mutant = "ZeroIsNoTarget"),
-            @Rule(value = "If all is well, it returns \"nothing\"", mutant = "SaysOk")})
+            @Rule(value = "If all is well, it returns \"nothing\"", mutant = "SaysOk")},
+            hints = {
+                "Compare both the median and the slowest time with their targets. Is anything more serious wrong?",
+                "Both must be strictly below their targets. Latency counts only if all other tests pass.",
+                "Last of all, return \"latency\" if medianMillis() or slowestMillis() reaches its target, and otherwise \"nothing\"."})
     @DisplayName("If nothing else is wrong, it says \"latency\" if the median or the slowest is not below its target, else \"nothing\"")
     void latency(Trials<Reading> trials) {
         judge(trials, "latency");

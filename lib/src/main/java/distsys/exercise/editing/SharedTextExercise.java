@@ -64,7 +64,13 @@ public final class SharedTextExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Positions count only the characters that are shown", mutant = "CountsTombstones"),
             @Rule(value = "Equal characters are different characters", mutant = "DeletesByCharacter"),
-            @Rule(value = "A message means the same at another copy", mutant = "ParentByPosition")})
+            @Rule(value = "A message means the same at another copy", mutant = "ParentByPosition")},
+            hints = {
+                "Compare the two texts. Is the author's own copy wrong, or the one that received the edits?",
+                "Positions count only visible characters. An edit names characters by id, and both its author and its receivers apply "
+                        + "it.",
+                "Look positions up in visible(): the parent is the character before, or Id.START. Give an insertion a time above all "
+                        + "that you know. In apply(…), put it after its parent, or add a deletion's target to deleted."})
     @DisplayName("One person's edits work as on a string, and a copy that receives them in order shows the same")
     void alone(Trials<SharedText> trials) {
         trials.each(trial -> {
@@ -81,7 +87,13 @@ public final class SharedTextExercise implements Exercise {
             @Rule(value = "That is so even if their times are equal", mutant = "ComparesTimesOnly"),
             @Rule(value = "An insertion keeps its place even if its neighbour is deleted concurrently", mutant = "NoTombstones"),
             @Rule(value = "A person's own edit lands at its position, even among the characters of others", mutant = "CountsOwnEdits"),
-            @Rule(value = "Two deletions of one character delete only that character", mutant = "Toggles")})
+            @Rule(value = "Two deletions of one character delete only that character", mutant = "Toggles")},
+            hints = {
+                "Find the first character that is out of place. What are its id and its parent, and which edits were concurrent?",
+                "Insertions after one parent are ordered by id, greatest first, whenever they arrive. Deleted characters stay as "
+                        + "tombstones.",
+                "In apply(…), start just after the parent in all, and skip every greater id, using compareTo. Raise time to each "
+                        + "inserted id's time, and use time + 1 for your own."})
     @DisplayName("When concurrent edits arrive in causal order, all copies show the same characters in the same order")
     void converges(Trials<SharedText> trials) {
         trials.andOnce(trial -> {
@@ -109,7 +121,13 @@ public final class SharedTextExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.SAFETY, points = 1, rules = @Rule(value = "Words typed at one place stay in one piece", mutant = "SkipsSiblings"))
+    @Property(kind = Kind.SAFETY, points = 1, rules = @Rule(value = "Words typed at one place stay in one piece", mutant = "SkipsSiblings"),
+            hints = {
+                "Write down the id and the parent of each letter of the words. Where did your code put each first letter?",
+                "Each letter is a child of the one before, and has a greater id. To pass a sibling, an insertion must pass its "
+                        + "descendants, too.",
+                "From just after the parent, skip characters for as long as their id is greater than the new one, whatever their parent "
+                        + "is."})
     @DisplayName("Words that are typed concurrently at the same place do not interleave")
     void words(Trials<SharedText> trials) {
         trials.each(trial -> {
@@ -138,7 +156,12 @@ public final class SharedTextExercise implements Exercise {
             @Rule(value = "An edit is applied as soon as it can be", mutant = "NeverLooksAgain"),
             @Rule(value = "One arrival may release a chain of edits", mutant = "OnePass"),
             @Rule(value = "An edit does not wait for what its author had only received", mutant = "SeenIncludesHeldBack"),
-            @Rule(value = "Up to 300 edits may have to wait", mutant = "RoomForAHundred")})
+            @Rule(value = "Up to 300 edits may have to wait", mutant = "RoomForAHundred")},
+            hints = {
+                "At the failing step, compare the seen() of each received edit with this copy's applied. Which edits were ready?",
+                "An edit of either kind is ready when this copy has applied all that its author had. Applying one can make others ready.",
+                "Send applied with each edit, and count every edit in apply(…). Put arrivals in heldBack, and keep applying any whose "
+                        + "seen() counts are all reached, until none is ready."})
     @DisplayName("In any order of arrival, an edit is applied as soon as all that its author had applied has been, and no sooner")
     void causal(Trials<SharedText> trials) {
         trials.andOnce(trial -> {
@@ -177,7 +200,13 @@ public final class SharedTextExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A duplicate has no effect", mutant = "AppliesDuplicates"),
             @Rule(value = "That is so even if it arrives while the original is held back", mutant = "HoldsBackTwice"),
-            @Rule(value = "It may arrive any time later", mutant = "RemembersAHundred")})
+            @Rule(value = "It may arrive any time later", mutant = "RemembersAHundred")},
+            hints = {
+                "Did an edit reach this copy twice? If so, had the first one been applied, or was it still held back?",
+                "Each edit is applied exactly once. Its seen() count for its own author says how many of that author's edits came "
+                        + "before.",
+                "When you take a ready edit out of heldBack, apply it only if that count equals your applied count for its author. "
+                        + "Otherwise drop it."})
     @DisplayName("A message that arrives again changes nothing")
     void duplicates(Trials<SharedText> trials) {
         trials.andOnce(trial -> {

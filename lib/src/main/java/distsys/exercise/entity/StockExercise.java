@@ -26,7 +26,12 @@ public final class StockExercise implements Exercise {
             @Rule(value = "An order for more pieces than are free gets none", mutant = "GivesTheRest"),
             @Rule(value = "An order is known by its name", mutant = "LookAlike"),
             @Rule(value = "An order may want any number of pieces", mutant = "SumOverflows"),
-            @Rule(value = "free() leaves out what is reserved, and what is sold", mutant = "SoldIsFree")})
+            @Rule(value = "free() leaves out what is reserved, and what is sold", mutant = "SoldIsFree")},
+            hints = {
+                "Add up the pieces that were reserved or sold before the failing step. What should the stock have answered?",
+                "A new order gets all its pieces if that many are free, and otherwise none. Sold pieces never become free.",
+                "Record each order's pieces in orders, under its name, if they are at most free(). Compute free() as PIECES minus their "
+                        + "sum. Only cancel(…) gives pieces back."})
     @DisplayName("While no message is lost, an order gets its pieces if enough are free")
     void serves(Trials<Stock> trials) {
         check(trials.andOnce(Scripts::extremes), Weather.CALM);
@@ -41,7 +46,13 @@ public final class StockExercise implements Exercise {
             @Rule(value = "An order may ask again after any number of others", mutant = "RecentOrders"),
             @Rule(value = "It may ask again after any length of time", mutant = "NotesExpire"),
             @Rule(value = "An order that asks twice takes its pieces once", mutant = "NoMemory"),
-            @Rule(value = "An order that is cancelled twice gives its pieces back once", mutant = "GivesBackTwice")})
+            @Rule(value = "An order that is cancelled twice gives its pieces back once", mutant = "GivesBackTwice")},
+            hints = {
+                "Follow the messages of each order up to the failure. Did one arrive twice, or out of order?",
+                "A repeated request gets the same answer and changes nothing. After a cancellation the answer is no, even if the "
+                        + "cancellation came first.",
+                "Decide only for an order that is not yet in orders. Record refusals and cancellations as 0 pieces, never remove an "
+                        + "entry, and compute free() from the map."})
     @DisplayName("Whatever is lost, duplicated or late, an order gets the same answer again, and the pieces add up")
     void conserves(Trials<Stock> trials) {
         check(trials.andOnce(trial -> Scripts.remembers(trial, false)), Weather.ROUGH);
@@ -53,7 +64,13 @@ public final class StockExercise implements Exercise {
             @Rule(value = "It is there before the answer is sent: sync() comes after write(…)", mutant = "NoSync"),
             @Rule(value = "Refusals and cancellations are on the disk, too", mutant = "SavesYes"),
             @Rule(value = "All of them are, however many there have been", mutant = "SavesRecent"),
-            @Rule(value = "The stock may move in the middle of a method: what was not synced is lost", mutant = "SyncsTwice")})
+            @Rule(value = "The stock may move in the middle of a method: what was not synced is lost", mutant = "SyncsTwice")},
+            hints = {
+                "Compare what the stock had answered before the failure with what was on its disk.",
+                "A move loses all that was not synced. Every decision must be durable before it is answered, including refusals and "
+                        + "cancellations.",
+                "Load orders from disk(). After each change in reserve(…) or cancel(…), write the whole map and sync once, before you "
+                        + "return. Derive all else from that map."})
     @DisplayName("The same holds when the stock moves to another machine")
     void moves(Trials<Stock> trials) {
         check(trials.andOnce(trial -> Scripts.remembers(trial, true)), Weather.MOVES);

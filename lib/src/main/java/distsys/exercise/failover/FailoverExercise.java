@@ -43,12 +43,22 @@ public final class FailoverExercise implements Exercise {
             @Rule(value = "An answer may arrive after the next look()", mutant = "StartsOver"),
             @Rule(value = "A fence or its answer may be lost", mutant = "AsksOnce"),
             @Rule(value = "A server may be out of reach for a long time", mutant = "StopsAsking"),
-            @Rule(value = "The first primary may be silent from the start", mutant = "WaitsForFirstBeat")})
+            @Rule(value = "The first primary may be silent from the start", mutant = "WaitsForFirstBeat")},
+            hints = {
+                "Start at the primary's last heartbeat. Which step is missing: the fences, their answers or the promotion?",
+                "Only the primary's heartbeats count. Once begun, a failover must finish, even if messages are lost and the old primary "
+                        + "never answers.",
+                "When the silence exceeds PATIENCE, raise epoch once and set fencing. Fence the other two servers in every look() until "
+                        + "both have answered, then promote one."})
     @DisplayName("A primary that was silent for too long is replaced within a second")
     void takesOver(Trials<Controller> trials) {
         trials.each(trial -> {
             for (Weather weather : List.of(Weather.CRASH, Weather.BLIP, Weather.SPLIT)) {
                 var run = Service.of(trial, weather);
+                if (weather == Weather.CRASH && !run.leads.isEmpty()) {
+                    trials.note("Last run with a crash: the primary failed at " + Times.text(Plan.ms(run.outages.getFirst().at()))
+                            + ", and the first promotion came at " + Times.text(run.leads.getFirst().event().time()) + ".");
+                }
                 replaced(run, run.outages.getFirst());
                 serves(run);
             }
@@ -64,7 +74,13 @@ public final class FailoverExercise implements Exercise {
             @Rule(value = "That holds however long it takes", mutant = "SettlesForOne"),
             @Rule(value = "The greater end is the more up-to-date log", mutant = "Shorter"),
             @Rule(value = "What was answered in an earlier failover does not count", mutant = "OldAnswers"),
-            @Rule(value = "An answer for an earlier epoch that arrives late does not count", mutant = "LateAnswers")})
+            @Rule(value = "An answer for an earlier epoch that arrives late does not count", mutant = "LateAnswers")},
+            hints = {
+                "Stop at each promotion. Which servers had answered that epoch's fence, and with which ends?",
+                "An acknowledged write may be on just one of the two backups. Until both are fenced, the old primary can acknowledge "
+                        + "more.",
+                "In fenced(…), record ends by server, only for the current epoch. When both backups have answered, promote the one with "
+                        + "the greater end, and clear ends."})
     @DisplayName("No acknowledged write is lost")
     void keeps(Trials<Controller> trials) {
         trials.ifNever("did your controller promote a server").each(trial -> {
@@ -89,7 +105,12 @@ public final class FailoverExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A primary may be silent for as long as PATIENCE", mutant = "Nervous"),
             @Rule(value = "A silence of exactly PATIENCE is not too long", mutant = "AtPatience"),
-            @Rule(value = "A new primary is not blamed for the silence of the old one", mutant = "NoFreshStart")})
+            @Rule(value = "A new primary is not blamed for the silence of the old one", mutant = "NoFreshStart")},
+            hints = {
+                "Find where your controller began to fence or promote. How long had the current primary been silent?",
+                "Only a silence longer than PATIENCE justifies a failover. A new primary's silence counts from its promotion.",
+                "Set heard to now() on the primary's heartbeats, and when you promote a new primary. Begin only if the time since heard "
+                        + "is strictly greater than PATIENCE."})
     @DisplayName("A primary that was never silent for longer than PATIENCE stays")
     void stays(Trials<Controller> trials) {
         trials.each(trial -> {
@@ -106,7 +127,12 @@ public final class FailoverExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Each failover has a new epoch", mutant = "SameEpoch"),
             @Rule(value = "An answer that arrives after the promotion promotes no other server", mutant = "PromotesAgain"),
-            @Rule(value = "That holds even if its end is greater than the new primary's was", mutant = "ChoosesAgain")})
+            @Rule(value = "That holds even if its end is greater than the new primary's was", mutant = "ChoosesAgain")},
+            hints = {
+                "Which two servers led this epoch? Look at what triggered the marked promotion.",
+                "Each failover has a new epoch and chooses once. Epoch 1 already has a primary.",
+                "Raise epoch when a failover begins. Set fencing to false when you promote, and ignore answers while it is false or if "
+                        + "they name another epoch."})
     @DisplayName("No epoch has two primaries")
     void one(Trials<Controller> trials) {
         trials.ifNever("did your controller promote a server").each(trial -> {
@@ -130,7 +156,12 @@ public final class FailoverExercise implements Exercise {
             @Rule(value = "A primary is replaced as often as necessary", mutant = "Once"),
             @Rule(value = "Epochs may be large numbers", mutant = "ComparesBoxes"),
             @Rule(value = "A new primary may fail before its first heartbeat", mutant = "WaitsForSuccessor"),
-            @Rule(value = "A silence that is only a little longer than PATIENCE is too long", mutant = "AddsAMargin")})
+            @Rule(value = "A silence that is only a little longer than PATIENCE is too long", mutant = "AddsAMargin")},
+            hints = {
+                "Look at your controller's fields when the primary fell silent. Is anything left over from an earlier failover?",
+                "Every primary is watched like the first, even if it never sends a heartbeat.",
+                "When you promote, update primary, set heard to now(), clear ends and reset fencing. Then look() can begin again as soon "
+                        + "as the silence exceeds PATIENCE."})
     @DisplayName("When a later primary fails, it is replaced as well")
     void again(Trials<Controller> trials) {
         trials.each(trial -> {

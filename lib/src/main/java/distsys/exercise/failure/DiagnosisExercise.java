@@ -46,7 +46,11 @@ public final class DiagnosisExercise implements Exercise {
             @Rule(value = "A wrong answer is a Byzantine failure, whatever else is late or missing", mutant = "LateFirst"),
             @Rule(value = "That also holds if the wrong answer itself is late", mutant = "LateHidesWrong"),
             @Rule(value = "That holds however many answers there are", mutant = "LastThousand"),
-            @Rule(value = "Nothing but a wrong answer is one", mutant = "Paranoid")})
+            @Rule(value = "Nothing but a wrong answer is one", mutant = "Paranoid")},
+            hints = {
+                "Is any answer in the report marked as wrong? Which of your branches returns first?",
+                "One wrong answer makes the failure Byzantine, whatever else happened. Nothing else does.",
+                "Go through all answers before you decide. Return \"byzantine\" first, exactly if right() is false for one of them."})
     @DisplayName("It says \"byzantine\" if and only if some answer is wrong")
     void byzantine(Trials<Diagnosis> trials) {
         judge(trials, "byzantine");
@@ -57,7 +61,11 @@ public final class DiagnosisExercise implements Exercise {
             @Rule(value = "A right answer after more than boundMillis is a timing failure, whatever is missing", mutant = "MissingFirst"),
             @Rule(value = "An answer after exactly boundMillis is in time", mutant = "JustTooLate"),
             @Rule(value = "The bound is the one that is passed", mutant = "OneBound"),
-            @Rule(value = "An answer is late, not missing, however long it takes", mutant = "TooLateToCount")})
+            @Rule(value = "An answer is late, not missing, however long it takes", mutant = "TooLateToCount")},
+            hints = {
+                "Compare each answer's time with the bound. Is any answer also wrong?",
+                "A late answer outranks missing ones, but not a wrong one. An answer exactly at the bound is in time.",
+                "Once you know that no answer is wrong, return \"timing\" if any millis() is greater than boundMillis."})
     @DisplayName("It says \"timing\" if and only if all answers are right and some are late")
     void timing(Trials<Diagnosis> trials) {
         judge(trials, "timing");
@@ -65,7 +73,12 @@ public final class DiagnosisExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "A missing answer before one that arrived is an omission", mutant = "SilenceIsDeath"))
+            @Rule(value = "A missing answer before one that arrived is an omission", mutant = "SilenceIsDeath"),
+            hints = {
+                "List the questions without an answer. Was a later question answered?",
+                "A process that answers a later question has not crashed. Wrong and late answers outrank missing ones.",
+                "After ruling out wrong and late answers, find the highest question() answered. It is an omission if there are fewer "
+                        + "answers than that."})
     @DisplayName("It says \"omission\" if and only if an answer is missing, one to a later question is not, and all are right and in time")
     void omission(Trials<Diagnosis> trials) {
         judge(trials, "omission");
@@ -76,7 +89,12 @@ public final class DiagnosisExercise implements Exercise {
             @Rule(value = "Answers that are missing from some question on, up to the last one, are a crash", mutant = "LooksBetween"),
             @Rule(value = "If nothing is missing or wrong, the word is \"none\"", mutant = "OwnWord"),
             @Rule(value = "Answers can overtake each other", mutant = "InOrder"),
-            @Rule(value = "It is a crash however many answers came before it", mutant = "BoxedGap")})
+            @Rule(value = "It is a crash however many answers came before it", mutant = "BoxedGap")},
+            hints = {
+                "Sort the answers by question. Are any missing, and only at the end?",
+                "A crash means right, timely answers up to some question, and none after it. Answers can arrive in any order.",
+                "Rule out the other three failures first. Return \"crash\" if the highest question answered (0 if none) is below "
+                        + "questions, and otherwise \"none\"."})
     @DisplayName("It says \"crash\" if and only if the answers are missing from some question on, and nothing else is wrong")
     void crash(Trials<Diagnosis> trials) {
         judge(trials, "crash");

@@ -47,7 +47,12 @@ public final class TillExercise implements Exercise {
             @Rule(value = "Each sale is booked at most once: it keeps its number", mutant = "NewNumbers"),
             @Rule(value = "In version 1 an amount is in whole euros, in version 2 in cents", mutant = "VersionInNameOnly"),
             @Rule(value = "Amounts go up to 40 million euros", mutant = "IntCents"),
-            @Rule(value = "That includes exactly 40 million", mutant = "BelowTheLimit")})
+            @Rule(value = "That includes exactly 40 million", mutant = "BelowTheLimit")},
+            hints = {
+                "Find the Book message behind the marked booking. Check its version, and the sale's number and amount.",
+                "A sale keeps its number in every retry. Version 1 counts in euros, version 2 in cents.",
+                "Build each Sale from open when you send it, with the key as its number. In version 2, multiply by 100 as a long: cents "
+                        + "can overflow an int."})
     @DisplayName("Each sale is booked at most once, and with the right amount")
     void onceAndRight(Trials<Node<?>> trials) {
         trials.ifNever("did a sale of a till of yours reach the books").andOnce(trial -> {
@@ -85,7 +90,12 @@ public final class TillExercise implements Exercise {
             @Rule(value = "A forged letter does not count", mutant = "BelievesAll"),
             @Rule(value = "That also holds if it names just the sales that the till has sent", mutant = "BelievesTheAwaited"),
             @Rule(value = "Only the sales whose numbers are in the letter are in the books", mutant = "NumbersNotRead"),
-            @Rule(value = "A letter can be delayed until the limit has changed", mutant = "CountsOff")})
+            @Rule(value = "A letter can be delayed until the limit has changed", mutant = "CountsOff")},
+            hints = {
+                "Look at the last thing that the till received. Is the unbooked sale still in open, and is an alarm set?",
+                "A sale is booked only when a sealed letter names its number. Until then the till must keep trying.",
+                "Ignore a Booked unless isSealedWith(secret). Remove just its numbers() from open. While sales remain, report them and "
+                        + "keep an Alarm set that retries."})
     @DisplayName("No till falls silent before all its sales are booked, whatever letters it gets")
     void notFooled(Trials<Node<?>> trials) {
         trials.ifNever("did a till of yours send anything").andOnce(trial -> {
@@ -126,7 +136,13 @@ public final class TillExercise implements Exercise {
             @Rule(value = "The next gate has a different version", mutant = "VersionIgnored"),
             @Rule(value = "That version can be an older one", mutant = "OnlyUp"),
             @Rule(value = "The secret is the one that the till was given", mutant = "OneSecret"),
-            @Rule(value = "When every sale is booked, the till is silent", mutant = "NeverSilent")})
+            @Rule(value = "When every sale is booked, the till is silent", mutant = "NeverSilent")},
+            hints = {
+                "Look at the till's last requests. What came back, and what did the till do next?",
+                "Silence can mean a lost message or a new gate, with another limit and version. Retry until all is booked, and then "
+                        + "stop.",
+                "Set an Alarm with every request, and ask() again when it fires. Use the latest gate, most and version in report(). "
+                        + "Remove booked sales; when open is empty, cancel the alarm and send nothing."})
     @DisplayName("Eventually every sale is booked and every till is silent, whatever is lost, duplicated or moved")
     void allBooked(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -176,7 +192,12 @@ public final class TillExercise implements Exercise {
             @Rule(value = "That also holds if the gate wants another version", mutant = "WaitsAfterRefusal"),
             @Rule(value = "It sends as few messages as can hold its sales", mutant = "Chatty"),
             @Rule(value = "That holds however many a message can hold", mutant = "SmallMessages"),
-            @Rule(value = "An answer takes up to 30 ms", mutant = "Impatient")})
+            @Rule(value = "An answer takes up to 30 ms", mutant = "Impatient")},
+            hints = {
+                "Count the till's Where and Book messages. Which are repeats, and which are not full?",
+                "On a calm network, ask for the gate once and fill each message. An answer can take 30 ms.",
+                "Fill each Book up to the limit in most. After Speak, or a Booked with news, call report() rather than ask(). Set the "
+                        + "alarm well above 30 ms, and cancel it at the end."})
     @DisplayName("On a calm network a till sends one question, and as few messages as can hold its sales")
     void fewMessages(Trials<Node<?>> trials) {
         trials.ifNever("did a till of yours send anything").andOnce(trial -> {
@@ -185,6 +206,9 @@ public final class TillExercise implements Exercise {
         }).each(trial -> {
             var run = Reporting.of(trial, World.CALM);
             if (run.tills().stream().anyMatch(till -> run.sentBy(till) > 0)) trial.acted();
+            NodeId till = run.tills().getFirst();
+            trials.note("Last run: " + till + " sent " + Plural.of(run.sentBy(till), "message") + "; the limit is "
+                    + run.fewest(till) + ".");
             frugal(run);
         });
     }

@@ -51,7 +51,13 @@ public final class AppendExercise implements Exercise {
             @Rule(value = "The lease decides when the request arrives, not when the others answer", mutant = "LeaseAgain"),
             @Rule(value = "A second attempt is answered even if the first is still in progress", mutant = "IgnoresRepeat"),
             @Rule(value = "There is one answer even if both other disks refuse", mutant = "FailsTwice"),
-            @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")})
+            @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")},
+            hints = {
+                "Follow this attempt through append(…) and stored(…). Where is its client answered, and how often?",
+                "Each attempt gets one answer, and many can be in progress. Failed is only for no lease on arrival, or a disk that "
+                        + "refused.",
+                "Keep an Open under the Mutation that forward(…) returns. On the second stored(…), remove it and send Done if both were "
+                        + "ok, else Failed. All other paths of append(…) answer immediately."})
     @DisplayName("Each append gets one answer: Done if the record fits and all disks write")
     void answers(Trials<Primary> trials) {
         trials.andOnce(trial -> {
@@ -93,7 +99,12 @@ public final class AppendExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "The record goes to the same place on the two others, and the answer waits for both", mutant = "Majority"),
             @Rule(value = "The answer waits however long a secondary takes", mutant = "StopsWaiting"),
-            @Rule(value = "An answer to one attempt says nothing about another attempt", mutant = "Mixed")})
+            @Rule(value = "An answer to one attempt says nothing about another attempt", mutant = "Mixed")},
+            hints = {
+                "Compare the three replicas at the offset that Done names. Which had confirmed this attempt?",
+                "Done promises that all three replicas hold the record at one offset, for good. A majority is not enough.",
+                "Read length(chunk) once, and use it for put(…), forward(…) and Done. Send Done only if put succeeded and both "
+                        + "secondaries said ok for that very Mutation."})
     @DisplayName("Done means: all three replicas have the record at that offset, and keep it")
     void everywhere(Trials<Primary> trials) {
         trials.ifNever("did your primary say Done").andOnce(Drill::slowSecondary).each(trial -> {
@@ -125,7 +136,11 @@ public final class AppendExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A record goes to the end of your replica", mutant = "Reuses"),
-            @Rule(value = "A second attempt is treated like any other record, even if the first one succeeded", mutant = "Remembers")})
+            @Rule(value = "A second attempt is treated like any other record, even if the first one succeeded", mutant = "Remembers")},
+            hints = {
+                "Compare the offset that your primary used with the length of its replica at that moment.",
+                "Record append is at-least-once: a retry is appended like a new record, and gaps are never reused.",
+                "Take the offset from length(chunk) in every call of append(…). Do not look up earlier attempts."})
     @DisplayName("Whatever the primary writes goes to the end of its replica, even a second attempt")
     void end(Trials<Primary> trials) {
         trials.ifNever(WROTE).andOnce(trial -> atTheEnd(trial, Appends.overlapping(trial)))
@@ -158,7 +173,13 @@ public final class AppendExercise implements Exercise {
             @Rule(value = "The rest of the chunk holds padding, not a part of the record", mutant = "Truncates"),
             @Rule(value = "The rest of the chunk is padded on all three replicas", mutant = "PadsAlone"),
             @Rule(value = "The answer is NextChunk(data) even if a disk refuses the padding", mutant = "PaddingFails"),
-            @Rule(value = "NextChunk(data) does not wait for the others", mutant = "WaitsForPadding")})
+            @Rule(value = "NextChunk(data) does not wait for the others", mutant = "WaitsForPadding")},
+            hints = {
+                "Compare the record's blocks with the room left in the chunk. What was written, and when was the client answered?",
+                "A record that fits, even exactly, is appended. Otherwise all replicas are padded, and the client moves on without "
+                        + "waiting.",
+                "If data.blocks() exceeds Chunk.BLOCKS - length(chunk), put and forward Data.padding for any room left. Send NextChunk "
+                        + "immediately, whatever the disks say."})
     @DisplayName("NextChunk is the immediate answer if a record does not fit, and all three replicas are padded to the end")
     void fills(Trials<Primary> trials) {
         trials.ifNever("did your primary say NextChunk").andOnce(Drill::sizes).each(trial -> {
@@ -206,7 +227,11 @@ public final class AppendExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "If the lease has expired, nothing is written", mutant = "ForEver"),
             @Rule(value = "Nor are the secondaries told to write", mutant = "ForwardsAnyway"),
-            @Rule(value = "If the lease has expired, the answer is Failed(data), even if the chunk is full", mutant = "RoomFirst")})
+            @Rule(value = "If the lease has expired, the answer is Failed(data), even if the chunk is full", mutant = "RoomFirst")},
+            hints = {
+                "Did this chunkserver hold the lease when the request arrived? What did it write or send?",
+                "Only the lease holder may decide anything about a chunk, even that it is full.",
+                "Test leads(chunk) first in every append(…). If it is false, send Failed and return, without put(…) or forward(…)."})
     @DisplayName("Without a lease nothing is written, and the answer is Failed")
     void lease(Trials<Primary> trials) {
         trials.ifNever(WROTE).andOnce(Drill::expiry).each(trial -> {

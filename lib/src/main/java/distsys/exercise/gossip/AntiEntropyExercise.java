@@ -39,7 +39,13 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "An answer is complete, however many keys there are", mutant = "WantsAThousand"),
             @Rule(value = "A request is answered each time that it comes", mutant = "SendsOnce"),
             @Rule(value = "Send a death certificate like any other item", mutant = "HidesDeaths"),
-            @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")})
+            @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")},
+            hints = {
+                "Follow one exchange: Digest, Items, and Items back. Which message is missing, incomplete or wrongly applied?",
+                "An exchange repairs both sides. Version.compareTo decides what is newer, and any item, even a deletion, is newer than "
+                        + "none.",
+                "In call(), send a peer all your versions. In compare(…), send what is newer here, and list what is newer there in "
+                        + "wanted. In take(…), keep an item only if it isNewerThan yours, and send back the wanted ones."})
     @DisplayName("When two nodes have talked, both have the newest item of every key")
     void bothWays(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -77,7 +83,13 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "Every write gets a new version, even if the node has that value already", mutant = "SkipsSameValue"),
             @Rule(value = "Deleting a key that the node does not have leaves a death certificate", mutant = "DeletesOnlyKnown"),
             @Rule(value = "No clock decides which value is newer", mutant = "ByTheClock"),
-            @Rule(value = "A value that is written after a deletion is newer than the death certificate", mutant = "ForgetsDeath")})
+            @Rule(value = "A value that is written after a deletion is newer than the death certificate", mutant = "ForgetsDeath")},
+            hints = {
+                "Compare the version of the last write with the one that it replaced. Is it newer, and did it spread?",
+                "Every write must get a newer version than the item that the node holds, whoever wrote that. Clocks cannot guarantee "
+                        + "this.",
+                "In write(…), always store an Item with the old number plus one (or 1) and your id(), even for null or an unchanged "
+                        + "value. In take(…), keep the newer item."})
     @DisplayName("The last value written is read everywhere, if all nodes knew the one before")
     void newest(Trials<Node<?>> trials) {
         trials.andOnce(Drill::writes).each(trial -> {
@@ -103,7 +115,13 @@ public final class AntiEntropyExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A deleted key keeps an item: a death certificate with the value null", mutant = "Removes"),
-            @Rule(value = "A death certificate is kept for good", mutant = "BuriesDeaths")})
+            @Rule(value = "A death certificate is kept for good", mutant = "BuriesDeaths")},
+            hints = {
+                "What does the node hold for this key after the deletion, and what does it tell its peers?",
+                "A removed key looks like one that the node has never heard of, so peers bring it back. A deletion must spread like a "
+                        + "write.",
+                "Store a deletion as an Item with the value null and the next number. Keep it forever, and include it in digests and in "
+                        + "Items."})
     @DisplayName("What was deleted stays deleted")
     void deleted(Trials<Node<?>> trials) {
         trials.andOnce(Endurance::keepsDeaths).each(trial -> {
@@ -119,7 +137,11 @@ public final class AntiEntropyExercise implements Exercise {
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
-            @Rule(value = "If two items have the same number, the writer decides, on every node alike", mutant = "NoTieBreak")})
+            @Rule(value = "If two items have the same number, the writer decides, on every node alike", mutant = "NoTieBreak")},
+            hints = {
+                "Compare the items that the nodes hold for this key: their numbers and their writers.",
+                "Concurrent writes can get the same number. All nodes must exchange them, and break the tie in the same way.",
+                "Write items under your own id(). Compare whole versions: with compareTo in compare(…), and with isNewerThan in take(…)."})
     @DisplayName("If two values are written at the same time, all nodes keep the same one")
     void agree(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -145,7 +167,12 @@ public final class AntiEntropyExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "A node calls with a digest, not with its items", mutant = "SendsAll"),
             @Rule(value = "A node that has nothing to send and nothing to ask for does not answer a digest", mutant = "AlwaysAnswers"),
-            @Rule(value = "The answer to a digest holds only items that are newer", mutant = "SendsTheRest")})
+            @Rule(value = "The answer to a digest holds only items that are newer", mutant = "SendsTheRest")},
+            hints = {
+                "Compare the Items that your node sent with the message before. What did the receiver really lack?",
+                "Nodes that agree exchange only digests. An equal version is neither sent nor wanted.",
+                "Call with a Digest. Send only items that are strictly newer, missing there or wanted. Send no Items when both parts "
+                        + "would be empty."})
     @DisplayName("Nodes send only items that the other one lacks, and only digests when all have the same")
     void frugal(Trials<Node<?>> trials) {
         trials.ifNever("did one of your nodes call another").each(trial -> {
@@ -173,7 +200,12 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "This holds for any number of nodes", mutant = "FirstPeers"),
             @Rule(value = "The node is chosen at random, not in turn", mutant = "RoundRobin"),
             @Rule(value = "A node calls one other node per round", mutant = "CallsAll"),
-            @Rule(value = "A node calls a different node from round to round", mutant = "Neighbour")})
+            @Rule(value = "A node calls a different node from round to round", mutant = "Neighbour")},
+            hints = {
+                "Follow one node for a few rounds. Whom does it call, and does the news cross in those calls?",
+                "News spreads in about log N rounds if each node exchanges it, both ways, with one random peer per round.",
+                "In call(), send one Digest to anyPeer(), chosen anew each time. Answer a digest with both your newer items and the keys "
+                        + "that you want."})
     @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all the others or is called by all")
     void mixes(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -196,6 +228,8 @@ public final class AntiEntropyExercise implements Exercise {
                         + Crowd.NODES + " nodes call the same one; at " + Times.text(call.time()) + " that is " + call.to() + ".")
                         .expected("calls that spread", "a rush").in(crowd.trace(), call);
             }
+            trials.note("Last run: " + crowd.know() + " nodes had the news. Most nodes called the same one in " + rushes.size()
+                    + " of " + Crowd.ROUNDS + " rounds; the limit is " + Crowd.ROUNDS / 2 + ".");
             if (crowd.know() >= Crowd.NODES) return;
             throw broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
                     + crowd.know() + " of " + Crowd.NODES + " nodes have it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());

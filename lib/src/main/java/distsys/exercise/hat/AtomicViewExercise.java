@@ -40,7 +40,13 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "You are also told about your own calls of tellAll", mutant = "AllButOne"),
             @Rule(value = "There can be any number of servers", mutant = "CountsInBits"),
             @Rule(value = "A server can be out of reach for any length of time", mutant = "WaitsAMinute"),
-            @Rule(value = "A reader who has seen a transaction gets its write of this key, or a later one", mutant = "IgnoresAtLeast")})
+            @Rule(value = "A reader who has seen a transaction gets its write of this key, or a later one", mutant = "IgnoresAtLeast")},
+            hints = {
+                "Look at the marked read's atLeast. Did this server hold that transaction's write, and what did it answer?",
+                "Show a transaction only when every server has all of it. A reader who has seen it elsewhere must get it here, shown or "
+                        + "not.",
+                "Call tellAll when all of write.keys() are here. Show the writes once all servers(), including this one, have said so. "
+                        + "If shown has nothing as new as a positive atLeast, answer from here."})
     @DisplayName("A reader who has seen one write of a transaction sees the others, too")
     void whole(Trials<AtomicServer> trials) {
         each(trials.ifNever("did a reader see a transaction of several keys"), (trial, pages) -> {
@@ -70,7 +76,12 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "Every read is answered before read(…) returns", mutant = "Waits"),
             @Rule(value = "That is so even while some servers cannot reach each other", mutant = "Locks"),
             @Rule(value = "A read is answered only once", mutant = "AnswersTwice"),
-            @Rule(value = "A key that holds nothing yet is answered with null", mutant = "SilentIfEmpty")})
+            @Rule(value = "A key that holds nothing yet is answered with null", mutant = "SilentIfEmpty")},
+            hints = {
+                "Follow the marked read through read(…). How often does that path call answer(…)?",
+                "A read never waits: whatever a reader has seen elsewhere must already be stored on this server.",
+                "Choose the write from shown, or from here if atLeast asks for a newer one, or null if there is none. Then call "
+                        + "answer(…) once, on every path."})
     @DisplayName("Every read is answered once before read(…) returns, even if the server is cut off from the others")
     void answers(Trials<AtomicServer> trials) {
         each(trials, (_, pages) -> {
@@ -95,7 +106,12 @@ public final class AtomicViewExercise implements Exercise {
             @Rule(value = "Any number of transactions can be incomplete at the same time", mutant = "KeepsAHundred"),
             @Rule(value = "There may be several hundred of them", mutant = "Keeps256"),
             @Rule(value = "A store may have only one server", mutant = "NeedsAnother"),
-            @Rule(value = "Eventually every server shows the latest write of each key", mutant = "AllOrNothing")})
+            @Rule(value = "Eventually every server shows the latest write of each key", mutant = "AllOrNothing")},
+            hints = {
+                "Find the latest transaction of this key. Did every server announce it, and what did this one do then?",
+                "Writes and announcements arrive in any order. The larger transaction number wins, not the later arrival.",
+                "Call tellAll for each whole transaction. Record every complete(…), even before its writes arrive. When all servers() "
+                        + "have reported, put each write in shown unless a later one is there."})
     @DisplayName("Eventually every server shows the latest write of each key")
     void shows(Trials<AtomicServer> trials) {
         each(trials, (_, pages) -> {

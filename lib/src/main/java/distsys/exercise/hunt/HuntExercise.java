@@ -50,7 +50,12 @@ public final class HuntExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "keeps returns true if the run has kept the promises", mutant = "Suspicious"),
-            @Rule(value = "A token is greater than all before, by any amount", mutant = "ByOne")})
+            @Rule(value = "A token is greater than all before, by any amount", mutant = "ByOne")},
+            hints = {
+                "Go through the listed stays by hand. Which condition in keeps(…) rejects them?",
+                "Test only the promises: stays do not overlap, tokens grow, and no client is left waiting.",
+                "Accept a stay that begins exactly when the last one ends, a token that grows by any amount, and a run without stays. "
+                        + "Return true unless a promise is broken."})
     @DisplayName("Two correct servers pass, and so does every other correct run")
     void right(Trials<Hunter> trials) {
         trials.each(trial -> {
@@ -75,7 +80,13 @@ public final class HuntExercise implements Exercise {
             @Rule(value = "A token is greater than all before, not equal to one", mutant = "AllowsEqual"),
             @Rule(value = "That includes the tokens of other clients", mutant = "OwnTokens"),
             @Rule(value = "The promises hold for the last stay, too", mutant = "SkipsLast"),
-            @Rule(value = "Not one client is left waiting", mutant = "OneMayWait")})
+            @Rule(value = "Not one client is left waiting", mutant = "OneMayWait")},
+            hints = {
+                "The report names the broken promise. Which condition in keeps(…) should have caught it?",
+                "There are three promises: no overlap, however short; strictly growing tokens across all clients; no client left "
+                        + "waiting.",
+                "Compare every stay with the one before: reject a from() before that one's to(), or a token() that is not greater. Then "
+                        + "require waiting to be empty."})
     @DisplayName("keeps(…) returns false for every run that is not correct")
     void notices(Trials<Hunter> trials) {
         trials.each(trial -> {
@@ -91,7 +102,11 @@ public final class HuntExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "Several clients compete for the lock", mutant = "Alone")})
+            @Rule(value = "Several clients compete for the lock", mutant = "Alone")},
+            hints = {
+                "Read the headline: did your plans never trigger the fault, or did keeps(…) accept a run that shows it?",
+                "Some faults need no failure at all, only a lock that changes hands often.",
+                "Include plans with three or more clients and no faults. Reject overlapping stays in keeps(…)."})
     @DisplayName("The fault of server A is found")
     void a(Trials<Hunter> trials) {
         finds(trials, Suspects.OldTimer::new);
@@ -99,7 +114,11 @@ public final class HuntExercise implements Exercise {
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "Messages can arrive twice", mutant = "Once")})
+            @Rule(value = "Messages can arrive twice", mutant = "Once")},
+            hints = {
+                "Read the headline: did your plans never trigger the fault, or did keeps(…) accept a run that shows it?",
+                "A server must cope with a message that arrives again after the lock has changed hands.",
+                "Include plans with several clients and plenty of duplication(…). Reject overlapping stays in keeps(…)."})
     @DisplayName("The fault of server B is found")
     void b(Trials<Hunter> trials) {
         finds(trials, Suspects.AnyoneGivesBack::new);
@@ -107,7 +126,12 @@ public final class HuntExercise implements Exercise {
 
     @Order(5)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "The server can crash, and so can clients", mutant = "Mild")})
+            @Rule(value = "The server can crash, and so can clients", mutant = "Mild")},
+            hints = {
+                "Read the headline: did your plans never trigger the fault, or did keeps(…) accept a run that shows it?",
+                "A server's promises must hold across a restart, which erases its memory.",
+                "Use serverCrashes(…) at times that vary with run, while clients still want the lock. Require strictly growing tokens in "
+                        + "keeps(…)."})
     @DisplayName("The fault of server C is found")
     void c(Trials<Hunter> trials) {
         finds(trials, Suspects.CountsAnew::new);
@@ -115,7 +139,12 @@ public final class HuntExercise implements Exercise {
 
     @Order(6)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "A crash can be short", mutant = "LongAway")})
+            @Rule(value = "A crash can be short", mutant = "LongAway")},
+            hints = {
+                "Read the headline: did your plans never trigger the fault, or did keeps(…) accept a run that shows it?",
+                "A long outage can hide a fault: by the restart, the client that held the lock has finished.",
+                "With several clients, use serverCrashes(…) with a restart about 15 ms later, at times that vary with run. Reject "
+                        + "overlapping stays in keeps(…)."})
     @DisplayName("The fault of server D is found")
     void d(Trials<Hunter> trials) {
         finds(trials, Suspects.ForgetsWho::new);
@@ -123,7 +152,11 @@ public final class HuntExercise implements Exercise {
 
     @Order(7)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
-            @Rule(value = "A client that wants the lock eventually gets it", mutant = "Patient")})
+            @Rule(value = "A client that wants the lock eventually gets it", mutant = "Patient")},
+            hints = {
+                "Read the headline: did your plans never trigger the fault, or did keeps(…) accept a run that shows it?",
+                "Clients can fail, too, even while they hold the lock. The others must still get it.",
+                "With several clients, use clientCrashes(…) at times that vary with run. Require waiting to be empty in keeps(…)."})
     @DisplayName("The fault of server E is found")
     void e(Trials<Hunter> trials) {
         finds(trials, Suspects.WaitsForever::new);

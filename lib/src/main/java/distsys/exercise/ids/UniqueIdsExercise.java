@@ -52,7 +52,12 @@ public final class UniqueIdsExercise implements Exercise {
             @Rule(value = "There may be thirty machines, n0 to n29", mutant = "LastLetter"),
             @Rule(value = "The parts of an id stay apart: n1 and 12 are not n11 and 2", mutant = "NoSeparator"),
             @Rule(value = "Two machines give out different ids after many crashes, too", mutant = "NameGluedToLife"),
-            @Rule(value = "The ids of a thousand lives do not reach those of the next machine", mutant = "MillionEach")})
+            @Rule(value = "The ids of a thousand lives do not reach those of the next machine", mutant = "MillionEach")},
+            hints = {
+                "Take the repeated id apart. Which part should have differed between the two requests?",
+                "Machines that cannot talk need separate sets of ids, and each must use its own ids only once.",
+                "Join the whole of id().name() and your counters with separators, so that n1 and 12 differ from n11 and 2. Count up for "
+                        + "every id."})
     @DisplayName("Two machines that cannot reach each other never give out the same id")
     void unique(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).andOnce(trial -> apart(Issuing.of(trial, World.CROWD))).each(trial -> {
@@ -77,7 +82,12 @@ public final class UniqueIdsExercise implements Exercise {
             @Rule(value = "One life may give out 1,200 ids", mutant = "ThousandEach"),
             @Rule(value = "A machine may crash 1,000 times", mutant = "LifeInAByte"),
             @Rule(value = "Random ids need enough bits for all of a machine's lives", mutant = "ThirtyBits"),
-            @Rule(value = "A machine may crash after any number of ids", mutant = "ReservesOneLate")})
+            @Rule(value = "A machine may crash after any number of ids", mutant = "ReservesOneLate")},
+            hints = {
+                "Compare the machine's fields and disk at the two moments when it gave out this id.",
+                "A crash resets the fields, and only synced data survives. Each life of a machine needs ids of its own.",
+                "In start(), read life from disk(), add one, write it and sync. Build each id from the name, life and a counter, with "
+                        + "separators."})
     @DisplayName("A machine that has crashed and restarted gives out none of its old ids")
     void restart(Trials<Issuer> trials) {
         trials.ifNever("did a machine of yours give out ids both before a crash and after it").andOnce(ManyIds::allDiffer).each(trial -> {
@@ -111,7 +121,12 @@ public final class UniqueIdsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A clock that is set back makes no id come twice", mutant = "ResetsWhenOther"),
             @Rule(value = "Two requests can arrive at the same moment", mutant = "NewEpoch"),
-            @Rule(value = "Any number of requests can arrive at the same moment", mutant = "TenBitSequence")})
+            @Rule(value = "Any number of requests can arrive at the same moment", mutant = "TenBitSequence")},
+            hints = {
+                "Compare the two requests that got this id. What did the clock show, and what else goes into your id?",
+                "A clock can show the same time for any number of requests, so it cannot make ids unique.",
+                "Leave the clock out. Next to the machine's name and life, use a counter that grows in every nextId() and never wraps "
+                        + "around."})
     @DisplayName("No id comes twice if a clock is set back, or if two requests arrive at the same moment")
     void clock(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
@@ -125,7 +140,11 @@ public final class UniqueIdsExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Not even a clock that is set back in combination with a crash does", mutant = "RemembersInMemory"),
             @Rule(value = "The clock can be set back to the time of any earlier start", mutant = "RemembersOneStart"),
-            @Rule(value = "That start may have been hundreds of lives ago", mutant = "RemembersRecentStarts")})
+            @Rule(value = "That start may have been hundreds of lives ago", mutant = "RemembersRecentStarts")},
+            hints = {
+                "What happened between the two uses of this id: a restart, a step of the clock, or both?",
+                "After a restart, the clock may show any earlier time. Only the disk can tell two lives apart.",
+                "Count the starts on disk(), and sync in start(). Use that number instead of a time, along with the name and a counter."})
     @DisplayName("A clock that is set back makes no id come twice, not even in combination with a crash")
     void together(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).andOnce(trial -> once(trial, World.STARTS)).each(trial -> {
@@ -155,7 +174,11 @@ public final class UniqueIdsExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 1, rules = {
             @Rule(value = "Every request is answered immediately, even if the clock has been set back", mutant = "Refuses"),
             @Rule(value = "That holds just after a restart, too", mutant = "WaitsAfterStart"),
-            @Rule(value = "That holds for the 1,200th id of a life, too", mutant = "RunsOut")})
+            @Rule(value = "That holds for the 1,200th id of a life, too", mutant = "RunsOut")},
+            hints = {
+                "Follow the marked request through nextId(). Why does it return null?",
+                "A machine must always have an id ready, whatever its clock shows and however many it has given out.",
+                "Do all preparation in start(). Then nextId() only counts up and returns the name, life and counter, with no condition."})
     @DisplayName("Every request that reaches a machine is answered with an id immediately")
     void available(Trials<Issuer> trials) {
         trials.each(trial -> {
@@ -183,12 +206,18 @@ public final class UniqueIdsExercise implements Exercise {
             @Rule(value = "The disk is synced once more for every ten ids, not for each", mutant = "SyncsEachTime"),
             @Rule(value = "Nine ids per sync are too few", mutant = "BlocksOfNine"),
             @Rule(value = "The limit holds while the clock is behind, too", mutant = "SyncsWhileBehind"),
-            @Rule(value = "The disk is synced at most twice per start", mutant = "SyncsThrice")})
+            @Rule(value = "The disk is synced at most twice per start", mutant = "SyncsThrice")},
+            hints = {
+                "Look at the syncs before the marked one. Which come from start(), and which from nextId()?",
+                "The disk need not record every id. One sync can reserve all the ids of a life.",
+                "Sync a new life number once, in start(). Count that life's ids in a field, without touching the disk."})
     @DisplayName("The disk is synced at most twice per start, and once more for every ten ids")
     void sparing(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {
             var issuing = Issuing.of(trial, World.CRASHES);
             if (!issuing.given().isEmpty()) trial.acted();
+            trials.note("Last run with crashes only: " + Plural.of(issuing.trace().ofKind(distsys.trace.Kind.SYNC).size(), "sync")
+                    + " for " + Plural.of(issuing.given().size(), "id") + ".");
             for (Issuing run : List.of(issuing, Issuing.of(trial, World.CLOCKS), Issuing.of(trial, World.ALL))) {
                 Issuing.Waste waste = run.wasteful();
                 if (waste != null) throw tooOften(waste).upTo(run.trace(), waste.sync());
@@ -211,7 +240,12 @@ public final class UniqueIdsExercise implements Exercise {
     @Order(7)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The machine alone decides the id: no static fields", mutant = "StaticCounter"),
-            @Rule(value = "No random numbers from elsewhere", mutant = "FromElsewhere")})
+            @Rule(value = "No random numbers from elsewhere", mutant = "FromElsewhere")},
+            hints = {
+                "Compare the two ids. Where does the part that differs come from?",
+                "A run can be repeated only if a node takes everything from its simulated machine.",
+                "Remove static fields, UUID.randomUUID(), Math.random() and the system's clock. You need only id(), disk() and instance "
+                        + "fields."})
     @DisplayName("The machine alone decides the ids: the same run, made again, gives the same ones")
     void repeatable(Trials<Issuer> trials) {
         trials.ifNever(GIVEN).each(trial -> {

@@ -36,7 +36,13 @@ public final class WordCountExercise implements Exercise {
             @Rule(value = "This holds with any number of machines", mutant = "MachineAndNumber"),
             @Rule(value = "It holds each time a client asks", mutant = "Caches"),
             @Rule(value = "Words that a new version no longer has count no more", mutant = "NewWordsOnly"),
-            @Rule(value = "An empty text means that the page is gone", mutant = "LeavesOutEmpty")})
+            @Rule(value = "An empty text means that the page is gone", mutant = "LeavesOutEmpty")},
+            hints = {
+                "Add up the deltas for the word in the report. Were the wrong ones told, or were the right ones not counted?",
+                "A new version changes a word's count by its occurrences now minus those before. That includes words that have "
+                        + "disappeared.",
+                "Keep each page in pages. For every word of the old or the new version, tell the difference of times(word), under a "
+                        + "unique ticket. Add it to counts in told(…), and read that in count(…)."})
     @DisplayName("Pages change, and at the end each word has the right count")
     void counts(Trials<WordCounter> trials) {
         trials.andOnce(Drill::extremes).each(trial -> {
@@ -50,7 +56,12 @@ public final class WordCountExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A version that you know changes nothing, even if its text was not new", mutant = "SameText"),
             @Rule(value = "A page that is gone stays gone, however late an old version arrives", mutant = "ForgetsGone"),
-            @Rule(value = "A version older than the one you know changes nothing", mutant = "AnotherIsNewer")})
+            @Rule(value = "A version older than the one you know changes nothing", mutant = "AnotherIsNewer")},
+            hints = {
+                "List the versions of the pages with this word, in order of arrival. Which of them caused deltas?",
+                "Only a higher version is news. You must remember it even if its text is empty or unchanged.",
+                "Return from crawled(…) unless version() is greater than the stored one. Otherwise always store the page, and tell the "
+                        + "differences. Never remove a page."})
     @DisplayName("A page that is crawled again, or arrives after a newer version, changes nothing")
     void again(Trials<WordCounter> trials) {
         trials.andOnce(Drill::oldPages).each(trial -> {
@@ -73,7 +84,12 @@ public final class WordCountExercise implements Exercise {
             @Rule(value = "It is added once however many others arrive in between", mutant = "RecentTickets"),
             @Rule(value = "It is added once however late it arrives again", mutant = "TicketsExpire"),
             @Rule(value = "A delta that is overtaken by a later one is added, too", mutant = "InOrder"),
-            @Rule(value = "Each delta has a ticket of its own", mutant = "OwnNumbers")})
+            @Rule(value = "Each delta has a ticket of its own", mutant = "OwnNumbers")},
+            hints = {
+                "Look at the tickets of this word's deltas. Did one arrive twice, or do two deltas share one?",
+                "Deltas arrive at least once, in any order. Each needs a ticket of its own, and counts only the first time.",
+                "Build the ticket from the URL, version and word, with separators. In told(…), add a delta only if its ticket is new to "
+                        + "tickets, and keep all tickets."})
     @DisplayName("Messages are lost and sent again, and each delta is added exactly once")
     void once(Trials<WordCounter> trials) {
         trials.andOnce(Drill::lateDeltas).each(trial -> {
@@ -87,7 +103,12 @@ public final class WordCountExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Tell only what has changed", mutant = "Zeros"),
             @Rule(value = "A version that you know is not told again", mutant = "TellsAgain"),
-            @Rule(value = "One delta for each word whose number on the page is different now", mutant = "AllOver")})
+            @Rule(value = "One delta for each word whose number on the page is different now", mutant = "AllOver")},
+            hints = {
+                "Compare two successive versions of a page with the deltas that were told. Which were not needed?",
+                "A word whose count on the page changed needs one delta. Other words, and versions that are not new, need none.",
+                "Put the old and the new words into one set. For each, compute the difference of times(word), and call tell(…) only if "
+                        + "it is not zero."})
     @DisplayName("Only what has changed is told: one delta for each word whose number on the page is different now")
     void onlyChanges(Trials<WordCounter> trials) {
         trials.ifNever("did your machine tell a delta").andOnce(Drill::nothingNew).each(trial -> {
@@ -95,6 +116,7 @@ public final class WordCountExercise implements Exercise {
             List<Event> told = index.told();
             int changes = index.changes();
             if (!told.isEmpty()) trial.acted();
+            trials.note("Last run: " + Plural.of(told.size(), "delta") + " for " + Plural.of(changes, "change") + ".");
             if (told.size() <= changes) return;
             throw broken("More was told than had changed.", "Over all pages and versions, a word's number changed "
                     + Plural.of(changes, "time") + ", and the machines told " + Plural.of(told.size(), "delta") + ".")

@@ -35,7 +35,12 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "A request with a new number is new, even if its call is the same", mutant = "ComparesCalls"),
             @Rule(value = "Done() means that the write is committed", mutant = "AnswersAtOnce"),
             @Rule(value = "A client gets the reply to its own request", mutant = "AnswersForAnother"),
-            @Rule(value = "The value of a key that has none is the empty text", mutant = "AnswersNull")})
+            @Rule(value = "The value of a key that has none is the empty text", mutant = "AnswersNull")},
+            hints = {
+                "Follow the requests for this key. How often is each in the log, how often was it executed, and when was it answered?",
+                "A request can be in the log twice. Every server must skip the repeat when it applies it, and reply only after applying.",
+                "Propose the client, number and call together. In applied(…), keep each client's last ClientReply, execute only a higher "
+                        + "number, and send the stored reply. A missing key reads as \"\"."})
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").andOnce(trial -> Claims.once(trial, LongRuns.crowd(trial, false))).each(trial -> {
@@ -53,7 +58,12 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "A request that a deposed leader had proposed is executed when it is sent again", mutant = "ProposesOnce"),
             @Rule(value = "That holds if the same server is elected again, too", mutant = "TrustsItsProposal"),
             @Rule(value = "A request that was executed is answered again", mutant = "AnswersOnce"),
-            @Rule(value = "A server that is not the leader replies NotLeader", mutant = "KeepsQuiet")})
+            @Rule(value = "A server that is not the leader replies NotLeader", mutant = "KeepsQuiet")},
+            hints = {
+                "Follow the waiting client's retries. What did each server do with them?",
+                "A proposal can be lost with its leader, and a reply can be lost, too. So a retry needs an answer like any request.",
+                "Propose every request, even a repeated one, and send NotLeader if propose(…) returns 0. In applied(…), reply to a "
+                        + "duplicate with the stored reply."})
     @DisplayName("While a majority is up, every client gets its reply within 2 s, even after a change of leader")
     void answered(Trials<Node<?>> trials) {
         trials.andOnce(trial -> Claims.served(trial, LongRuns.crowd(trial, false))).each(trial -> {

@@ -31,7 +31,12 @@ public final class KvReadsExercise implements Exercise {
             @Rule(value = "A read that arrives again may not have been committed yet", mutant = "ReadsRepeats"),
             @Rule(value = "Another client's read may have been committed before this one began", mutant = "ReadsAlong"),
             @Rule(value = "A majority that confirms one read says nothing about a later one", mutant = "OneReadFreesAll"),
-            @Rule(value = "Another command may be committed at the index of a read", mutant = "ReadsForAnother")})
+            @Rule(value = "Another command may be committed at the index of a read", mutant = "ReadsForAnother")},
+            hints = {
+                "Find the read whose value does not fit. Which server answered it, and what had that server applied?",
+                "A server may be behind, or deposed without knowing it. A read needs confirmation from a majority after it began.",
+                "Propose each Get like a write. Answer it only in applied(…), to the client and number in the command itself. Keep "
+                        + "skipping duplicate writes."})
     @DisplayName("Reads and writes of all clients are linearizable, even while a leader is cut off")
     void linearizable(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").andOnce(KvReadsExercise::longRuns).each(trial -> {
@@ -43,7 +48,12 @@ public final class KvReadsExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "A read does not wait for a write", mutant = "WaitsForAWrite"),
-            @Rule(value = "A read of a key that has no value is answered, too", mutant = "SaysNothingOfNothing")})
+            @Rule(value = "A read of a key that has no value is answered, too", mutant = "SaysNothingOfNothing")},
+            hints = {
+                "Follow the waiting client's request. Was it proposed, was it applied, and was a reply sent?",
+                "A read must make progress without any write, and needs a reply even if its key has no value.",
+                "Propose every request, including each Get, or send NotLeader if that returns 0. Always reply in applied(…), with an "
+                        + "empty Value for a missing key."})
     @DisplayName("While a majority is up, a read is answered within 2 s, even if no client writes")
     void answered(Trials<Node<?>> trials) {
         trials.each(trial -> {

@@ -40,7 +40,12 @@ public final class KvSnapshotsExercise implements Exercise {
             @Rule(value = "The snapshot holds the last reply of every client, however many there are", mutant = "AHundredReplies"),
             @Rule(value = "A snapshot does not change any more", mutant = "GivesItsOwnMaps"),
             @Rule(value = "A server that has been away takes over the data of the snapshot", mutant = "RestoresOnce"),
-            @Rule(value = "It takes over the last replies, too", mutant = "KeepsOlderAnswers")})
+            @Rule(value = "It takes over the last replies, too", mutant = "KeepsOlderAnswers")},
+            hints = {
+                "Did a server restore a snapshot before the failure? Compare its state with that of one that applied the log.",
+                "A snapshot replaces the log, so it must hold all that applied(…) depends on, and must never change afterwards.",
+                "In snapshot(), return a record with copies of the data and of every client's last reply. In restore(…), clear both maps "
+                        + "and refill them from it."})
     @DisplayName("What was executed before a snapshot is neither lost nor executed again")
     void kept(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").andOnce(KvSnapshotsExercise::crowd).each(trial -> {
@@ -59,7 +64,13 @@ public final class KvSnapshotsExercise implements Exercise {
             @Rule(value = "The store provides a snapshot", mutant = "HasNone"),
             @Rule(value = "The store keeps one reply per client", mutant = "KeepsAllAnswers"),
             @Rule(value = "Reads do not make the snapshot grow either", mutant = "KeepsAllReads"),
-            @Rule(value = "The snapshot holds the state, not the commands", mutant = "KeepsAllCommands")})
+            @Rule(value = "The snapshot holds the state, not the commands", mutant = "KeepsAllCommands")},
+            hints = {
+                "What does your snapshot() return early in the run, and what at the end?",
+                "The log can be cut only if there is a snapshot. Its size may depend on the keys and clients, but not on the number of "
+                        + "requests.",
+                "Return copies of just the current data and one reply per client. Each new reply, for a read as well, replaces the "
+                        + "previous one."})
     @DisplayName("The disk does not fill up as the number of requests grows")
     void small(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -75,6 +86,7 @@ public final class KvSnapshotsExercise implements Exercise {
             int first = sizes.subList(0, some).stream().mapToInt(Snapshots::onDisk).max().orElseThrow();
             Event last = Collections.min(sizes.subList(sizes.size() - some, sizes.size()), Comparator.comparing(Snapshots::onDisk));
             int size = Snapshots.onDisk(last);
+            trials.note("Last run: a disk held " + size + " characters near the end; the limit is " + (first + MORE) + ".");
             if (size <= first + MORE) return;
             throw broken("The disk fills up.", "After the first two snapshots, a disk held at most " + first + " characters. Four clients "
                     + "went on writing and reading short values of the same four keys, and now " + last.node() + " has "

@@ -56,14 +56,22 @@ public final class TimingsExercise implements Exercise {
             @Rule(value = "It also holds for long times, up to 100,000 ms", mutant = "Capped"),
             @Rule(value = "The percentage can be any number, such as 99.9", mutant = "WholePercents"),
             @Rule(value = "It can have more than one decimal", mutant = "Tenths"),
-            @Rule(value = "There can be any number of requests", mutant = "SixteenBits")})
+            @Rule(value = "There can be any number of requests", mutant = "SixteenBits")},
+            hints = {
+                "Work out which bucket the expected time falls into. Does percentile(…) stop there, and which time does it return for "
+                        + "it?",
+                "For a bounded relative error, each bucket must be a few percent wider than the one before. A percentile is found by "
+                        + "rank.",
+                "Use the floor of the logarithm to base 1.04 as the bucket. Add up counts in order until they reach percent / 100 of the "
+                        + "total, rounded up, and return that bucket's middle."})
     @DisplayName("Percentiles are accurate to within 5%")
     void exact(Trials<Timings> trials) {
         trials.andOnce(Extremes::oneServer).each(trial -> {
             var times = times(trial, 0, false);
             Timings timings = trial.make();
             for (double time : times) timings.answered(time);
-            compare(timings, times, 0, "One server has answered " + Plural.of(times.size(), "request") + ".");
+            double error = compare(timings, times, 0, "One server has answered " + Plural.of(times.size(), "request") + ".");
+            trials.note(String.format(Locale.ROOT, "Last run: your largest error was %.1f%%.", 100 * error));
         });
     }
 
@@ -76,7 +84,12 @@ public final class TimingsExercise implements Exercise {
             @Rule(value = "A percentile covers all requests so far, whenever it is asked for", mutant = "CountsOnce"),
             @Rule(value = "So do the counts", mutant = "ReportsOnce"),
             @Rule(value = "A count can be greater than an int", mutant = "IntRank"),
-            @Rule(value = "A single request among millions counts", mutant = "FloatRank")})
+            @Rule(value = "A single request among millions counts", mutant = "FloatRank")},
+            hints = {
+                "Look at counts() before and after add(…). How many pairs are there, and is every request counted once?",
+                "Counts can be added if all servers use the same buckets. At most 500 must cover all times and the requests given up.",
+                "Keep everything in one map, with buckets about 4% wide. In add(…), sum the counts bucket by bucket. Compute each "
+                        + "percentile afresh, with long totals."})
     @DisplayName("Servers that are combined give the same percentiles as one server with all their requests")
     void together(Trials<Timings> trials) {
         trials.andOnce(TimingsExercise::fixedCases).each(trial -> {
@@ -167,7 +180,11 @@ public final class TimingsExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A request that was given up counts", mutant = "LeavesOut"),
-            @Rule(value = "It was slower than every request that was answered", mutant = "ASecond")})
+            @Rule(value = "It was slower than every request that was answered", mutant = "ASecond")},
+            hints = {
+                "Work out this percentile's rank among all requests, including those given up. Which request has that rank?",
+                "A request that was given up counts in the total, and is slower than any that was answered.",
+                "Count them in a bucket above all others. Return Double.POSITIVE_INFINITY exactly when the rank falls into it."})
     @DisplayName("A request that was given up counts as slower than all others")
     void givenUp(Trials<Timings> trials) {
         trials.each(trial -> {
@@ -194,16 +211,19 @@ public final class TimingsExercise implements Exercise {
         return times;
     }
 
-    private static void compare(Timings timings, List<Double> times, int lost, String told) {
+    private static double compare(Timings timings, List<Double> times, int lost, String told) {
         List<Double> sorted = times.stream().sorted().toList();
+        double largestError = 0;
         for (double percent : ASKED) {
             int all = sorted.size() + lost, rank = (int) ((Math.round(percent * 10) * all + 999) / 1_000);
             double right = at(sorted, rank), got = timings.percentile(percent);
             // With doubles, 99.9 / 100 * 1,000 can be a little more than 999. Then the next one is right, too.
             boolean isMore = percent / 100 * all > rank || percent * all / 100 > rank;
-            if (fits(got, right) || isMore && fits(got, at(sorted, rank + 1))) continue;
-            throw wrong(percent, right, got, told);
+            double accepted = isMore && !fits(got, right) ? at(sorted, rank + 1) : right;
+            if (!fits(got, accepted)) throw wrong(percent, right, got, told);
+            if (Double.isFinite(accepted)) largestError = Math.max(largestError, Math.abs(got - accepted) / accepted);
         }
+        return largestError;
     }
 
     static void expect(Timings timings, double percent, double right, String told) {

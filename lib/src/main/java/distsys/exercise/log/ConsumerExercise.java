@@ -38,7 +38,13 @@ public final class ConsumerExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A consumer asks for more when a batch is done", mutant = "OneBatch"),
             @Rule(value = "No message is left out, even if a partition comes back", mutant = "KnowsIt"),
-            @Rule(value = "The response to a poll may come much later", mutant = "Stale")})
+            @Rule(value = "The response to a poll may come much later", mutant = "Stale")},
+            hints = {
+                "Follow this partition's polls and commits. Did its consumer stop, or skip the message?",
+                "Each partition needs a loop of poll, process and commit. It starts anew with every assignment, and a new owner waits "
+                        + "for the release.",
+                "Poll from the given offset in assigned(…), and process the batch in polled(…). When done(…) has none left, commit "
+                        + "message.next() and poll from there, or release if you were asked to."})
     @DisplayName("Eventually every message is processed, whichever consumer crashes")
     void finishes(Trials<LogConsumer> trials) {
         trials.each(trial -> Shift.each(trial, shift -> {
@@ -55,7 +61,11 @@ public final class ConsumerExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "commit records that everything before the offset is done", mutant = "CommitsFirst"),
-            @Rule(value = "Of a batch, only some messages may be done", mutant = "CommitsEarly")})
+            @Rule(value = "Of a batch, only some messages may be done", mutant = "CommitsEarly")},
+            hints = {
+                "Stop at the marked commit. For which messages had done(…) been called?",
+                "A commit says that everything before its offset is finished. process(…) only starts the work.",
+                "Begin at the assigned offset. Commit only in done(…), with next() of the message that has just been finished."})
     @DisplayName("What is committed has been processed")
     void commitsDone(Trials<LogConsumer> trials) {
         trials.ifNever("did your consumer commit an offset").each(trial -> Shift.each(trial, shift -> {
@@ -76,7 +86,12 @@ public final class ConsumerExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Everything before the offset that comes with a partition is done: begin there", mutant = "OwnPlace"),
             @Rule(value = "message.next() is the offset at which the next message begins", mutant = "Counts"),
-            @Rule(value = "An offset is a long", mutant = "IntOffsets")})
+            @Rule(value = "An offset is a long", mutant = "IntOffsets")},
+            hints = {
+                "Find the poll that fetched the marked message. Where did its offset come from?",
+                "Another consumer may have moved on since you last had the partition. And offsets do not count up by one.",
+                "Poll from the offset that assigned(…) gives you. Process each batch once, and when it is finished, poll from its last "
+                        + "message's next(), as a long."})
     @DisplayName("Each consumer begins at the offset that it is given, and continues from there without gaps or repetitions")
     void inOrder(Trials<LogConsumer> trials) {
         trials.ifNever("did your consumer process a message").each(trial -> Shift.each(trial, shift -> {
@@ -99,7 +114,11 @@ public final class ConsumerExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Before you poll again, commit everything you have finished", mutant = "CommitsInTheEnd"),
-            @Rule(value = "Before you release a partition, commit everything you have finished", mutant = "ReleasesFirst")})
+            @Rule(value = "Before you release a partition, commit everything you have finished", mutant = "ReleasesFirst")},
+            hints = {
+                "At the marked step, compare the last commit with the end of the last finished message.",
+                "The next owner repeats all work after the last commit. The offset to commit is that of the next message to process.",
+                "When left is 0 in done(…), commit message.next() first, and only then poll or release."})
     @DisplayName("Before a consumer polls again or releases a partition, it commits everything it has finished")
     void commitsAll(Trials<LogConsumer> trials) {
         trials.ifNever("did your consumer process a message and poll again").each(trial -> Shift.each(trial, shift -> {
@@ -129,7 +148,12 @@ public final class ConsumerExercise implements Exercise {
             @Rule(value = "Once you are asked for a partition, do not poll it again", mutant = "PollsFirst"),
             @Rule(value = "After the release, do not poll", mutant = "ReadsOn"),
             @Rule(value = "Release only partitions that you are asked for", mutant = "StaysLeaving"),
-            @Rule(value = "A request from before a crash no longer counts", mutant = "LeavingOnDisk")})
+            @Rule(value = "A request from before a crash no longer counts", mutant = "LeavingOnDisk")},
+            hints = {
+                "Was this consumer asked for the partition, and was it processing a batch then? What did it do next?",
+                "Release only on request, as soon as no batch is in progress. Do not wait for a poll's response, and do not poll again.",
+                "Track batches in working. In revoked(…), release an idle partition, and add a busy one to leaving. When its batch ends, "
+                        + "commit, remove it from both sets and release it."})
     @DisplayName("Asked for a partition, a consumer finishes its work, releases the partition, and leaves it alone")
     void handsOver(Trials<LogConsumer> trials) {
         trials.each(trial -> Shift.each(trial, shift -> {

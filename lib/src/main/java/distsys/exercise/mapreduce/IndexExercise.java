@@ -59,7 +59,12 @@ public final class IndexExercise implements Exercise {
             @Rule(value = "A word that occurs in only one document is left out", mutant = "CountsValues"),
             @Rule(value = "reduce returns the names of the documents in alphabetical order", mutant = "AsTheyCome"),
             @Rule(value = "reduce returns each name once", mutant = "Often"),
-            @Rule(value = "reduce returns all the names, however many there are", mutant = "FirstNames")})
+            @Rule(value = "reduce returns all the names, however many there are", mutant = "FirstNames")},
+            hints = {
+                "Follow the word in the report by hand. Which pairs does map make, and what does reduce return for them?",
+                "reduce gets names in any order, with repeats. A word belongs in the index only if it is in two different documents.",
+                "In map, split at spaces and pair each word with the document's name. In reduce, put the names in a TreeSet; return them "
+                        + "if there are at least two, else an empty list."})
     @DisplayName("For each word in several documents, the index lists these documents in alphabetical order, each once")
     void index(Trials<Job<String>> trials) {
         trials.andOnce(trial -> index(trial, largeCollection())).each(trial -> index(trial, documents(trial)));
@@ -77,7 +82,11 @@ public final class IndexExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "No worker sends the same pair twice", mutant = "NoCombiner"),
             @Rule(value = "combine receives the values that one document gave for a word; others may have it, too",
-                    mutant = "ReduceCombines")})
+                    mutant = "ReduceCombines")},
+            hints = {
+                "What does combine return for this word in a single document, and what does reduce get then?",
+                "A combiner sees only one worker's values. It may remove repeats, but cannot know whether other documents have the word.",
+                "Return each distinct name once from combine, even if there is only one. Leave words out only in reduce."})
     @DisplayName("The index is the same if each worker combines its values, and then no pair is sent twice")
     void combined(Trials<Job<String>> trials) {
         trials.andOnce(trial -> combined(trial, largeCollection())).each(trial -> combined(trial, documents(trial)));
@@ -108,7 +117,11 @@ public final class IndexExercise implements Exercise {
             @Rule(value = "Parts are numbered from 0 to parts - 1", mutant = "FromOne"),
             @Rule(value = "This holds for any number of parts, even for one", mutant = "TwoHalves"),
             @Rule(value = "It holds for any first letter", mutant = "UpToZ"),
-            @Rule(value = "The letters do not all go to one part", mutant = "OnePart")})
+            @Rule(value = "The letters do not all go to one part", mutant = "OnePart")},
+            hints = {
+                "Work out partition(…) for the case in the report. What does its result depend on?",
+                "The part must depend only on the first letter and on parts, lie between 0 and parts - 1, and vary with the letter.",
+                "A char is a number that is never negative. Take the word's first one modulo parts."})
     @DisplayName("Words with the same first letter go to the same part, whichever worker asks")
     void parts(Trials<Job<String>> trials) {
         trials.andOnce(IndexExercise::everyLetter).each(trial -> {
@@ -171,7 +184,11 @@ public final class IndexExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Any worker may repeat map, whatever it has done before, and gets the same pairs", mutant = "Remembers"),
             @Rule(value = "The same holds for combine and reduce", mutant = "KeepsSet"),
-            @Rule(value = "The result does not depend on an earlier call with the same word", mutant = "Memoizes")})
+            @Rule(value = "The result does not depend on an earlier call with the same word", mutant = "Memoizes")},
+            hints = {
+                "Compare the two results. What could the worker have kept from an earlier call?",
+                "Any worker may repeat a task, so map, combine and reduce must depend only on their arguments.",
+                "Use no fields and no randomness. Create each collection inside the method that returns it."})
     @DisplayName("A call that is repeated, by any worker, gives the same result")
     void again(Trials<Job<String>> trials) {
         trials.each(trial -> {

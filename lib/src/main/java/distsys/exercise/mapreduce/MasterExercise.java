@@ -47,7 +47,13 @@ public final class MasterExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A worker gets one task after another", mutant = "AllAtOnce"),
-            @Rule(value = "Finished follows when every part of the result has its name", mutant = "Hasty")})
+            @Rule(value = "Finished follows when every part of the result has its name", mutant = "Hasty")},
+            hints = {
+                "Follow the master's messages in order. Where does it first stop, or run ahead of the worker?",
+                "A worker has one task at a time. Reduce tasks wait for all map tasks, and Finished waits until every part has its final "
+                        + "name.",
+                "After every message, give a free worker the next() task. On Done, free it and record the result. Send the user a Rename "
+                        + "for each reduced part, and Finished after the last."})
     @DisplayName("With one worker the result is complete when the master says so")
     void alone(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).andOnce(trial -> complete(trial, Plan.smallest(1))).each(trial -> {
@@ -70,7 +76,12 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "No task is given out twice", mutant = "Twice"),
             @Rule(value = "This holds for any number of tasks", mutant = "BoxedNumbers"),
             @Rule(value = "A worker that has been silent for less than 20 seconds is not dead", mutant = "Nervous"),
-            @Rule(value = "Not even after 19 seconds", mutant = "AlmostPatient")})
+            @Rule(value = "Not even after 19 seconds", mutant = "AlmostPatient")},
+            hints = {
+                "At the failure, compare free and busy with the tasks that are not done.",
+                "A free worker gets any task that is ready, and neither done nor running. A worker is dead only after 20 s of silence.",
+                "After every message, hand out tasks in a loop while a worker is free and next() has one. Skip the tasks in busy. "
+                        + "Restart a worker's Silent timer whenever you hear from it."})
     @DisplayName("Several workers share the tasks: none of them is idle for long, and no task is given out twice")
     void together(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).andOnce(trial -> {
@@ -117,7 +128,14 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
             @Rule(value = "It gets them however often it has crashed", mutant = "Blacklists"),
             @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
-            @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed")})
+            @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed")},
+            hints = {
+                "Find the workers that crashed or fell silent. What were they running, what had they finished, and what was given out "
+                        + "again?",
+                "A dead or restarted worker loses its running task and its map output. Finished reduce tasks and other workers' output "
+                        + "survive.",
+                "On Started, or after 20 s of silence, remove the worker from free, busy and mapped. Free it again on Started, or on "
+                        + "Alive if it is not busy. On Failed, free both the worker and its task."})
     @DisplayName("Workers crash or are cut off, some come back, and eventually the result is complete")
     void crashes(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).andOnce(MasterExercise::recovers).each(trial -> {
@@ -161,7 +179,12 @@ public final class MasterExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A file of the result is complete whenever a reader looks at it", mutant = "NoRename"),
             @Rule(value = "A task that is done twice is in the result once", mutant = "OneFile"),
-            @Rule(value = "It counts once towards Finished, too", mutant = "CountsReports")})
+            @Rule(value = "It counts once towards Finished, too", mutant = "CountsReports")},
+            hints = {
+                "Look at the file in the report. Which attempts wrote to it, and when did it get its name, if at all?",
+                "An attempt can stop halfway, or run beside another. So each writes its own file, and an atomic rename publishes it.",
+                "Once all maps are done, give every ReduceTask a new temporary file name. Send Rename on a part's first Done only, and "
+                        + "Finished when reduced holds all parts."})
     @DisplayName("At any time, a reader sees either a complete file of the result or no file")
     void whole(Trials<Node<?>> trials) {
         trials.ifNever("was there a file of the result").andOnce(trial -> {
@@ -184,7 +207,12 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "Nor much later, if a worker is free", mutant = "Hesitant"),
             @Rule(value = "If no worker is free then, it goes to the first one that is", mutant = "OneChance"),
             @Rule(value = "The minute starts again with each task", mutant = "OnceLateAlwaysLate"),
-            @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")})
+            @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")},
+            hints = {
+                "Find the task that ran longest. When was it given out, when again, and who was free?",
+                "After a minute, a task gets one backup, as soon as a worker is free. The first result counts.",
+                "Set a 60 s Late timer with each task, and add the worker to late when it fires. In next(), a task is taken only if a "
+                        + "worker that is not late runs it. Clear the timer and the mark in done(…)."})
     @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {
         trials.ifNever(GAVE).andOnce(trial -> {
@@ -193,6 +221,8 @@ public final class MasterExercise implements Exercise {
             Deadlines.backsUp(complete(trial, Plan.stragglers(1, 100_300)), 1, LATE, Duration.ofMillis(100_300));
         }).each(trial -> {
             Shift shift = complete(trial, World.SLOW, Shift.SOON);
+            trials.note("Last run: the job finished at " + Times.text(shift.finished()) + "; the limit is "
+                    + Times.text(Shift.SOON) + ".");
             var last = new TreeMap<String, Event>();
             for (Event e : shift.tasks().given()) {
                 if (e.time() > shift.finished().toNanos()) break;

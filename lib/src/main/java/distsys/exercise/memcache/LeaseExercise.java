@@ -74,7 +74,12 @@ public final class LeaseExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "get(…) is always answered: with Hit, Miss or Wait", mutant = "Silent"),
             @Rule(value = "It is answered with exactly one of them", mutant = "NoElse"),
-            @Rule(value = "A value is accepted if its token is that of a lease that is still valid", mutant = "LastOnly")})
+            @Rule(value = "A value is accepted if its token is that of a lease that is still valid", mutant = "LastOnly")},
+            hints = {
+                "Follow this key's messages up to the failure. What did your cache hold, and what did it send?",
+                "Each get has exactly one answer. A value that comes with its key's valid token stays until the key is deleted.",
+                "In get(…), send Hit if there is a value, else Wait if a lease is valid, else record a lease for this key and send Miss. "
+                        + "In put(…), store the value if the token matches."})
     @DisplayName("Each get has exactly one answer, and a value that came with a valid token is there until the key is deleted")
     void serves(Trials<Cache> trials) {
         onEachRun(trials, (trial, run) -> {
@@ -142,7 +147,12 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A value from before a deletion is refused, however late it arrives", mutant = "ForgetsDeletion"),
             @Rule(value = "Tokens do not repeat, however many leases there have been", mutant = "TokenInAByte"),
             @Rule(value = "No two leases of a key have the same token", mutant = "SameToken"),
-            @Rule(value = "After a deletion no server gets an older value", mutant = "Stale")})
+            @Rule(value = "After a deletion no server gets an older value", mutant = "Stale")},
+            hints = {
+                "Compare this key's value and tokens before and after the deletion. What outlived it?",
+                "A value that was fetched before a deletion can arrive long after it. Its token must never be valid again.",
+                "Remove both the value and the lease in delete(…). Accept a put(…) only with the current lease's token. Take tokens from "
+                        + "a long counter that only grows."})
     @DisplayName("After a deletion no server gets a value from before it")
     void fresh(Trials<Cache> trials) {
         onEachRun(trials.ifNever("did your cache send a Hit"), (trial, run) -> {
@@ -189,7 +199,12 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A value that is refused does not end the lease", mutant = "RefusalEndsLease"),
             @Rule(value = "That is so for any number of leases at a time", mutant = "RoomForAThousand"),
             @Rule(value = "The lease lasts for LEASE", mutant = "ShortLease"),
-            @Rule(value = "It lasts to its last microsecond", mutant = "EndsJustBefore")})
+            @Rule(value = "It lasts to its last microsecond", mutant = "EndsJustBefore")},
+            hints = {
+                "Look between the two marked Miss messages. Why did your cache think that no lease was out?",
+                "A lease belongs to a key. It ends only with its own token's put, a deletion, or the full LEASE passing.",
+                "With each Miss, store a lease until now().plus(LEASE), and answer Wait before that time. A put(…) with a wrong token "
+                        + "must leave the lease alone."})
     @DisplayName("While one server has the lease of a key, no other gets one")
     void alone(Trials<Cache> trials) {
         onEachRun(trials.ifNever("did your cache send a Miss"), (trial, run) -> {
@@ -223,7 +238,12 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "A lease expires after LEASE, because its holder may have crashed", mutant = "ForEver"),
             @Rule(value = "It stays expired, however long no server asks", mutant = "AgeInAnInt"),
             @Rule(value = "Each key has a lease of its own", mutant = "OneForAll"),
-            @Rule(value = "Servers wait only while a lease is out, and a deletion ends it", mutant = "WaitsOn")})
+            @Rule(value = "Servers wait only while a lease is out, and a deletion ends it", mutant = "WaitsOn")},
+            hints = {
+                "At the marked Wait, was a lease out for this very key, and how old was it?",
+                "A lease holder may crash, so leases expire. A deletion or an accepted value ends one, too.",
+                "Send Wait only if this key has a lease and now() is before its until(); do not extend it. Remove the lease in delete(…) "
+                        + "and after an accepted put(…)."})
     @DisplayName("A server is told to wait only while the lease of that key is out, and no longer than Cache.LEASE")
     void replaced(Trials<Cache> trials) {
         onEachRun(trials.ifNever("did your cache answer"), (trial, run) -> {

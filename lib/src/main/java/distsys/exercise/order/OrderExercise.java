@@ -39,7 +39,12 @@ public final class OrderExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A text is delivered when its place is decided, not when a server hears of it", mutant = "AtOnce"),
             @Rule(value = "Texts are delivered by place, in whatever order the decisions arrive", mutant = "AsTheyCome"),
-            @Rule(value = "A decision can be late by any length of time", mutant = "SkipsALatePlace")})
+            @Rule(value = "A decision can be late by any length of time", mutant = "SkipsALatePlace")},
+            hints = {
+                "Look at the two marked deliveries. Which decisions had each server received by then?",
+                "Only the decided places define the order, and decisions can arrive in any order.",
+                "Store each decision in places. Deliver only the text of place next, and then advance next. Wait at a gap, however long "
+                        + "it takes."})
     @DisplayName("All servers deliver in the same order")
     void same(Trials<Orderer> trials) {
         safety(trials, OrderExercise::sameOrder);
@@ -49,7 +54,12 @@ public final class OrderExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Each text is delivered once, even if it has two places", mutant = "Twice"),
             @Rule(value = "That holds however many texts were delivered in between", mutant = "RemembersAHundred"),
-            @Rule(value = "Only a text that a server has wanted is delivered", mutant = "DeliversFillers")})
+            @Rule(value = "Only a text that a server has wanted is delivered", mutant = "DeliversFillers")},
+            hints = {
+                "Where did the marked text come from, and for which places was it decided?",
+                "A text can win more than one place. Deliver only its first, and only texts that a server wanted.",
+                "Deliver only in decided(…), and only a text that is not yet in done; add it there for good. Advance next either way. "
+                        + "Propose no texts of your own making."})
     @DisplayName("Each text is delivered once, and only if a server wanted it")
     void once(Trials<Orderer> trials) {
         safety(trials, OrderExercise::eachOnce);
@@ -63,7 +73,13 @@ public final class OrderExercise implements Exercise {
             @Rule(value = "Any number of decisions may arrive early", mutant = "KeepsAHundredPlaces"),
             @Rule(value = "The others are told of a text as soon as it is wanted", mutant = "TellsNoServer"),
             @Rule(value = "A server may be the only one that is up", mutant = "LeavesItToOthers"),
-            @Rule(value = "A server proposes the texts of others, too", mutant = "OnlyOwn")})
+            @Rule(value = "A server proposes the texts of others, too", mutant = "OnlyOwn")},
+            hints = {
+                "Follow a missing text. Who heard of it, for which places was it proposed, and what was decided there?",
+                "Every server that knows a text must keep proposing it until it has a place. One decision can unblock several later "
+                        + "places.",
+                "Call tellOthers for a wanted text. Put undelivered texts, wanted or told, in open and propose them for next. In "
+                        + "decided(…), deliver all ready places, remove their texts from open, and propose one that remains."})
     @DisplayName("Every text that a server wanted is delivered on all servers that stay up")
     void all(Trials<Orderer> trials) {
         trials.andOnce(trial -> everyText(Scenes.crowded(trial))).each(trial -> {
