@@ -10,7 +10,7 @@ from pathlib import Path
 from . import jdk, kernel, library, setup
 from .cli_parser import Parser
 from .failure import WRONG_USE, Failure
-from .paths import DESK
+from .paths import DESK, SOLUTIONS
 from .process import without_java_options
 
 CHECKED = (".java", ".ipynb")
@@ -27,7 +27,10 @@ def parser() -> argparse.ArgumentParser:
                              "and Moodle hand them out (exit code 1: something in it was not graded)")
     parser.add_argument("--exercise", action="append", default=[],
                         help="only this one, such as 15-lock; may be repeated. Marks of the others in the gradebook stay as they are")
-    parser.add_argument("--json", action="store_true", help="one JSON line a student and exercise on stdout")
+    output = parser.add_mutually_exclusive_group()
+    output.add_argument("--json", action="store_true", help="one JSON line a student and exercise on stdout")
+    output.add_argument("--hint", action="store_true", help="for one answer: show one more hint")
+    output.add_argument("--solution", action="store_true", help="for one answer: show a worked solution up to its current stage")
     group = parser.add_argument_group("for a folder of submissions")
     group.add_argument("--out", help="where gradebook.csv, class.html and students/ go; without it FOLDER-graded")
     group.add_argument("--cohort", help="any words: they make the seeds that only you know")
@@ -73,16 +76,17 @@ def grade(options: argparse.Namespace) -> int:
     single = place.is_file() if options.layout == "single" else is_answer(place)
     if single and (named := next((name for name in FOLDER_ONLY if getattr(options, name) is not None), None)):
         raise Failure(f"grade: --{named.replace('_', '-')} is for a folder of submissions, and {place} is one answer.", WRONG_USE)
+    if not single and (options.hint or options.solution):
+        raise Failure(f"grade: --hint and --solution are for one answer, and {place} is a folder of submissions.", WRONG_USE)
     setup.library_only()
     words = [options.place]
     for name in (*FOLDER_ONLY, "exercise"):
         given = getattr(options, name)
         for value in given if isinstance(given, list) else [] if given is None else [given]:
             words += [f"--{name.replace('_', '-')}"] + ([] if value is True else [str(value)])
-    if options.json:
-        words.append("--json")
+    words += [f"--{name}" for name in ("json", "hint", "solution") if getattr(options, name)]
     flags = [*kernel.FLAGS, f"-javaagent:{library.JAR}", *desk()] if single else ["-Xmx1g"]
-    environment = without_java_options() | (kernel.ENVIRONMENT if single else {})
+    environment = without_java_options() | (kernel.ENVIRONMENT | {"DISTSYS_SOLUTIONS": str(SOLUTIONS)} if single else {})
     command = [str(jdk.find().java), *flags, "-cp", str(library.JAR), f"{PACKAGE}.{'CheckFile' if single else 'GradeFolder'}", *words]
     return subprocess.run(command, env=environment).returncode
 

@@ -316,7 +316,7 @@ class Errors(KernelCase):
         self.cell("class Loud implements distsys.algo.counter.MessageCount { public int perAddition() { IO.println(\"hey\"); return 3; } }")
         output = self.cell('grade("00-first-cell", Loud.class)')
         self.assertEqual(output.out, "")
-        self.assertTrue(output.value.endswith(" lines in all these runs. On the run that is told:\n    hey"), output.value)
+        self.assertTrue(output.value.endswith("In this run, your code printed:\n    hey"), output.value)
 
     def test_a_cause_is_shown(self) -> None:
         output = self.cell('throw new IllegalStateException("outer", new RuntimeException("inner"));')

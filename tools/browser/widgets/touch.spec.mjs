@@ -22,13 +22,13 @@ async function ask(line) {
   return value;
 }
 
-/** Shows an output, connects it as a notebook would, and returns its first live element. */
+/** Shows an output, connects it as a notebook would, and returns its first live element other than a report's card. */
 async function show(page, name) {
   await page.exposeFunction('askEngine', ask);
   await page.setContent(`<!doctype html><html lang="en"><title>An output</title><main>${JSON.parse(await ask(name))}</main></html>`);
   const live = readFileSync(join(root, 'tools/labextension/static/live.js'), 'utf8');
   await page.addScriptTag({ type: 'module', content: `${live}\nwatch((element) => connect(element, askEngine, document));` });
-  return page.locator('distsys-live').first();
+  return page.locator('distsys-live:not([name^=report])').first();
 }
 
 /** Crashes the first node of a cluster view, one step after its beginning. */

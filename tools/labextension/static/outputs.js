@@ -57,6 +57,37 @@ export function connectOutputs(tracker, actions) {
     }
   });
 
+  // A report asks what its notebook can do: see/touch/report.js.
+  addEventListener('distsys-notebook', ({ target, detail }) => {
+    const [panel, cell] = place(target), notebook = panel?.content;
+    if (!cell) return;
+    const goTo = (index) => {
+      notebook.activeCellIndex = index;
+      notebook.scrollToItem(index, 'center');
+    };
+    // Above the check, so that it is the version that counts when the notebook is run from the top.
+    detail.insert = (source) => {
+      const index = notebook.widgets.indexOf(cell);
+      notebook.model.sharedModel.insertCell(index, { cell_type: 'code', source });
+      goTo(index);
+    };
+    detail.link = async (link, next) => {
+      const sources = notebook.widgets.map((one) => one.model.sharedModel.getSource());
+      const check = sources.findIndex((source) => source.startsWith(`grade("${next.exercise}"`));
+      link.href = next.notebook;
+      if (check < 0) {
+        // https://jupyterlab.readthedocs.io/en/stable/api/interfaces/rendermime.IRenderMime.ILinkHandler.html
+        const { resolver, linkHandler } = notebook.rendermime;
+        linkHandler.handleLink(link, decodeURIComponent(await resolver.resolveUrl(next.notebook)));
+        return;
+      }
+      link.addEventListener('click', (event) => {
+        event.preventDefault();
+        goTo(Math.max(0, sources.slice(0, check).findLastIndex((source) => /^#+ /m.test(source))));
+      });
+    };
+  });
+
   // A learner's copy of an earlier edition has a folded heading right after a prediction.
   addEventListener('distsys-guessed', ({ target }) => {
     const [panel, cell] = place(target), cells = panel?.content.widgets ?? [], next = cells[cells.indexOf(cell) + 1];

@@ -16,6 +16,7 @@ import distsys.algo.commit.TwoPhase;
 import distsys.algo.memcache.Database;
 import distsys.algo.memcache.PlainCache;
 import distsys.algo.memcache.Web;
+import distsys.judge.grade.ReportPages;
 import distsys.model.Node;
 import distsys.run.explore.State;
 import distsys.see.Shown;
@@ -90,6 +91,7 @@ final class BrowserEngine {
     }
 
     private static Shown output(String name) {
+        if (name.endsWith(".java")) return ReportPages.of(name);
         return switch (name) {
             case "sale" -> sale(Fearful::new).run(ms(200)).touch().title("Can one loss tear the sale?").check("all or nothing",
                     run -> run.nodes().stream().map(TwoPhase::finished).filter(Objects::nonNull).distinct().count() < 2);

@@ -51,6 +51,13 @@ class DebugTest {
                 public long tick() { return ++time; }
                 public long receive(long stamp) { System.out.println("heard " + stamp); return ++time; }
             }
+            class Reflexive implements distsys.algo.clock.CausalClock {
+                final distsys.algo.clock.CausalClock clock;
+                Reflexive(int own, int size) { clock = new distsys.algo.clock.VectorClock(own, size); }
+                public List<Integer> tick() { return clock.tick(); }
+                public List<Integer> receive(List<Integer> stamp) { return clock.receive(stamp); }
+                public boolean before(List<Integer> a, List<Integer> b) { return a.equals(b) || clock.before(a, b); }
+            }
             class Hoarder extends Node<Talk> {
                 Set<Integer> seen = new TreeSet<>();
                 protected void receive(NodeId from, Talk msg) {
@@ -129,6 +136,18 @@ class DebugTest {
 
     @Test void aReportShowsAnAnswerThatIsNoNodeWithWhatItPrinted() throws IOException {
         assertTrue(recording(Lab.grade("15-lamport-clock", CODE.type("Deaf"))).matches(".*\"heard \\d+\".*"));
+    }
+
+    @Test void aReportPrintsWithNodeAndTimeUpToTheFailure() {
+        Report report = Lab.grade("15-lamport-clock", CODE.type("Deaf"));
+        assertEquals(report.trace().ofKind(Kind.DELIVER).size(),
+                report.text().lines().filter(line -> line.matches(" +n\\d at .+: heard \\d+")).count(), report::text);
+    }
+
+    @Test void aReportOffersTheCallsAfterItsRun() throws IOException {
+        Report report = Lab.grade("15-vector-clock", CODE.type("Reflexive"));
+        assertTrue(pressCode(report, "view").path("code").asText().contains("also called your code after this run"));
+        assertTrue(pressCode(report, "calls").path("html").asText().contains("ds-calls"));
     }
 
     @Test void aReportWhoseRunNeverCallsTheAnswerShowsTheCalls() throws IOException {

@@ -1,5 +1,6 @@
 package distsys.kernel;
 
+import distsys.judge.grade.CellClasses;
 import distsys.judge.grade.Drafts;
 import distsys.judge.progress.Progress;
 import distsys.model.Steps;
@@ -50,6 +51,7 @@ public final class Evaluation {
     private static Explain explain;
     private static Method evaluate;
     private static JShell jshell;
+    private static String cell = "";
     private static int depth;
     private static volatile CappedOutput printed; // by the cell that runs
     private static CellError inner; // of an evaluation inside a cell (a magic): the outer one must not explain it again
@@ -95,6 +97,7 @@ public final class Evaluation {
 
     private static Object evalCell(Object evaluator, JShell jshell, String source) {
         SOURCES.begin(source);
+        cell = source;
         inner = null;
         DEFINED.clear();
         PrintStream out = System.out;
@@ -204,9 +207,25 @@ public final class Evaluation {
         explain = new Explain(jshell, SOURCES, MADE);
         Blame.lines(SOURCES::line);
         jshell.onSnippetEvent(event -> heard(event));
+        jshell.onSnippetEvent(event -> {
+            if (event.causeSnippet() == null && event.snippet() instanceof TypeDeclSnippet type && event.status().isActive()) {
+                CellClasses.defined(type.name(), cell, () -> load(evaluator, type));
+            }
+        });
         jshell.onSnippetEvent(MADE::heard);
         jshell.onSnippetEvent(event -> DISCARDED.heard(jshell, event));
         Drafts.uses(MADE::used);
+    }
+
+    /** Null while it needs something that is not defined. JShell gives it a new wrapper whenever a class that it uses changes. */
+    private static Class<?> load(Object evaluator, TypeDeclSnippet type) {
+        if (!jshell.status(type).isDefined()) return null;
+        try {
+            var loader = (ClassLoader) evaluator.getClass().getMethod("getClassLoader").invoke(evaluator);
+            return Class.forName(jshell.sourceCodeAnalysis().wrapper(type).fullClassName() + "$" + type.name(), false, loader);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("class " + type.name() + " cannot be loaded", e);
+        }
     }
 
     private static void heard(SnippetEvent event) {

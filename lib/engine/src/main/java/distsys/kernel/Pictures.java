@@ -1,6 +1,8 @@
 package distsys.kernel;
 
 import distsys.desk.CourseProgress;
+import distsys.desk.NextStep;
+import distsys.judge.grade.ExerciseResponder;
 import distsys.judge.progress.Progress;
 import distsys.model.Steps;
 import distsys.run.Prints;
@@ -11,6 +13,10 @@ public final class Pictures {
 
     /** The question of tools/labextension/static/remaining.js, which belongs to no output. */
     private static final String PROGRESS = "{\"name\":\"progress\"}";
+
+    static {
+        ExerciseResponder.install(NextStep::after);
+    }
 
     private Pictures() {}
 

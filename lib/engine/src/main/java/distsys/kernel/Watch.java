@@ -1,5 +1,6 @@
 package distsys.kernel;
 
+import distsys.judge.grade.Nondeterminism;
 import distsys.model.Steps;
 import distsys.run.world.IterationOrder;
 
@@ -91,6 +92,7 @@ public final class Watch {
     }
 
     private static void note(String kind, String place, String fact, String remedy) {
+        if (kind.equals("clock") || kind.equals("random") || kind.equals("identity")) Nondeterminism.seen(fact + "; " + remedy);
         Notes.add(kind, atTop(place) && !kind.startsWith("order")
                 ? fact + ", so what it shows may differ from run to run"
                 : fact + "; " + remedy);

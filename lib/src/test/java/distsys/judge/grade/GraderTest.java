@@ -168,7 +168,7 @@ class GraderTest {
             Report report = Grader.visible(ID, answer);
             assertEquals(Verdict.FAIL, report.verdict(), report::text);
             assertTrue(report.failure().detail().contains(words), report::text);
-            assertEquals(List.of(), report.hints(), "no hint helps somebody who has not begun");
+            assertTrue(report.allHints() > 0, report::text);
         }
     }
 
@@ -240,7 +240,7 @@ class GraderTest {
             assertEquals(report.trace().events().getLast().seq(), report.failure().marked().getLast());
             assertTrue(report.trace().total() <= 12, "a short run is found: " + report.trace().total() + " events");
             assertFalse(report.trace().changes().isEmpty(), "the run that is shown has its fields");
-            assertTrue(report.html().contains("✗ fail") && report.html().contains("ds-trace"));
+            assertTrue(report.html().contains("✗ Not yet") && report.html().contains("ds-trace"));
             assertTrue(Causality.of(report.trace()).vector(report.trace().events().getLast()).length > 0);
         }
 
@@ -258,26 +258,17 @@ class GraderTest {
         }
     }
 
-    @Test @DisplayName("uncovers a hint with each new failure of the same kind, and none for the same again")
-    void hints() {
-        uncoversHints(Progress.nowhere(), 1, 1, 2, 2);
-        assertEquals(List.of(), Grader.submission(ID, StandsStill.class).hints(), "the check that counts gives none");
-    }
-
-    @Test @DisplayName("knows on a learner's desk, after a restart, the hints that were uncovered and the best points")
+    @Test @DisplayName("uncovers hints only on request, and knows them and the best points after a restart")
     void restarted(@TempDir Path desk) {
-        uncoversHints(Progress.at(desk), 1, 1, 2, 2);
-        uncoversHints(Progress.at(desk), 2, 2, 2, 2);
+        Report first = Grader.visible(ID, NoPlusOne.class, Progress.at(desk));
+        assertEquals(List.of(), first.hints());
+        assertTrue(first.hint().startsWith("Hint 1 of "));
+        assertTrue(first.hint().contains("\nHint 2 of "));
+        assertEquals(2, Grader.visible(ID, NoPlusOne.class, Progress.at(desk)).hints().size());
+        assertEquals(0, Grader.submission(ID, StandsStill.class).allHints(), "the check that counts gives none");
         assertEquals(10, Grader.visible(ID, LamportClock.class, Progress.at(desk)).points());
         assertEquals(3, Grader.visible(ID, NoPlusOne.class, Progress.at(desk)).points());
         assertEquals("10 of 10", Progress.at(desk).best(ID));
-    }
-
-    private static void uncoversHints(Progress progress, int... hints) {
-        List<Class<?>> answers = List.of(NoPlusOne.class, NoPlusOne.class, SeldomPlusOne.class, NoPlusOne.class);
-        for (int i = 0; i < hints.length; i++) {
-            assertEquals(hints[i], Grader.visible(ID, answers.get(i), progress).hints().size(), "after answer " + (i + 1));
-        }
     }
 
     @Test @DisplayName("gives each cohort seeds of its own, and the same ones again")
@@ -395,13 +386,6 @@ class GraderTest {
     static final class NoPlusOne extends Right {
         @Override public long receive(long stamp) {
             return time = Math.max(time, stamp);
-        }
-    }
-
-    /** The same mistake, but not on the shortest runs. */
-    static final class SeldomPlusOne extends Right {
-        @Override public long receive(long stamp) {
-            return time = Math.max(time, stamp) + (time == 1 && stamp == 1 ? 1 : 0);
         }
     }
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A learner's progress")
 class ProgressTest {
 
+    private static final List<String> HINTS = List.of("a", "b", "c");
     private static final String SKEW = "How much skew is harmless when a message takes at least 5 ms?";
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-12-21T14:55:07.25Z"), ZoneOffset.UTC);
 
@@ -46,7 +47,7 @@ class ProgressTest {
         Progress progress = kernel();
         progress.guessed(SKEW, "10 ms");
         progress.runs("\n  class LamportClock implements LogicalClock {\n}");
-        progress.failed("15-lamport-clock", "forward", "n1 stood still", 3);
+        progress.sawSolution("15-lamport-clock", "all");
         progress.checked("15-lamport-clock", 7, 10);
         String page = Files.readString(Path.of("../docs/progress.md"));
         assertEquals(page.substring(page.indexOf("```json\n") + 8, page.indexOf("```\n\n| field")), Files.readString(file()));
@@ -57,11 +58,12 @@ class ProgressTest {
     void restart() {
         kernel().guessed(SKEW, "10 ms");
         kernel().checked("15-lamport-clock", 7, 10);
-        assertEquals(1, kernel().failed("15-lamport-clock", "forward", "first", 3));
-        assertEquals(2, kernel().failed("15-lamport-clock", "forward", "second", 3));
+        kernel().asked("15-lamport-clock", "forward", HINTS, 2);
+        kernel().asked("15-lamport-clock", "forward", HINTS, 1);
         assertEquals("10 ms", kernel().guess(SKEW));
         assertEquals("7 of 10", kernel().best("15-lamport-clock"));
-        assertEquals(2, kernel().failed("15-lamport-clock", "forward", "first", 3), "the same failure uncovers nothing");
+        assertEquals(2, kernel().hints("15-lamport-clock", "forward", HINTS));
+        assertEquals(0, kernel().hints("15-lamport-clock", "forward", List.of("for another mistake")));
     }
 
     @Test @DisplayName("finds a guess after its lesson got another name")
@@ -134,7 +136,8 @@ class ProgressTest {
         assertEquals("", progress.guess(SKEW));
         progress.guessed(SKEW, "10 ms");
         progress.checked("15-lamport-clock", 0, 10);
-        assertEquals(1, progress.failed("15-lamport-clock", "forward", "first", 3));
+        progress.asked("15-lamport-clock", "forward", HINTS, 1);
+        assertEquals(1, progress.hints("15-lamport-clock", "forward", HINTS));
         assertEquals("10 ms", kernel().guess(SKEW));
         assertEquals("0 of 10", kernel().best("15-lamport-clock"));
         assertEquals("3 of 5", kernel().best("14-detector"));

@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /** The answer in a notebook, read as {@code ./course grade} reads a submission, but defined in this process. */
 public final class Reference {
@@ -10,6 +11,14 @@ public final class Reference {
     /** The source of the cells that hold a solution. */
     public static String source(Path notebook) {
         return String.join("\n", Notebook.read(notebook).cells().stream().filter(cell -> cell.contains("BEGIN SOLUTION")).toList());
+    }
+
+    /** The same as {@link #in}, with this source in place of the cell that defines the class. */
+    public static Class<?> replaced(Path notebook, String exercise, String source) {
+        Work read = Notebook.read(notebook);
+        String name = read.answers().get(exercise);
+        List<String> cells = read.cells().stream().map(cell -> cell.contains("class " + name + " ") ? source : cell).toList();
+        return Definitions.of(cells).named(name);
     }
 
     /** The class that this notebook hands in for this exercise. */

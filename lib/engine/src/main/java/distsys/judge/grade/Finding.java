@@ -44,6 +44,12 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
         coverage = java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(coverage));
     }
 
+    /** The same, shown on this run. */
+    Finding on(Told run, Trace shown) {
+        return new Finding(key, sentence, kind, points, verdict, runs, failed, headline, detail, expected, got, run.seed(), shown, marked,
+                coverage, digest, printed, run, outcomes);
+    }
+
     /** How much there is to read. */
     long weight() {
         return trace == null ? 0 : trace.total();

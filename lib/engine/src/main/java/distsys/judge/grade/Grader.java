@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
@@ -24,7 +25,7 @@ public final class Grader {
 
     private Grader() {}
 
-    /** The check in the cell, with hints. */
+    /** The check in the cell, which displays stages and offers hints. */
     public static Report visible(String exercise, Class<?> answer) {
         return visible(exercise, answer, Progress.here());
     }
@@ -32,29 +33,17 @@ public final class Grader {
     static Report visible(String exercise, Class<?> answer, Progress progress) {
         String draft = Drafts.problem(answer);
         if (!draft.isEmpty()) return unjudged(exercise, draft);
-        Report report = grade(exercise, e -> judge(e, e.visible(), () -> LocalSubject.of(e, answer), progress));
-        if (report.failure() != null) FailingRun.offer(report.exercise(), report.failure(), answer);
-        return noted(report, progress);
+        return grade(exercise, e -> Answer.of(e, answer, progress).grade().published());
     }
 
     /** The same for a class that is still to be made from its source; why it cannot be made is in the report. */
     public static Report visible(Exercise exercise, Supplier<Class<?>> answer) {
-        Progress progress = Progress.here();
-        Supplier<Subject<?>> subject = () -> LocalSubject.of(exercise, answer.get());
-        return noted(judge(exercise, exercise.visible(), subject, progress), progress);
+        return new Answer(exercise, answer, "", Progress.here()).grade().published();
     }
 
     /** The check that counts. */
     public static Report submission(String exercise, Class<?> answer) {
-        long cohort = Long.getLong("distsys.cohort", Scope.OPEN_COHORT);
-        Report report = grade(exercise, e -> grade(e, answer, e.submission().withCohort(cohort)));
-        return noted(report, Progress.here());
-    }
-
-    /** The learner's points outlive the kernel. A mistake of ours is no mark. */
-    private static Report noted(Report report, Progress progress) {
-        if (report.verdict() != Verdict.FAULT) progress.checked(report.exercise(), report.points(), report.outOf());
-        return report;
+        return grade(exercise, e -> Answer.of(e, answer, Progress.here()).submit().published());
     }
 
     /** Whether this is the library's own: where a learner's cell failed, a name can still mean the reference that the lesson imports. */
@@ -124,18 +113,16 @@ public final class Grader {
 
     /** On any scope, wherever the learner's code runs. {@code answer} may throw a {@link LearnersFault}: there is nothing to grade. */
     public static Report grade(Exercise exercise, Scope scope, Supplier<? extends Subject<?>> answer) {
-        return judge(exercise, scope, answer, null);
+        return judge(exercise, scope, answer, _ -> {});
     }
 
-    /** @param hinted knows which hints the learner has seen; null for a report without hints */
-    private static Report judge(Exercise exercise, Scope scope, Supplier<? extends Subject<?>> answer, Progress hinted) {
+    /** @param judged is told what came of each property, unless the class is refused */
+    static Report judge(Exercise exercise, Scope scope, Supplier<? extends Subject<?>> answer, Consumer<List<Judgement>> judged) {
         try (Prints prints = Prints.leftOut()) {
             List<Judgement> judgements = Sitting.of(exercise, answer.get(), scope, prints);
-            var report = new Report(exercise.id(), exercise.title(), scope, Judgement.findings(judgements),
+            judged.accept(judgements);
+            return new Report(exercise.id(), exercise.title(), scope, Judgement.findings(judgements),
                     exercise.explanation(), later(exercise, scope), "", List.of(), 0, prints.lines());
-            Finding told = report.failure();
-            boolean isViolation = told != null && judgements.get(report.findings().indexOf(told)).result() instanceof Judgement.Violated;
-            return hinted != null && isViolation ? report.withHints(exercise, hinted) : report;
         } catch (Steps.Stopped stopped) {
             throw stopped;
         } catch (LearnersFault unusable) {
@@ -209,7 +196,7 @@ public final class Grader {
     }
 
     private static String later(Exercise exercise, Scope scope) {
-        if (!scope.name().equals("visible")) return "";
+        if (!scope.isVisible()) return "";
         Scope more = exercise.submission();
         return "the submission check adds " + Plural.of(more.runs(), "seed")
                 + (more.sizes().getLast() > scope.sizes().getLast() ? " and clusters of up to " + more.sizes().getLast() : "");

@@ -1,7 +1,6 @@
 package distsys.judge.grade;
 
 import distsys.judge.grade.Mistakes.Mistake;
-import distsys.judge.progress.Progress;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,14 +16,6 @@ final class Hints {
             "Keep the skeleton's class declaration and constructor, and run the cell until it compiles. Then check again.");
 
     private Hints() {}
-
-    /** The hints shown so far, this failure counted, and how many there are. */
-    record Shown(List<String> hints, int all) {}
-
-    static Shown after(Progress progress, Exercise exercise, List<Finding> findings, Finding failure) {
-        List<String> hints = of(exercise, findings, failure);
-        return new Shown(hints.subList(0, progress.failed(exercise.id(), failure.key(), failure.signature(), hints.size())), hints.size());
-    }
 
     /**
      * All hints for a failed finding, from a nudge to nearly the answer. Never empty.

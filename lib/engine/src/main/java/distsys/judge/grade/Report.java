@@ -1,6 +1,5 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.Progress;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.trace.Plural;
@@ -18,7 +17,7 @@ import java.util.List;
  * @param explanation for after success
  * @param later       what the submission check adds; empty if this was it
  * @param problem     why nothing could be judged; empty if it could
- * @param hints       uncovered so far, for the property that is told
+ * @param hints       those that the learner has asked for, for the {@link #failure}
  * @param allHints    how many hints that property has
  * @param printed     how many lines the learner's code printed meanwhile
  */
@@ -70,7 +69,10 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
 
     /** The run that it is told on, drawn; null if there is none. */
     public SpaceTime spaceTime() {
-        Finding failure = failure();
+        return spaceTime(failure());
+    }
+
+    static SpaceTime spaceTime(Finding failure) {
         if (failure == null || failure.trace() == null || failure.trace().events().isEmpty()) return null;
         var picture = SpaceTime.of(failure.trace()).withArguments().title(failure.headline() + " " + failure.detail());
         List<Long> marked = failure.marked();
@@ -80,10 +82,25 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
         return picture;
     }
 
-    /** @param of the exercise; its {@link #failure} must be a violation */
-    Report withHints(Exercise of, Progress progress) {
-        var shown = Hints.after(progress, of, findings, failure());
-        return new Report(exercise, title, scope, findings, explanation, later, problem, shown.hints(), shown.all(), printed);
+    Report withHints(List<String> uncovered, int all) {
+        return new Report(exercise, title, scope, findings, explanation, later, problem, uncovered, all, printed);
+    }
+
+    /** Uncovers one more hint for the failure that is displayed, and returns all so far: {@code grade(…).hint()}. */
+    public String hint() {
+        Attempt attempt = Attempt.behind(this);
+        return attempt == null ? withoutHelp() : attempt.nextHint();
+    }
+
+    /** A worked solution up to the stage that is displayed, or a sentence if there is none. Your progress notes that you have seen it. */
+    public String solution() {
+        Attempt attempt = Attempt.behind(this);
+        String solution = attempt == null ? withoutHelp() : attempt.answer().solution(attempt.stage());
+        return solution.isEmpty() ? Attempt.NO_SOLUTION : solution;
+    }
+
+    private String withoutHelp() {
+        return problem.isEmpty() ? "Run grade(…) again, and ask the new report." : problem;
     }
 
     @Override public String text() {
@@ -91,7 +108,7 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
     }
 
     @Override public String html() {
-        return new ReportHtml(this) + ReportPrints.html(this);
+        return new ReportHtml(this).toString();
     }
 
     @Override public String toString() {
@@ -101,7 +118,11 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
     /** {@code 15 · the lock — 7 of 10 points}. */
     String headline() {
         if (findings.isEmpty()) return title + " — not graded";
-        return title + " — " + (verdict() == Verdict.FAULT ? "no mark: a fault of the grader" : points() + " of " + outOf() + " points");
+        return title + " — " + score();
+    }
+
+    String score() {
+        return verdict() == Verdict.FAULT ? "no mark: a fault of the grader" : points() + " of " + outOf() + " points";
     }
 
     /** What was run. */

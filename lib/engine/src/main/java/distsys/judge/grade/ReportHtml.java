@@ -1,121 +1,211 @@
 package distsys.judge.grade;
 
 import distsys.see.RunStory;
-import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.see.text.Markup;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 
 /**
- * The report as a card. Styles stand in the elements: a notebook that is not trusted drops style sheets and scripts, and the verdict
- * must survive that.
+ * The report as a card, followed by its run. An untrusted notebook drops style sheets and scripts, so styles are inline and hints are
+ * nested folds. With a kernel, {@code touch/report.js} adds buttons to the elements that have {@code data-} attributes.
  */
 final class ReportHtml {
 
-    private static final String MUTED = "color:#6b7280", CELL = "padding:7px 8px;border-top:1px solid #e5e7eb;text-align:left;vertical-align:top;",
-            NUMBER = CELL + "text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums;",
-            HEAD = "padding:7px 8px;text-align:left;font-weight:500;font-size:12.5px;border:0;" + MUTED;
+    private static final String MUTED = "color:#5f6673;", SMALL = MUTED + "font-size:13px;", GREEN = "#00795c", RED = "#b3270f",
+            BLUE = "#0067a0", FOLD = "margin:0;padding:0;border:0;background:none;", SUMMARY = "cursor:pointer;padding:4px 0;";
+    /** An output has 200 KB, which includes the plain text and JSON's escapes. */
+    private static final int MOST_BYTES = 185_000;
 
     private final Report report;
-    private final StringBuilder out = new StringBuilder();
+    /** Null for a report without stages and help. */
+    private final Attempt attempt;
+    /** A stage that has just been passed gets its moment, before the next one's failure. */
+    private final boolean celebrates;
 
     ReportHtml(Report report) {
         this.report = report;
+        attempt = Attempt.behind(report);
+        celebrates = attempt != null && attempt.hasAdvanced() && !attempt.isPassed() && attempt.shown().scope().isOfStage();
     }
 
     @Override public String toString() {
-        out.append("<div style='box-sizing:border-box;max-width:1010px;margin:4px 0;color-scheme:light;background:#fff;color:#1f2430;border:1px solid #e5e7eb;border-radius:10px;padding:18px 24px;"
-                + "font:14px/1.45 Inter,\"Segoe UI\",Helvetica,Arial,sans-serif'>");
-        tag("div", "font-size:16px;font-weight:650", report.headline());
-        tag("div", "font-size:12.5px;margin-bottom:12px;" + MUTED, report.ground());
-        why();
-        if (!report.findings().isEmpty()) table();
-        hints();
-        if (report.verdict() == Verdict.PASS) box("#eef7f3", "#009E73", "", ReportText.success(report).replace("\n", " "));
-        out.append("</div>");
-        Finding failure = report.failure();
-        String calls = failure == null ? "" : FailingRun.calls(report.exercise(), failure);
-        SpaceTime run = report.spaceTime();
-        if (run == null || run.isBlank()) return out.append(calls).toString();
-        return out.append(FailingRun.picture(report.exercise(), failure))
-                .append("<details><summary>The same run along a time axis</summary>")
-                .append(picture(run).html()).append(FailingRun.opener(report.exercise(), failure)).append("</details>")
-                .append(calls).toString();
-    }
-
-    /** Of a protocol with a leader or a log its story: every message of it at once would show nothing. */
-    private static Shown picture(SpaceTime all) {
-        RunStory story = all.story();
-        return story.isTold() ? story : all;
-    }
-
-    private void why() {
-        if (!report.problem().isEmpty()) {
-            box("#fdf3f1", "#CC3311", "", report.problem());
-            return;
+        if (attempt == null) {
+            SpaceTime run = report.spaceTime();
+            return card("", plain()) + (run == null || run.isBlank() ? "" : run.html()) + ReportPrints.html(report, null);
         }
+        String card = ExerciseResponder.offer(attempt, card(data("exercise", report.exercise()) + data("stage", stageId()), guided()));
+        if (attempt.isPassed() && !attempt.showsStages()) return card + ReportPrints.html(report, null);
+        CheckedRun run = celebrates ? attempt.workingRun(attempt.stage() - 1) : attempt.run(attempt.shown());
+        String picture = run.picture(), rest = run.calls() + ReportPrints.html(report, run);
+        for (String html : List.of(card + picture + timeAxis(run) + rest, card + picture + rest)) {
+            if (html.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES) return html;
+        }
+        return card + text("div", SMALL, "The run is too large to save in a notebook. Open its row above to see it.") + rest;
+    }
+
+    private static String card(String data, String html) {
+        return tag("div class='ds-report'" + data, "box-sizing:border-box;max-width:1010px;margin:4px 0;color-scheme:light;background:#fff;"
+                + "color:#1f2430;border:1px solid #e5e7eb;border-radius:10px;padding:16px 20px;overflow-wrap:break-word;"
+                + "font:14px/1.45 Inter,\"Segoe UI\",Helvetica,Arial,sans-serif", html);
+    }
+
+    private String heading() {
+        return text("div", "font-size:16px;font-weight:650", report.headline()) + text("div", SMALL, report.ground());
+    }
+
+    private String plain() {
         Finding f = report.failure();
-        if (f != null) box("#fdf3f1", "#CC3311", f.headline(), " " + f.detail() + ReportText.shortest(f));
+        String verdict = !report.problem().isEmpty() ? verdict(false, "Not yet", "", report.problem(), "")
+                : f == null ? verdict(true, "Solved", "", report.explanation(), "")
+                : verdict(false, "Not yet", f.headline(), f.detail(), ReportText.shortest(f));
+        return heading() + verdict + rows(Row.of(report));
     }
 
-    private void table() {
-        out.append("<table style='border-collapse:collapse;table-layout:auto;width:100%;margin-top:8px;background:#fff;color:#1f2430;"
-                + "font-size:14px'>"
-                + "<tr style='background:#fff'>");
-        for (String head : new String[] {"", "property", "kind"}) tag("th", HEAD, head);
-        for (String head : new String[] {"runs", "points"}) tag("th", HEAD + ";text-align:right", head);
-        out.append("</tr>");
-        for (Finding f : report.findings()) row(f);
-        out.append("</table>");
+    private String guided() {
+        var out = new StringBuilder(attempt.others().isEmpty() ? heading() : text("div", "font-size:16px;font-weight:650", report.title()));
+        if (attempt.showsStages()) out.append(stages());
+        if (attempt.isPassed()) {
+            out.append(verdict(true, attempt.label(), attempt.headline(), attempt.detail(), ""))
+                    .append(text("div", "margin:8px 0", report.explanation()))
+                    .append(tag("div" + data("solved", report.scope().name()), "", ""));
+        } else if (celebrates) {
+            out.append(verdict(true, "Stage " + attempt.stage() + ": passed", attempt.praise(attempt.stage() - 1), "", ""))
+                    .append(task("Next: "));
+        } else {
+            Row shown = attempt.shown();
+            out.append(task("")).append(verdict(false, attempt.label(), attempt.headline(), attempt.detail(), shown.expectation()))
+                    .append(hints(shown));
+        }
+        out.append(rows(attempt.rows()));
+        if (!attempt.others().isEmpty()) {
+            out.append(fold("", SMALL, "The whole check: " + report.score(), text("div", SMALL, report.ground()) + rows(attempt.others())));
+        }
+        return out.append(versions()).toString();
     }
 
-    private void row(Finding f) {
-        String colour = switch (f.verdict()) {
-            case PASS -> "#00795c";
-            case FAIL -> "#b3270f";
-            case FAULT -> "#6b7280";
+    private String stageId() {
+        return attempt.answer().stages.get(attempt.stage()).id();
+    }
+
+    private String stages() {
+        var out = new StringBuilder();
+        List<Stage> stages = attempt.answer().stages;
+        for (int i = 0; i < stages.size(); i++) {
+            String look = switch (attempt.stateOf(i)) {
+                case PASSED -> "background:#eef7f3;color:" + GREEN;
+                case FAILED -> "font-weight:600;color:#fff;background:" + BLUE;
+                case UNTESTED -> MUTED + "background:#f3f4f6";
+            };
+            out.append(text("span role='listitem'" + (attempt.stateOf(i) == Row.State.FAILED ? " aria-current='step'" : ""),
+                    "display:inline-block;margin:4px 6px 0 0;padding:3px 12px;border-radius:14px;" + look,
+                    (i < attempt.stagesPassed() ? "✓ " : i + 1 + " · ") + stages.get(i).title()));
+        }
+        return tag("div role='list' aria-label='Stages'", "margin:6px 0 10px", out.toString());
+    }
+
+    private String task(String prefix) {
+        if (!attempt.showsStages()) return "";
+        Stage stage = attempt.answer().stages.get(attempt.stage());
+        var calls = new StringBuilder();
+        for (String call : stage.calls()) calls.append(tag("div", "margin:2px 0 2px 16px", prose(call.replaceFirst("^(.+?): ", "`$1` "))));
+        return tag("div", "margin-top:8px", text("b", "", prefix + stage.title() + ". ") + prose(stage.task()))
+                + (calls.isEmpty() ? "" : fold("", SMALL, "New in this stage", calls.toString()));
+    }
+
+    private static String verdict(boolean isGood, String label, String headline, String detail, String footnote) {
+        String colour = isGood ? GREEN : RED;
+        return tag("div", "margin:10px 0 6px;padding:9px 12px;border-radius:4px;border-left:4px solid " + colour + ";background:"
+                + (isGood ? "#eef7f3" : "#fdf3f1"),
+                text("div", "font-size:13px;font-weight:600;color:" + colour, (isGood ? "✓ " : "✗ ") + label)
+                + tag("div", "font-size:15px;white-space:pre-wrap", text("b", "", headline)
+                        + Markup.xml(headline.isEmpty() ? detail : " " + detail))
+                + text("div", SMALL, footnote));
+    }
+
+    /** Each hint's fold contains the next one's, so a click uncovers one. */
+    private String hints(Row row) {
+        int all = row.hints().size();
+        if (all == 0) return "";
+        int uncovered = attempt.answer().uncovered(row).size();
+        String html = tag("div" + data("solution", ""), "", "");
+        for (int n = all; n > 0; n--) {
+            String hint = tag("div", "margin-bottom:4px;padding:7px 12px;border-radius:4px;background:#f3f6fb;white-space:pre-wrap",
+                    prose(row.hints().get(n - 1)));
+            html = fold(data("key", row.id()) + data("hint", "" + n) + (n <= uncovered ? " open" : ""), "font-weight:600;color:" + BLUE,
+                    "Hint " + n + " of " + all, hint + html);
+        }
+        return html;
+    }
+
+    private String rows(List<Row> rows) {
+        var out = new StringBuilder();
+        for (Row row : rows) out.append(tag("div", "clear:both;padding:2px 0;border-top:1px solid #e5e7eb", row(row)));
+        return tag("div", "margin-top:10px", out.toString());
+    }
+
+    private String row(Row row) {
+        Finding f = row.finding();
+        String colour = switch (row.state()) {
+            case PASSED -> "color:" + GREEN;
+            case FAILED -> "color:" + RED;
+            case UNTESTED -> MUTED;
         };
-        out.append("<tr style='background:#fff'>");
-        tag("td", CELL + "white-space:nowrap;font-weight:650;color:" + colour, ReportText.mark(f.verdict()).strip());
-        out.append("<td style='").append(CELL).append("'>").append(Markup.xml(f.sentence()));
-        if (!report.remark(f).isEmpty()) {
-            out.append("<br>");
-            tag("span", MUTED, report.remark(f));
+        String points = row.scope().isOfStage() || f.points() == 0 ? "" : " · " + f.kind().word() + " · " + f.earned() + " / " + f.points();
+        String line = text("b role='img' aria-label='" + row.state().word() + "'", "margin-right:8px;" + colour, row.state().sign())
+                + Markup.xml(f.sentence() + " ") + text("span", SMALL + "float:right;margin-left:12px", row.runs() + points)
+                + tag("span", "display:block;clear:both", "");
+        if (row.state() == Row.State.PASSED || row.headline().isEmpty()) {
+            return tag("div", "padding:4px 0 4px 15px", line + text("div", SMALL + "margin-left:20px", row.detail()));
         }
-        if (!f.expected().isEmpty()) {
-            out.append("<br>");
-            tag("span", MUTED, "expected " + f.expected() + ", got " + f.got());
+        boolean isAbove = attempt != null && row == attempt.shown() && !celebrates;
+        String why = tag("div", "white-space:pre-wrap", text("b", "", row.headline()) + Markup.xml(" " + row.detail()))
+                + text("div", SMALL, row.expectation()) + text("div", SMALL, row.scope().isOfStage() ? "" : ReportText.shortest(f));
+        return fold(row.hasRun() ? data("run", row.id()) : "", "", line, tag("div", "margin:0 0 6px 15px", why + (isAbove ? "" : hints(row))));
+    }
+
+    /** Places for the saved versions that differ from this one. The source itself never goes into an output. */
+    private String versions() {
+        Answer answer = attempt.answer();
+        Map<String, String> saved = answer.progress.stages(report.exercise());
+        var out = new StringBuilder();
+        for (Stage stage : answer.stages) {
+            String source = saved.getOrDefault(stage.id(), "");
+            if (source.isEmpty() || source.equals(answer.source)) continue;
+            out.append(tag("div" + data("version", stage.id()) + data("title", answer.lastStage() == 0 ? "" : stage.title()), "", ""));
         }
-        out.append("</td>");
-        tag("td", CELL + MUTED, f.kind().word());
-        tag("td", NUMBER, runs(f));
-        tag("td", NUMBER, f.earned() + " / " + f.points());
-        out.append("</tr>");
+        return out.toString();
     }
 
-    /** Said in words: "1 of 1" beside a cross reads like success. */
-    private static String runs(Finding f) {
-        return f.runs() == 0 ? "none" : f.failed() == 0 ? "all " + f.runs() + " passed" : f.failed() + " of " + f.runs() + " failed";
+    /** A protocol with a leader or a log is drawn as its story: all of its messages at once would show nothing. */
+    private static String timeAxis(CheckedRun run) {
+        SpaceTime all = run.spaceTime();
+        if (all == null || all.isBlank()) return "";
+        RunStory story = all.story();
+        return "<details><summary>The same run along a time axis</summary>" + (story.isTold() ? story.html() : all.html()) + run.opener()
+                + "</details>";
     }
 
-    private void hints() {
-        int shown = report.hints().size();
-        if (shown == 0) return;
-        box("#f3f6fb", "#0072B2", "Hint " + shown + " of " + report.allHints() + ".", " " + report.hints().getLast()
-                + (shown < report.allHints() ? " The next one comes with the next new failure." : ""));
-        if (shown == 1) return;
-        out.append("<details style='font-size:12.5px;").append(MUTED).append("'><summary>earlier hints</summary>");
-        for (int i = 0; i < shown - 1; i++) tag("div", "margin:4px 0 0 16px", (i + 1) + ". " + report.hints().get(i));
-        out.append("</details>");
+    private static String prose(String text) {
+        return Markup.xml(text).replaceAll("`([^`]+)`", "<code style='padding:0;background:none;color:inherit;font-size:13px'>$1</code>");
     }
 
-    private void box(String tint, String edge, String bold, String rest) {
-        out.append("<div style='background:").append(tint).append(";border-left:4px solid ").append(edge)
-                .append(";border-radius:4px;padding:9px 12px;margin:12px 0 4px").append(rest.contains("\n") ? ";white-space:pre-wrap'>" : "'>");
-        if (!bold.isEmpty()) tag("b", "", bold);
-        out.append(Markup.xml(rest)).append("</div>");
+    private static String fold(String attributes, String style, String summary, String html) {
+        return tag("details" + attributes, FOLD, tag("summary", SUMMARY + style, summary) + html);
     }
 
-    private void tag(String name, String style, String text) {
-        out.append('<').append(name).append(style.isEmpty() ? "" : " style='" + style + "'").append('>').append(Markup.xml(text)).append("</").append(name).append('>');
+    private static String data(String name, String value) {
+        return " data-" + name + "=\"" + Markup.xml(value) + "\"";
+    }
+
+    /** Nothing if the text is empty. */
+    private static String text(String opening, String style, String text) {
+        return text.isEmpty() ? "" : tag(opening, style, Markup.xml(text));
+    }
+
+    /** @param opening the element's name, and any attributes */
+    private static String tag(String opening, String style, String html) {
+        return "<" + opening + (style.isEmpty() ? "" : " style='" + style + "'") + ">" + html + "</" + opening.split(" ", 2)[0] + ">";
     }
 }

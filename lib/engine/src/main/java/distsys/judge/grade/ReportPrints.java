@@ -1,38 +1,44 @@
 package distsys.judge.grade;
 
-import distsys.run.tape.Sources;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
+import java.util.List;
 
-/** What the learner's code printed while it was checked: below the verdict, and of the run that is told only. */
+/** What the learner's code printed in the run that is shown. It goes below the verdict. */
 final class ReportPrints {
+
+    private static final String STYLE = "style='margin:4px 0;font-size:13px'";
+    private static final int MOST_LINES = 20, LONGEST = 300;
 
     private ReportPrints() {}
 
     static String text(Report report) {
         if (report.printed() == 0) return "";
-        String shown = shown(report);
+        Attempt attempt = Attempt.behind(report);
+        String shown = shown(report, attempt == null || attempt.isPassed() ? null : attempt.run(attempt.shown()));
         return "\n\n" + head(report, shown) + (shown.isEmpty() ? "" : "\n" + shown.indent(4).stripTrailing());
     }
 
-    /** Folded; a notebook that is not trusted keeps the element. */
-    static String html(Report report) {
+    /** @param run null if none is shown, or it cannot be repeated */
+    static String html(Report report, CheckedRun run) {
         if (report.printed() == 0) return "";
-        String shown = shown(report), head = Markup.xml(head(report, shown));
-        String style = "style='margin:4px 0;font-size:12.5px;color:#6b7280'>";
-        if (shown.isEmpty()) return "<div " + style + head + "</div>";
-        // The lines stay in the report: Code needs a kernel, and shows nothing if the answer behaves differently when it is repeated.
-        String hint = report.trace() != null && Sources.any()
-                ? "<div " + style + "Press <b>Code</b> to see each printed line at its step.</div>" : "";
-        return hint + "<details " + style + "<summary>" + head + "</summary><pre>" + Markup.xml(shown) + "</pre></details>";
+        String shown = shown(report, run), head = Markup.xml(head(report, shown));
+        if (shown.isEmpty()) return "<div " + STYLE + ">" + head + "</div>";
+        return "<details open " + STYLE + "><summary>" + head + "</summary><pre>" + Markup.xml(shown) + "</pre></details>";
     }
 
-    private static String shown(Report report) {
-        return report.failure() == null ? "" : report.failure().printed();
+    private static String shown(Report report, CheckedRun run) {
+        if (run == null) return report.failure() == null ? "" : report.failure().printed();
+        List<String> lines = run.printedAtSteps();
+        if (lines == null) return run.printed();
+        // The lines just before the failure matter most.
+        int earlier = Math.max(0, lines.size() - MOST_LINES);
+        return (earlier == 0 ? "" : "… " + Plural.of(earlier, "earlier line") + "; Code shows each line at its step\n") + String.join("\n",
+                lines.stream().skip(earlier).map(line -> line.length() > LONGEST ? line.substring(0, LONGEST) + " …" : line).toList());
     }
 
     private static String head(Report report, String shown) {
-        return "Your code printed " + Plural.of(report.printed(), "line") + " in all these runs" + (shown.isEmpty() ? "; they are left out."
-                : ". On the run that is told:");
+        return shown.isEmpty() ? "Your code printed " + Plural.of(report.printed(), "line") + " in all these runs; they are left out."
+                : "In this run, your code printed:";
     }
 }

@@ -1,41 +1,91 @@
 package distsys.judge.grade;
 
+import distsys.judge.progress.WorkedSolutions;
+import distsys.model.CourseCommand;
 import distsys.model.NodeId;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
+import java.util.List;
 
 /** The report in words: the verdict first, then the sentence, then the table. */
 final class ReportText {
 
     private final Report report;
+    /** Null for a report without stages and help. */
+    private final Attempt attempt;
 
     ReportText(Report report) {
         this.report = report;
+        attempt = Attempt.behind(report);
     }
 
     @Override public String toString() {
         var out = new StringBuilder(report.headline()).append('\n');
         if (!report.ground().isEmpty()) out.append(report.ground()).append('\n');
         if (!report.problem().isEmpty()) out.append('\n').append(report.problem()).append('\n');
-        Finding failure = report.failure();
-        if (failure != null && report.problem().isEmpty()) {
-            out.append('\n').append(failure.headline()).append(' ').append(failure.detail()).append(shortest(failure)).append('\n');
-        }
+        if (report.failure() != null && report.problem().isEmpty()) out.append('\n').append(verdict()).append('\n');
+        if (attempt != null && attempt.showsStages()) out.append('\n').append(stages());
         if (!report.findings().isEmpty()) out.append('\n');
-        for (Finding f : report.findings()) {
-            out.append(mark(f.verdict())).append("  ").append(f.earned()).append('/').append(f.points()).append("  ").append(f.sentence())
-                    .append("  (").append(f.kind().word()).append(", ").append(runs(f)).append(")\n");
-            if (!report.remark(f).isEmpty()) out.append("             ").append(report.remark(f)).append('\n');
-            if (!f.expected().isEmpty()) out.append("             expected ").append(f.expected()).append(", got ").append(f.got()).append('\n');
+        boolean isUnrepeatable = attempt != null && attempt.isUnrepeatable();
+        for (Row row : attempt == null || isUnrepeatable ? Row.of(report) : attempt.others().isEmpty() ? attempt.rows() : attempt.others()) {
+            Finding f = row.finding();
+            boolean isTested = row.untested().isEmpty();
+            out.append(isTested ? mark(f.verdict()) : "○      ").append("  ").append(f.earned()).append('/').append(f.points()).append("  ")
+                    .append(f.sentence()).append("  (").append(f.kind().word()).append(", ").append(runs(f)).append(")\n");
+            for (String remark : List.of(isTested ? report.remark(f) : row.headline() + " " + row.detail(), row.expectation())) {
+                if (!remark.isEmpty() && !isUnrepeatable) out.append("             ").append(remark).append('\n');
+            }
         }
-        if (!report.hints().isEmpty()) {
-            out.append("\nHint ").append(report.hints().size()).append(" of ").append(report.allHints()).append(": ").append(report.hints().getLast()).append('\n');
+        if (attempt != null && !attempt.isSubmission() && !attempt.shown().hints().isEmpty()) {
+            out.append('\n').append(hints(attempt, attempt.answer().uncovered(attempt.shown()))).append('\n');
         }
         if (report.verdict() == Verdict.PASS) out.append('\n').append(success(report)).append('\n');
         return out.toString().stripTrailing() + ReportPrints.text(report);
     }
 
-    static String success(Report report) {
+    private String verdict() {
+        Row row = attempt == null ? new Row(report.failure(), report.scope(), "", List.of()) : attempt.shown();
+        String sentence = row.headline() + " " + row.detail();
+        if (!row.scope().isOfStage()) return sentence + shortest(row.finding());
+        return attempt.label() + ". " + sentence + (row.expectation().isEmpty() ? "" : " (" + row.expectation() + ")");
+    }
+
+    private String stages() {
+        var out = new StringBuilder();
+        List<Stage> stages = attempt.answer().stages;
+        for (int i = 0; i < stages.size(); i++) {
+            Row.State state = attempt.stateOf(i);
+            out.append(state.sign()).append(" Stage ").append(i + 1).append(": ").append(stages.get(i).title())
+                    .append(state == Row.State.UNTESTED ? " (not tested yet)\n" : "\n");
+            if (state != Row.State.FAILED) continue;
+            out.append(stages.get(i).task().indent(4));
+            for (String call : stages.get(i).calls()) out.append(call.indent(6));
+        }
+        return out.toString();
+    }
+
+    /** The uncovered hints, and how to get more help. */
+    static String hints(Attempt attempt, List<String> uncovered) {
+        var out = new StringBuilder();
+        int all = attempt.shown().hints().size();
+        for (int i = 0; i < uncovered.size(); i++) {
+            out.append("Hint ").append(i + 1).append(" of ").append(all).append(": ").append(uncovered.get(i)).append('\n');
+        }
+        if (uncovered.size() < all) {
+            out.append(uncovered.isEmpty() ? "For a hint" : "For the next hint").append(request(attempt, "hint"));
+        } else if (WorkedSolutions.exist(attempt.answer().exercise.id())) {
+            out.append("For a worked solution").append(request(attempt, "solution"));
+        }
+        return out.toString().stripTrailing();
+    }
+
+    /** Only an answer in a cell has a source. */
+    private static String request(Attempt attempt, String help) {
+        return attempt.answer().source.isEmpty() ? ", run " + CourseCommand.of("grade") + " FILE --" + help + "."
+                : ", run grade(…)." + help + "().";
+    }
+
+    private static String success(Report report) {
         String more = report.later().isEmpty() ? "." : "; " + report.later() + ".";
         return Character.toUpperCase(report.scope().name().charAt(0)) + report.scope().name().substring(1) + " check: " + report.passed() + " of "
                 + report.findings().size() + " passed" + more + (report.explanation().isEmpty() ? "" : "\n" + report.explanation());

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /**
  * On what an exercise is checked. Visible and submission check differ in nothing else.
  *
- * @param name   {@code visible} or {@code submission}
+ * @param name   {@code visible}, {@code submission} or {@code stage}
  * @param cohort makes the seeds: 0 gives 1, 2, 3, …; a class has a number of its own
  * @param runs   how many seeds
  * @param length the most that each node is asked to do in a run; what is counted is the property's business
@@ -56,6 +56,24 @@ public record Scope(String name, long cohort, int runs, int length, List<Integer
     /** The same, for the verdict alone. */
     public Scope briefly() {
         return new Scope(name, cohort, runs, length, sizes, also, true);
+    }
+
+    /** The quick check of a {@link Stage}. */
+    Scope ofStage(int seeds) {
+        return new Scope("stage", cohort, seeds, length, sizes, List.of(), true);
+    }
+
+    /** This one run, which is repeated with the nodes' fields if it fails. */
+    Scope only(Told run) {
+        return new Scope(name, cohort, 1, length, sizes, List.of(run), false);
+    }
+
+    boolean isOfStage() {
+        return name.equals("stage");
+    }
+
+    boolean isVisible() {
+        return name.equals("visible");
     }
 
     /** Run {@code i}, from 0. */

@@ -52,13 +52,24 @@ final class Sitting {
         return new Sitting(exercise, subject, scope, prints, only).judge(Grader.method(exercise, property)).finding();
     }
 
+    /** @param shared the runs that earlier stages have made for this answer; this stage's are added */
+    static List<Judgement> of(Exercise exercise, Subject<?> subject, Scope scope, Prints prints, Stage stage, Map<Object, Object> shared) {
+        var sitting = new Sitting(exercise, subject, scope, prints, null);
+        sitting.shared.putAll(shared);
+        var all = new ArrayList<Judgement>();
+        for (String check : stage.checks()) all.add(sitting.judge(Grader.method(exercise, check)));
+        shared.putAll(sitting.shared);
+        return all;
+    }
+
     /** Makes one run of one property again. What comes of it is known. */
     static void again(Exercise exercise, Subject<?> subject, String property, Told run) {
         new Sitting(exercise, subject, exercise.visible(), null, run).judge(Grader.method(exercise, property));
     }
 
     private Judgement judge(Method property) {
-        var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope, exercise.steps(scope), shared, prints, only);
+        long steps = exercise.steps(scope.isOfStage() ? exercise.visible() : scope);
+        var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope, steps, shared, prints, only);
         return new Judgement(property, resultOf(property, trials), trials);
     }
 

@@ -41,10 +41,10 @@ public final class Trial<T> {
     private final int size, length;
     private final boolean shown;
     private final Set<String> seen = new HashSet<>();
-    private boolean acted, tested;
+    private boolean acted, tested, showsLast;
     private long digest, events;
     /** Null unless a learner is touching this run. */
-    private FailingRun.Tap tap;
+    private CheckedRun.Tap tap;
     /** In order, including those that another property has made for it. */
     private final List<Simulated> simulations = new ArrayList<>();
     /** The faults to add to each simulation, in the same order. */
@@ -64,7 +64,7 @@ public final class Trial<T> {
         subject.begin();
     }
 
-    Trial<T> through(FailingRun.Tap changing) {
+    Trial<T> through(CheckedRun.Tap changing) {
         tap = changing;
         return this;
     }
@@ -195,6 +195,7 @@ public final class Trial<T> {
     private <N extends Node<?>> Outcome<N> judged(Outcome<N> raw, Trace readable) {
         // A chatty answer can overflow the trace. It is judged by the part that was kept: a refusal would look like a fault of ours.
         Trace kept = readable.asFarAsKept();
+        if (tap != null) tap.saw(kept, showsLast);
         var outcome = new Outcome<N>(kept, raw.nodes(), raw.ending(), raw.failure(), raw.handled(), raw.sent(),
                 raw.delivered(), raw.lost(), raw.series(), raw.end());
         digest = Keyed.mix(digest + outcome.trace().digest());
@@ -248,6 +249,11 @@ public final class Trial<T> {
     /** This run put the property to the test: {@link Trials#untestedIf}. */
     public void tested() {
         tested = true;
+    }
+
+    /** If the property holds, the learner sees this trial's last simulation instead of its first. Call it before that simulation. */
+    public void showLast() {
+        showsLast = true;
     }
 
     boolean wasTested() {

@@ -48,7 +48,7 @@ public final class Trials<T> {
     private String untested = "";
     private boolean acted, tested;
     /** Null unless a learner is touching or debugging the only run. */
-    private FailingRun.Tap tap;
+    private CheckedRun.Tap tap;
 
     /**
      * @param steps  that the learner's code may take in all
@@ -57,7 +57,7 @@ public final class Trials<T> {
      * @param only   the run to make, and no other; null for all of the scope
      */
     Trials(Property property, Subject<T> subject, Scope scope, long steps, Map<Object, Object> shared, Prints prints, Told only) {
-        Collections.addAll(despite, property.despite());
+        if (!scope.isOfStage()) Collections.addAll(despite, property.despite());
         this.only = only;
         this.prints = prints;
         this.steps = despite.isEmpty() ? steps : steps * (1 + ROUNDS);
@@ -66,7 +66,7 @@ public final class Trials<T> {
         this.scope = scope;
     }
 
-    Trials<T> through(FailingRun.Tap changing) {
+    Trials<T> through(CheckedRun.Tap changing) {
         tap = changing;
         return this;
     }
@@ -137,7 +137,7 @@ public final class Trials<T> {
                 if (!scope.brief()) tell(property);
             } else if (!idle.isEmpty() && !acted) {
                 failIdle();
-            } else if (once != null) {
+            } else if (once != null && !scope.isOfStage()) {
                 tryOnce();
             }
         } finally {
@@ -148,7 +148,7 @@ public final class Trials<T> {
 
     /** Looks for a shorter run that fails, and makes the shortest once more to show it. */
     private void tell(Consumer<Trial<T>> property) {
-        if (!isHopeless(worst) && weight(worst) > 0) trySmall(property);
+        if (!isHopeless(worst) && weight(worst) > 0 && !scope.isOfStage()) trySmall(property);
         show(property);
     }
 

@@ -1,7 +1,6 @@
 package distsys.judge.progress;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -195,25 +194,69 @@ public final class Progress {
         return now > then || (now == then && of != ofBefore);
     }
 
-    /**
-     * A property of an exercise did not hold: each new failure uncovers a hint.
-     *
-     * @param failure tells this failure from others of the property
-     * @param hints   how many there are
-     * @return how many are uncovered now
-     */
-    public synchronized int failed(String exercise, String property, String failure, int hints) {
-        String mark = Integer.toHexString(failure.hashCode());
-        var uncovered = new int[1];
+    /** Whether some version has had full points. */
+    public synchronized boolean isSolved(String exercise) {
+        JsonNode kept = state().path("exercises").path(exercise);
+        return kept.path("of").asInt() > 0 && kept.path("points").asInt() == kept.path("of").asInt();
+    }
+
+    /** The submission check has run. Its last result stays. */
+    public synchronized void submitted(String exercise, int points, int of) {
+        String now = now();
+        change(all -> object(all, "exercises", exercise, "submitted").put("points", points).put("of", of).put("at", now));
+    }
+
+    /** @param source of the version that has passed these stages; if it is empty, an earlier one stays */
+    public synchronized void passed(String exercise, List<String> stages, String source) {
+        if (stages.isEmpty()) return;
+        String now = now();
         change(all -> {
-            ObjectNode properties = object(all, "exercises", exercise, "hints");
-            ArrayNode marks = properties.path(property) instanceof ArrayNode found ? found : properties.putArray(property);
-            var seen = new HashSet<String>();
-            marks.forEach(m -> seen.add(m.asText()));
-            if (marks.size() < hints && !seen.contains(mark)) marks.add(mark);
-            uncovered[0] = Math.min(marks.size(), hints);
+            for (String stage : stages) {
+                ObjectNode kept = object(all, "exercises", exercise, "stages", stage).put("at", now);
+                if (!source.isEmpty()) kept.put("source", source);
+            }
         });
-        return uncovered[0];
+    }
+
+    /** The ids of the stages that were passed, each with the last source that did, which may be empty. */
+    public synchronized Map<String, String> stages(String exercise) {
+        var found = new HashMap<String, String>();
+        for (var stage : state().path("exercises").path(exercise).path("stages").properties()) {
+            found.put(stage.getKey(), stage.getValue().path("source").asText(""));
+        }
+        return found;
+    }
+
+    /** The learner has asked for the first {@code count} of these hints. */
+    public synchronized void asked(String exercise, String property, List<String> hints, int count) {
+        if (hints.isEmpty() || count <= 0) return;
+        String key = ladder(property, hints);
+        change(all -> {
+            ObjectNode asked = object(all, "exercises", exercise, "asked");
+            asked.put(key, Math.max(asked.path(key).asInt(), Math.min(count, hints.size())));
+        });
+    }
+
+    /** How many of these hints are uncovered. */
+    public synchronized int hints(String exercise, String property, List<String> hints) {
+        JsonNode kept = state().path("exercises").path(exercise);
+        int count = kept.path("asked").path(ladder(property, hints)).asInt();
+        // Older files have one mark for each hint, under the property's name and perhaps a mutant's.
+        for (var marks : kept.path("hints").properties()) {
+            if ((marks.getKey() + " ").startsWith(property + " ")) count = Math.max(count, marks.getValue().size());
+        }
+        return Math.clamp(count, 0, hints.size());
+    }
+
+    /** Another mistake in the same property has other hints, which begin with a nudge again. */
+    private static String ladder(String property, List<String> hints) {
+        return property + " " + Integer.toHexString(hints.hashCode());
+    }
+
+    /** The learner has seen a stage's worked solution. The first time stays. */
+    public synchronized void sawSolution(String exercise, String stage) {
+        String now = now();
+        change(all -> object(all, "exercises", exercise, "solutions").putIfAbsent(stage, all.textNode(now)));
     }
 
     private String now() {

@@ -28,16 +28,21 @@ public final class CheckFile {
 
     private CheckFile() {}
 
-    /** {@code FILE [--exercise ID]… [--json] [--told FILE]}; a project's folder will do, too. The last is for {@link EditorCheck}. */
+    /**
+     * {@code FILE [--exercise ID]… [--json | --hint | --solution] [--told FILE]}; a project's folder will do, too. The last is for
+     * {@link EditorCheck}.
+     */
     public static void main(String[] args) throws IOException {
         Path file = null, told = null;
-        boolean json = false;
+        boolean json = false, hint = false, solution = false;
         var asked = new ArrayList<String>();
         try {
             for (int i = 0; i < args.length; i++) {
                 switch (args[i]) {
                     case "--exercise" -> asked.add(Exercises.named(args[++i]).id());
                     case "--json" -> json = true;
+                    case "--hint" -> hint = true;
+                    case "--solution" -> solution = true;
                     case "--told" -> told = Path.of(args[++i]);
                     default -> file = Path.of(args[i]);
                 }
@@ -50,9 +55,11 @@ public final class CheckFile {
                 Report report = check(work, exercise, work.answers().getOrDefault(id, exercise.answer()));
                 verdicts.add(report.verdict());
                 if (told != null && report.problem().isEmpty() && report.failure() != null) EditorCheck.tell(told, report.failure());
+                if (hint) report.hint();                            // the text has all hints that are uncovered
                 System.out.println(json
                         ? new ObjectMapper().writeValueAsString(Result.of("", "", "", exercise, report, List.of(), "").row())
                         : report.text() + "\n");
+                if (solution) System.out.println(report.solution());
             }
             System.out.flush();
             // An answer may have left threads running.

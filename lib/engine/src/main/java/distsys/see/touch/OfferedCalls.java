@@ -5,27 +5,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.see.html.Scripts;
 import distsys.see.view.Calls;
 
-/** Answers for the Code button of a report that has no run. The calls are recorded when it is clicked. */
+/** Answers for a report's button that shows the calls outside a run. They are recorded when it is clicked. */
 public final class OfferedCalls implements Responders.Responder {
 
+    private final String label;
     private final Calls calls;
 
-    private OfferedCalls(Calls calls) {
+    private OfferedCalls(String label, Calls calls) {
+        this.label = label;
         this.calls = calls;
     }
 
-    /** Makes the calls known, for an {@link #element} with the same identity. */
-    public static void register(String identity, Calls calls) {
-        Responders.register(Responders.name("calls", identity), new OfferedCalls(calls));
-    }
-
-    /** The place for the button, which stays empty unless calls with this identity have been registered. */
-    public static String element(String identity) {
-        return Responders.element(Responders.name("calls", identity), "", "");
+    /** Makes the calls known, and returns the place for their button. {@code identity} is the same in every build. */
+    public static String offer(String identity, String label, Calls calls) {
+        String name = Responders.name("calls", identity);
+        Responders.register(name, new OfferedCalls(label, calls));
+        return Responders.element(name, "", "");
     }
 
     @Override public ObjectNode hello() {
-        return Responders.object().put("script", Scripts.ofControl("calls"));
+        return Responders.object().put("label", label).put("script", Scripts.ofControl("calls"));
     }
 
     @Override public ObjectNode answer(JsonNode question) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.see.text.Markup;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -13,16 +14,17 @@ import java.util.Map;
 public final class Responders {
 
     /** Answers the questions of one output. */
-    interface Responder {
+    public interface Responder {
         /** The first answer, with the {@code script} that asks the others; null if the output has nothing to offer after all. */
         ObjectNode hello();
 
+        /** The answer to any later question. */
         ObjectNode answer(JsonNode question);
     }
 
     /** Far more than a lesson shows, and a bound on what a loop in a cell can keep alive. */
     private static final int MOST = 100;
-    private static final Map<String, Responder> ALL = new Latest<>(MOST);
+    private static final Map<String, Responder> ALL = new Latest<>(MOST), PERMANENT = new HashMap<>();
 
     private static volatile String cell = "";
 
@@ -50,8 +52,20 @@ public final class Responders {
         ALL.put(name, responder);
     }
 
+    /** Registers one that belongs to no output, and is never forgotten. */
+    public static synchronized void registerForGood(String name, Responder responder) {
+        PERMANENT.put(name, responder);
+    }
+
+    /** Registers the responder of this HTML, and returns the element around it. */
+    public static String offer(String kind, Responder responder, String html) {
+        String name = nameInCell(kind, html);
+        register(name, responder);
+        return element(name, "", html);
+    }
+
     static synchronized Responder find(String name) {
-        return ALL.get(name);
+        return PERMANENT.getOrDefault(name, ALL.get(name));
     }
 
     /**
@@ -87,7 +101,8 @@ public final class Responders {
         return object().put("problem", sentence).toString();
     }
 
-    static ObjectNode object() {
+    /** An empty answer. */
+    public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
     }
 

@@ -1,8 +1,8 @@
-// The Code button of a report that has no run. The engine answers with the whole debugger.
+// A report's button for the calls that a check made outside a run. The engine answers with the whole debugger.
 
 const status = statusLine(), place = make("div", {hidden: ""});
 let isWaiting = false;
-const toggle = button("Code", async () => {
+const toggle = button(hello.label, async () => {
   if (isWaiting) return;
   if (!place.firstChild) {
     isWaiting = true;

@@ -1,0 +1,57 @@
+package distsys.desk;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.judge.progress.Progress;
+import distsys.trace.Plural;
+import java.io.IOException;
+import java.util.ArrayList;
+
+/** Answers a report's Next button. */
+public final class NextStep {
+
+    private NextStep() {}
+
+    /**
+     * A {@code sentence} on what remains in the exercise's lesson. If there is somewhere to go, also its {@code title}, its
+     * {@code notebook} relative to the current one, and perhaps an {@code exercise} in it.
+     */
+    public static ObjectNode after(String exercise) {
+        Progress progress = Progress.here();
+        if (progress.desk() == null) return saying("Continue below. Your progress is not saved here.");
+        try {
+            String up = "../".repeat((int) progress.notebook().chars().filter(c -> c == '/').count());
+            return after(exercise, new ObjectMapper().readTree(CourseProgress.asked("progress", progress.desk())), up);
+        } catch (IOException e) {
+            return saying("Your progress cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** @param course as {@code ./course progress --json} prints it */
+    static ObjectNode after(String exercise, JsonNode course, String up) {
+        for (JsonNode lesson : course.path("lessons")) {
+            if (!lesson.path("exercises").findValuesAsText("exercise").contains(exercise)) continue;
+            var open = new ArrayList<String>();
+            for (JsonNode one : lesson.path("exercises")) {
+                if (one.path("points").asInt(-1) < one.path("of").asInt(0)) open.add(one.path("exercise").asText());
+            }
+            int guesses = lesson.path("predictions").asInt() - lesson.path("guessed").asInt();
+            var parts = new ArrayList<String>();
+            if (!open.isEmpty()) parts.add(Plural.of(open.size(), "exercise"));
+            if (guesses > 0) parts.add(Plural.of(guesses, "prediction"));
+            if (parts.isEmpty()) break;
+            String left = "Still to do in this lesson: " + String.join(" and ", parts) + ".";
+            return open.isEmpty() ? saying(left) : saying(left + " Next:").put("title", open.getFirst()).put("exercise", open.getFirst())
+                    .put("notebook", up + lesson.path("notebook").asText());
+        }
+        JsonNode next = course.path("next");
+        return !next.isObject() ? saying("All lessons are done.") : saying("This lesson is done. Next:")
+                .put("title", next.path("title").asText()).put("notebook", up + next.path("notebook").asText());
+    }
+
+    private static ObjectNode saying(String sentence) {
+        return JsonNodeFactory.instance.objectNode().put("sentence", sentence);
+    }
+}

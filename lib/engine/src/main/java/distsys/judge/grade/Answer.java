@@ -1,0 +1,137 @@
+package distsys.judge.grade;
+
+import distsys.judge.progress.Progress;
+import distsys.judge.progress.WorkedSolutions;
+import distsys.run.Prints;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** A learner's class for an exercise. Checking it gives an {@link Attempt}, and saves what was achieved. */
+final class Answer {
+
+    final Exercise exercise;
+    final List<Stage> stages;
+    final Progress progress;
+    /** Empty if it is not known. */
+    final String source;
+    private final Supplier<Class<?>> loading;
+    private Class<?> type;
+
+    /** @param loading may throw a {@link LearnersFault} that says why there is no class */
+    Answer(Exercise exercise, Supplier<Class<?>> loading, String source, Progress progress) {
+        this.exercise = exercise;
+        this.loading = loading;
+        this.source = source;
+        this.progress = progress;
+        stages = Stages.of(exercise);
+    }
+
+    static Answer of(Exercise exercise, Class<?> type, Progress progress) {
+        return new Answer(exercise, () -> type, type == null ? "" : CellClasses.source(type.getSimpleName()), progress);
+    }
+
+    Class<?> type() {
+        if (type == null) type = loading.get();
+        return type;
+    }
+
+    LocalSubject<?> subject() {
+        return LocalSubject.of(exercise, type());
+    }
+
+    int lastStage() {
+        return stages.size() - 1;
+    }
+
+    /** The first stage that no version has passed, or else the last. */
+    int currentStage() {
+        Map<String, String> passed = progress.stages(exercise.id());
+        int stage = progress.isSolved(exercise.id()) ? lastStage() : 0;
+        while (stage < lastStage() && passed.containsKey(stages.get(stage).id())) stage++;
+        return stage;
+    }
+
+    /** Runs the visible check, and if that fails, finds the stage at which the answer is. */
+    Attempt grade() {
+        Nondeterminism.forget();
+        Attempt whole = whole(exercise.visible());
+        if (whole.isPassed() || lastStage() == 0 || !whole.report().problem().isEmpty()) return saved(whole);
+        Attempt staged = stagesUpTo(lastStage());
+        return saved(staged.isPassed() ? whole.afterStages() : staged.with(whole));
+    }
+
+    /** Checks the stage with this index and those before it. If the last stage passes, the visible check follows. */
+    Attempt check(int stage) {
+        Nondeterminism.forget();
+        if (lastStage() == 0) return saved(whole(exercise.visible()));
+        Attempt staged = stagesUpTo(stage);
+        return saved(staged.isPassed() && stage == lastStage() ? whole(exercise.visible()).afterStages() : staged);
+    }
+
+    Attempt submit() {
+        Nondeterminism.forget();
+        Attempt attempt = saved(whole(exercise.submission().withCohort(Long.getLong("distsys.cohort", Scope.OPEN_COHORT))));
+        Report report = attempt.report();
+        if (report.verdict() != Verdict.FAULT) progress.submitted(exercise.id(), report.points(), report.outOf());
+        return attempt;
+    }
+
+    private Attempt whole(Scope scope) {
+        var judgements = new ArrayList<Judgement>();
+        Report report = Grader.judge(exercise, scope, this::subject, judgements::addAll);
+        List<Row> rows = Row.of(exercise, scope, report.findings(), judgements);
+        Finding failure = report.failure();
+        Row shown = rows.get(failure == null ? 0 : report.findings().indexOf(failure));
+        if (failure != null && scope.isVisible()) report = report.withHints(uncovered(shown), shown.hints().size());
+        int stage = report.problem().isEmpty() ? lastStage() : 0;
+        return new Attempt(this, stage, failure == null ? stages.size() : 0, rows, shown, report, List.of(), Nondeterminism.seen(), false);
+    }
+
+    private Attempt stagesUpTo(int last) {
+        try (Prints prints = Prints.leftOut()) {
+            Subject<?> subject = subject();
+            var shared = new HashMap<Object, Object>();
+            for (int i = 0; ; i++) {
+                Scope scope = exercise.visible().ofStage(stages.get(i).seeds());
+                List<Judgement> judgements = Sitting.of(exercise, subject, scope, prints, stages.get(i), shared);
+                List<Row> rows = Row.of(exercise, scope, Judgement.findings(judgements), judgements);
+                Row shown = Row.mostUrgent(rows);
+                boolean isPassed = shown.state() == Row.State.PASSED;
+                if (isPassed && i < last) continue;
+                return new Attempt(this, i, isPassed ? i + 1 : i, rows, shown, null, List.of(), Nondeterminism.seen(), false);
+            }
+        } catch (LearnersFault unusable) {
+            return whole(exercise.visible());                       // refuses the class too, with the reason, before any run
+        }
+    }
+
+    private Attempt saved(Attempt attempt) {
+        boolean isNew = attempt.stagesPassed() > currentStage();
+        Report report = attempt.report();
+        if (report != null && report.verdict() != Verdict.FAULT) progress.checked(exercise.id(), report.points(), report.outOf());
+        progress.passed(exercise.id(), stages.stream().limit(attempt.stagesPassed()).map(Stage::id).toList(), source);
+        return attempt.concluded(isNew);
+    }
+
+    /** The hints that the learner has asked for so far. */
+    List<String> uncovered(Row row) {
+        if (row.hints().isEmpty()) return List.of();
+        return row.hints().stream().limit(progress.hints(exercise.id(), row.finding().key(), row.hints())).toList();
+    }
+
+    /** Uncovers the first {@code count} hints, and returns all that are uncovered. */
+    List<String> uncover(Row row, int count) {
+        progress.asked(exercise.id(), row.finding().key(), row.hints(), count);
+        return uncovered(row);
+    }
+
+    /** The worked solution for the stage with this index, which is noted as seen; empty if there is none. */
+    String solution(int stage) {
+        String id = stages.get(stage).id(), solution = WorkedSolutions.of(exercise.id(), id).orElse("");
+        if (!solution.isEmpty()) progress.sawSolution(exercise.id(), id);
+        return solution;
+    }
+}

@@ -1,0 +1,130 @@
+package distsys.judge.grade;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One check of an answer, as the learner sees it. A {@link Report} has the marks; this adds the stages and the help.
+ *
+ * @param stage          the index of the stage that the verdict is about
+ * @param stagesPassed   how many stages this version is known to pass
+ * @param rows           the checks behind the verdict
+ * @param shown          the row that the verdict, the run and the hints are about
+ * @param report         null if only stages were checked
+ * @param others         the report's rows, if {@code rows} are a stage's
+ * @param nondeterminism what the answer did that no seed controls; usually empty
+ * @param hasAdvanced    whether it passes a stage that no earlier version did
+ */
+record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row shown, Report report, List<Row> others,
+               String nondeterminism, boolean hasAdvanced) {
+
+    static final String NO_SOLUTION = "No worked solution is available here.";
+
+    /** A report's components are released API, so it finds its attempt here. An older report is displayed without stages and help. */
+    private static final Deque<Attempt> RECENT = new ArrayDeque<>();
+    private static final int MOST_RECENT = 16;
+
+    /** Null if the report was not made for a learner, or is old. */
+    static Attempt behind(Report report) {
+        synchronized (RECENT) {
+            return RECENT.stream().filter(attempt -> attempt.report == report).findFirst().orElse(null);
+        }
+    }
+
+    /** Its report, which from now on displays this attempt. */
+    Report published() {
+        synchronized (RECENT) {
+            RECENT.addFirst(this);
+            if (RECENT.size() > MOST_RECENT) RECENT.removeLast();
+        }
+        return report;
+    }
+
+    /** This stage's failure, beside the result of the whole check. */
+    Attempt with(Attempt whole) {
+        return new Attempt(answer, stage, stagesPassed, rows, shown, whole.report, whole.rows, nondeterminism, hasAdvanced);
+    }
+
+    /** This result of the whole check, given that the stages' own checks have passed. */
+    Attempt afterStages() {
+        return new Attempt(answer, stage, Math.max(stage, stagesPassed), rows, shown, report, others, nondeterminism, hasAdvanced);
+    }
+
+    /** Failures of runs that cannot be repeated would mislead, so their cause replaces them. */
+    Attempt concluded(boolean isNew) {
+        if (!isUnrepeatable()) return new Attempt(answer, stage, stagesPassed, rows, shown, report, others, nondeterminism, isNew);
+        Row cause = Nondeterminism.row(nondeterminism, shown.scope());
+        return new Attempt(answer, stage, stagesPassed, List.of(cause), cause, report, List.of(), nondeterminism, false);
+    }
+
+    boolean isUnrepeatable() {
+        return !isPassed() && !nondeterminism.isEmpty();
+    }
+
+    boolean isPassed() {
+        return stagesPassed > stage;
+    }
+
+    boolean isSolved() {
+        return report != null && report.verdict() == Verdict.PASS;
+    }
+
+    boolean isSubmission() {
+        return report != null && !report.scope().isVisible();
+    }
+
+    boolean showsStages() {
+        return answer.lastStage() > 0 && !isSubmission();
+    }
+
+    Row.State stateOf(int index) {
+        return index < stagesPassed ? Row.State.PASSED : index == stage ? Row.State.FAILED : Row.State.UNTESTED;
+    }
+
+    /** Such as "Stage 3: not yet". */
+    String label() {
+        if (isSubmission()) return "Submission check: " + (isPassed() ? "passed" : "not yet");
+        if (isSolved()) return "Solved";
+        return showsStages() ? "Stage " + (stage + 1) + (isPassed() ? ": passed" : ": not yet") : "Not yet";
+    }
+
+    String headline() {
+        if (isPassed()) return isSolved() ? "Your code passes every check." : praise(stage);
+        return report != null && !report.problem().isEmpty() ? report.problem() : shown.headline();
+    }
+
+    String praise(int index) {
+        return "Your code passes “" + answer.stages.get(index).title() + "”.";
+    }
+
+    String detail() {
+        if (!isPassed()) return shown.detail();
+        return nondeterminism.isEmpty() ? "" : "It may fail next time, because " + nondeterminism + ".";
+    }
+
+    /** @throws IllegalArgumentException if there is no row with this {@linkplain Row#id id} */
+    Row row(String id) {
+        return Stream.concat(rows.stream(), others.stream()).filter(row -> row.id().equals(id)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("That result is out of date. Check your code again."));
+    }
+
+    /** The row's failing run, or else a run in which the property holds. */
+    CheckedRun run(Row row) {
+        return isPassed() && row == shown ? workingRun(stage) : CheckedRun.of(answer, row);
+    }
+
+    /** The run that a passed stage ends with. */
+    CheckedRun workingRun(int index) {
+        String[] checks = answer.stages.get(index).checks();
+        return CheckedRun.passing(answer, checks.length > 0 ? checks[0] : shown.finding().key(), "Your code at work");
+    }
+
+    /** Uncovers one more hint, and returns all that are uncovered as text. */
+    String nextHint() {
+        if (isPassed()) return "Your code passes, so there is no hint.";
+        List<String> hints = answer.uncover(shown, answer.uncovered(shown).size() + 1);
+        return hints.isEmpty() ? "There is no hint for this." : ReportText.hints(this, hints);
+    }
+}

@@ -1,0 +1,33 @@
+package distsys.judge.grade;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** The classes that cells have defined, by name, so that a page can have one checked without compiling a call. Public for the kernel. */
+public final class CellClasses {
+
+    private record Definition(String cell, Supplier<Class<?>> type) {}
+
+    private static final Map<String, Definition> LATEST = new ConcurrentHashMap<>();
+
+    private CellClasses() {}
+
+    /**
+     * @param cell the whole text of the cell, which may have other declarations that the class needs
+     * @param type gives null while the class cannot be used
+     */
+    public static void defined(String name, String cell, Supplier<Class<?>> type) {
+        LATEST.put(name, new Definition(cell, type));
+    }
+
+    /** Null if there is none that can be used. */
+    static Class<?> type(String name) {
+        return LATEST.containsKey(name) ? LATEST.get(name).type().get() : null;
+    }
+
+    /** Empty if no cell has defined it. */
+    static String source(String name) {
+        return LATEST.containsKey(name) ? LATEST.get(name).cell() : "";
+    }
+}

@@ -1,0 +1,256 @@
+package distsys.judge.grade;
+
+import distsys.model.Steps;
+import distsys.run.Fault;
+import distsys.run.Prints;
+import distsys.run.Settings;
+import distsys.run.tape.Recording;
+import distsys.run.tape.Replay;
+import distsys.run.tape.Sources;
+import distsys.see.SpaceTime;
+import distsys.see.touch.ChangeableView;
+import distsys.see.touch.Experiment;
+import distsys.see.touch.OfferedCalls;
+import distsys.see.touch.Touchable;
+import distsys.see.view.Calls;
+import distsys.see.view.Description;
+import distsys.see.view.View;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The run that is shown for one property: the one in which it failed, or one in which it holds. It is repeated to record the learner's
+ * lines, or to judge it again with the learner's changes. No points come of it. Changes work if the property made the run through
+ * {@link Trial#run}, but not for the explorer's runs and workloads.
+ */
+final class CheckedRun implements Experiment {
+
+    private final Answer answer;
+    private final Scope scope;
+    private final Finding finding;
+    private final String title;
+    /** A property may simulate several runs for one seed; this is the place of the one that is shown. -1 until that is known. */
+    private int place = -1;
+    /** Null until it is needed. */
+    private Called called;
+
+    /** When the check calls the answer, relative to the run that is shown. */
+    private enum Called { DURING, ALSO_AFTER, ONLY_OUTSIDE }
+
+    private CheckedRun(Answer answer, Scope scope, Finding finding, String title) {
+        this.answer = answer;
+        this.scope = scope;
+        this.finding = finding;
+        this.title = title;
+    }
+
+    static CheckedRun of(Answer answer, Row row) {
+        Finding f = row.finding();
+        if (row.hasRun() && f.told() == null && f.trace() == null) {
+            return passing(answer, f.key(), row.state() == Row.State.PASSED ? "Your code at work" : "What your code does so far");
+        }
+        if (row.scope().isOfStage() && f.told() != null) {
+            // For a quick verdict, a stage has not kept the nodes' fields.
+            try (Prints prints = Prints.leftOut()) {
+                Finding again = Sitting.of(answer.exercise, answer.subject(), row.scope().only(f.told()), prints, f.key(), null);
+                if (again.headline().equals(f.headline())) f = again;
+            }
+        }
+        return new CheckedRun(answer, row.scope(), f, "The run that failed");
+    }
+
+    /** The property's run on the first seed: its first simulation, unless it calls {@link Trial#showLast}. */
+    static CheckedRun passing(Answer answer, String property, String title) {
+        Scope scope = answer.exercise.visible().ofStage(1);
+        Finding f = new Judgement(Grader.method(answer.exercise, property), new Judgement.NotRun(Verdict.PASS), null).finding();
+        Tap tap = new CheckedRun(answer, scope, f.on(scope.run(0), null), title).judge(List.of());
+        return new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
+    }
+
+    /** Whether a learner may be able to change the run. */
+    private static boolean mayChange(Finding f) {
+        return f.told() != null && f.told().seed() != 0 && f.trace() != null && !f.trace().isExplored() && f.trace().end() > 0;
+    }
+
+    /** Whether an engine made its trace. One that a check has written itself has no digest, and no handlers to record. */
+    private static boolean hasHandlers(Finding f) {
+        return f.trace() != null && f.trace().digest() != 0 && !f.trace().events().isEmpty();
+    }
+
+    private String identity() {
+        return answer.exercise.id() + scope.name() + finding.signature() + (finding.trace() == null ? 0 : finding.trace().digest());
+    }
+
+    /** The cluster view as HTML, whose buttons work from now on; empty without a trace. The page has to ask for any source. */
+    String picture() {
+        if (finding.trace() == null || finding.trace().events().isEmpty() || SpaceTime.of(finding.trace()).isBlank()) return "";
+        List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
+        View view = new View(finding.trace(), answer.exercise.view().headed(title, null, marks));
+        if (finding.told() == null || !hasHandlers(finding)) return view.html();
+        new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
+        return ChangeableView.element(identity(), view);
+    }
+
+    /** The button for the calls that the check made outside the run; empty if there are none. */
+    String calls() {
+        if (!hasSource() || called() == Called.DURING) return "";
+        String failure = (finding.headline() + " " + finding.detail()).strip();
+        return OfferedCalls.offer(identity(), called() == Called.ALSO_AFTER ? "Calls after the run" : "Code",
+                new Calls("The calls that the check made", failure, Replay.ofCalls(this::repeat)));
+    }
+
+    /** Null unless it is a failure with a trace. */
+    SpaceTime spaceTime() {
+        return isFailure() ? Report.spaceTime(finding) : null;
+    }
+
+    /** The button that changes the run along a time axis. */
+    String opener() {
+        if (!mayChange(finding)) return "";
+        var look = new Touchable.Look("Which one change would have saved this run?", 0, finding.trace().end(), Set.of(), null,
+                "Change this run");
+        new Touchable(this, look).register(identity());
+        return Touchable.opener(identity());
+    }
+
+    /** The beginning of what the answer printed, without nodes and times. */
+    String printed() {
+        return finding.printed();
+    }
+
+    /** What the answer printed up to the last event that is shown, with node and time; null if that cannot be recorded. */
+    List<String> printedAtSteps() {
+        if (!hasSource() || called() != Called.DURING) return null;
+        Trace trace = finding.trace();
+        Recording recording = record(0, trace.events().getLast().seq());
+        if (recording.coverage() == Recording.Coverage.CUT) return null;
+        var lines = new ArrayList<String>();
+        for (Recording.Handler handler : recording.handlers()) {
+            if (!trace.has(handler.event())) continue;
+            Event event = trace.event(handler.event());
+            String prefix = event.node() + " at " + trace.moment(event.time()) + ": ";
+            for (Recording.Note note : handler.visits().stream().flatMap(visit -> visit.notes().stream()).toList()) {
+                if (note instanceof Recording.Printed(String text)) text.lines().forEach(line -> lines.add(prefix + line));
+            }
+        }
+        return lines;
+    }
+
+    private boolean isFailure() {
+        return finding.verdict() != Verdict.PASS;
+    }
+
+    private boolean hasSource() {
+        return finding.told() != null && Sources.isKnown(answer.type());
+    }
+
+    private boolean hasLines() {
+        return hasSource() && called() != Called.ONLY_OUTSIDE;
+    }
+
+    private Recording record(long first, long last) {
+        Recording all = Replay.of(finding.trace(), this::repeat).record(first, last);
+        if (called() == Called.DURING || all.coverage() == Recording.Coverage.CUT) return all;
+        // A method that only those calls reach must not be marked as never having run.
+        return new Recording(all.files(), all.handlers(), Recording.Coverage.CUT,
+                "The check also called your code after this run. To step through that, click “Calls after the run” below.");
+    }
+
+    private Called called() {
+        if (called == null) called = findCalls();
+        return called;
+    }
+
+    private Called findCalls() {
+        if (!hasHandlers(finding)) return Called.ONLY_OUTSIDE;
+        Trace trace = finding.trace();
+        if (!answer.exercise.type().isInterface() || trace.isExplored() || !trace.keptOfKind(Kind.FAIL).isEmpty()) return Called.DURING;
+        try {
+            Tap tap = judge(List.of());
+            if (tap.withoutCalls.contains(trace.digest())) return Called.ONLY_OUTSIDE;
+            return !tap.traces.isEmpty() && tap.subject.calls() > tap.callsAfter ? Called.ALSO_AFTER : Called.DURING;
+        } catch (RuntimeException | Steps.StepsExhausted e) {       // the report stands without this replay
+            return Called.DURING;
+        }
+    }
+
+    private void repeat() {
+        judge(List.of());
+    }
+
+    @Override public Result run(List<Fault> changes, boolean withFields) {
+        Tap tap = judge(changes);
+        if (place < 0) place = tap.traces.stream().map(Trace::digest).toList().indexOf(finding.trace().digest());
+        if (place < 0 || place >= tap.traces.size()) return null;
+        Trace trace = tap.traces.get(place);
+        long last = trace.events().getLast().seq();
+        boolean isMarked = tap.fault instanceof Violation v && v.trace() != null && v.trace().digest() == trace.digest()
+                && !v.marked().isEmpty();
+        return new Result(trace, tap.fault == null ? "" : tap.fault.getMessage(),
+                isMarked ? ((Violation) tap.fault).marked().getLast() : Event.NONE, false, Map.of(finding.sentence(), tap.fault == null),
+                Map.of(), Experiment.states(trace, index -> trace.state(trace.nodes().get(index), last)));
+    }
+
+    private Tap judge(List<Fault> changes) {
+        Exercise exercise = answer.exercise;
+        Method property = Grader.method(exercise, finding.key());
+        LocalSubject<?> subject = answer.subject();
+        var tap = new Tap(subject, place, changes);
+        try (Prints prints = Prints.leftOut()) {
+            var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope,
+                    exercise.steps(exercise.visible()), new HashMap<>(), prints, finding.told());
+            Judgement.call(exercise, property, trials.through(tap));
+        } catch (Violation | LearnersFault ofAllRuns) {
+            // A property may go on to judge its runs together, which means nothing for a single one.
+        }
+        return tap;
+    }
+
+    /** Sees the simulations of one trial, and adds faults to one of them. */
+    static final class Tap {
+
+        private final int place;
+        private final List<Fault> changes;
+        private final List<Trace> traces = new ArrayList<>();
+        private final LocalSubject<?> subject;
+        /** The digests of the simulations during which the answer was not called. */
+        private final List<Long> withoutCalls = new ArrayList<>();
+        private long callsBefore, callsAfter;
+        /** Null until a run has been judged, whichever engine made it. */
+        private Trace shown;
+        private Error fault;
+
+        private Tap(LocalSubject<?> subject, int place, List<Fault> changes) {
+            this.subject = subject;
+            this.place = place;
+            this.changes = changes;
+        }
+
+        Settings before(Settings settings) {
+            callsBefore = subject.calls();
+            return traces.size() == place ? settings.withMore(changes) : settings;
+        }
+
+        void after(Trace trace) {
+            traces.add(trace);
+            callsAfter = subject.calls();
+            if (callsAfter == callsBefore) withoutCalls.add(trace.digest());
+        }
+
+        void saw(Trace trace, boolean replacesEarlier) {
+            if (shown == null || replacesEarlier) shown = trace;
+        }
+
+        /** @param found null if the property holds */
+        void judged(Error found) {
+            fault = found;
+        }
+    }
+}

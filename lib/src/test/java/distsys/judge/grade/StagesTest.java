@@ -1,0 +1,69 @@
+package distsys.judge.grade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import distsys.exercise.Answers;
+import distsys.judge.progress.Progress;
+import distsys.judge.submissions.Reference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** The stages of all exercises, and their worked solutions in lessons/stages. */
+class StagesTest {
+
+    private static Stream<Exercise> staged() {
+        return Exercises.ids().stream().map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
+    }
+
+    @Test void stagesAreShortAndHaveChecksWithHints() {
+        staged().forEach(exercise -> {
+            List<Stage> stages = Stages.of(exercise);
+            assertTrue(stages.size() >= 2 && stages.size() <= 5, exercise.id());
+            assertEquals(stages.size(), stages.stream().map(Stage::id).distinct().count(), exercise.id());
+            for (Stage stage : stages) {
+                String name = exercise.id() + "/" + stage.id();
+                assertTrue(stage.task().split("\\s+").length <= 40, name + " has a task of more than 40 words");
+                assertTrue(stage.checks().length > 0, name + " has no check");
+                for (String check : stage.checks()) {
+                    assertTrue(Grader.method(exercise, check).getAnnotation(Property.class).hints().length > 0, name + ": " + check);
+                }
+            }
+        });
+    }
+
+    @Tag("slow")
+    @TestFactory Stream<DynamicTest> eachSolutionPassesItsStageAndFailsTheNext() {
+        return staged().map(exercise -> dynamicTest(exercise.id(), () -> checkSolutions(exercise)));
+    }
+
+    private static void checkSolutions(Exercise exercise) throws IOException {
+        String id = exercise.id();
+        List<Stage> stages = Stages.of(exercise);
+        for (int i = 0; i < stages.size(); i++) {
+            Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
+            if (i == stages.size() - 1 && !Files.exists(file)) break;
+            Class<?> solution = Reference.replaced(Path.of("..", "solutions", id, id + ".ipynb"), id, Files.readString(file));
+            assertFalse(passes(i + 1, exercise, solution).workingRun(i).picture().isEmpty(), file + " has no run to show");
+        }
+        passes(stages.size(), exercise, Answers.right(id));
+    }
+
+    private static Attempt passes(int stages, Exercise exercise, Class<?> type) {
+        Answer answer = Answer.of(exercise, type, Progress.nowhere());
+        Attempt attempt = answer.check(answer.lastStage());
+        String verdict = attempt.label() + ". " + attempt.headline() + " " + attempt.detail();
+        assertEquals(stages, attempt.stagesPassed(), verdict);
+        assertTrue(attempt.rows().stream().noneMatch(row -> row.finding().verdict() == Verdict.FAULT), verdict);
+        return attempt;
+    }
+}
