@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Order;
                 + "hears it. One question makes it fast: ask the others, too. It does not help if all have voted yes and only the "
                 + "coordinator knew more; then waiting is the only right answer.",
         visible = @Runs(seeds = 40, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 10, nodes = {2, 3, 4}))
-@Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 8,
-        checks = {"allCommit", "allAbort", "works"},
+@Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 4,
+        checks = {"allCommit", "allAbort", "repeatedVotes", "works"},
         task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
                 + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
                 + "twice.",

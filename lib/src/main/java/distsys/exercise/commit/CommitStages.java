@@ -48,6 +48,16 @@ final class CommitStages {
         on(trials, CommitStages::calm, Scene.IMPOSSIBLE_PART);
     }
 
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at the votes that reach the coordinator. How many arrive, and from how many different participants?",
+            "A second copy of a vote changes nothing. The coordinator commits only when each participant has voted yes.",
+            "In `vote`, return if `finished() != null`. Add a yes voter to the set `yes`, and commit only when "
+                    + "`yes.size() == participants().size()`."})
+    @DisplayName("A vote that arrives twice counts only once")
+    void repeatedVotes(Trials<Party> trials) {
+        on(trials, CommitStages::safe, Scene.REPEATED_VOTES);
+    }
+
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
             "One participant misses the Decision. What does it do next, and does an answer reach it?",
             "A participant that has voted yes keeps asking until it learns the outcome, and a node that knows the outcome answers. "

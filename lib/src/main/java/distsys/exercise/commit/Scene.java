@@ -7,9 +7,11 @@ import distsys.run.Fault;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A short run for a stage, in which at most one thing goes wrong, at the coordinator or at the last participant. */
+/** A short run for a stage, with faults at fixed times, aimed at the coordinator or at the last participant. */
 enum Scene {
     SMOOTH, IMPOSSIBLE_PART, LOST_VOTE, LATE_VOTE, LOST_DECISION, LOST_ANSWERS, COORDINATOR_RESTARTS, PARTICIPANT_RESTARTS,
+    /** The other votes arrive twice before the last one arrives. */
+    REPEATED_VOTES,
     /** The coordinator is gone, and one participant has missed its decision. */
     OTHERS_KNOW,
     /** The coordinator is gone, and one participant has missed its Prepare. */
@@ -22,6 +24,8 @@ enum Scene {
         List<Integer> coordinator = List.of(0), last = List.of(participants);
         return switch (this) {
             case SMOOTH, IMPOSSIBLE_PART -> List.of();
+            case REPEATED_VOTES -> List.of(new Fault.Weather(ofMillis(12), ofMillis(15), 0, 0.9, ofMillis(0)),
+                    new Fault.Lag(ofMillis(12), ofMillis(15), last, coordinator, ofMillis(2)));
             case LOST_VOTE -> List.of(cut(12, 19, last, coordinator));
             case LATE_VOTE -> List.of(new Fault.Lag(ofMillis(12), ofMillis(15), last, coordinator, ofMillis(850)));
             case LOST_DECISION -> List.of(cut(15, 23, coordinator, last));

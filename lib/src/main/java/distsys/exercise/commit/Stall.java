@@ -17,12 +17,15 @@ final class Stall {
     private final Transaction all;
     private final String headline;
     private final NodeId stuck, coordinator;
+    /** Whether the coordinator crashed and never came back. */
+    private final boolean isGone;
 
     Stall(Transaction all, String headline, NodeId stuck) {
         this.all = all;
         this.headline = headline;
         this.stuck = stuck;
         coordinator = all.machines().getFirst();
+        isGone = Call.at(coordinator, all.trace).getLast().effects().stream().anyMatch(e -> e.kind() == Kind.CRASH);
     }
 
     /** Follows the chain of Prepare, Vote and Decision to its first missing link. */
@@ -52,8 +55,6 @@ final class Stall {
             return unanswered(node, latest.trigger().seq())
                     .orElseGet(() -> at(latest, latest.sends() + " and set no timer, and " + node + " never finished"));
         }
-        boolean isGone = all.trace.ofKind(Kind.CRASH).stream().anyMatch(crash -> crash.node().equals(coordinator)
-                && crash.seq() > Call.at(coordinator, all.trace).getLast().trigger().seq());
         if (!node.equals(coordinator) && !isGone && all.of(coordinator) == null) return stalled(coordinator);
         // The first of the futile retries says as much as the last, and is closer to the fault.
         Call retry = Call.at(node, all.trace).stream().filter(call -> call.is("late") && call.setTimer() && all.isHealed(call.trigger()))
@@ -68,7 +69,7 @@ final class Stall {
 
     /** A question, after event number {@code since}, that its receiver could have settled. */
     private Optional<Violation> unanswered(NodeId asker, long since) {
-        for (NodeId node : all.machines()) {
+        for (NodeId node : isGone ? all.machines() : List.of(coordinator)) {
             Finish finish = all.of(node);
             for (Call call : Call.at(node, all.trace)) {
                 Event asked = call.trigger();
@@ -84,8 +85,7 @@ final class Stall {
     }
 
     private Optional<Call> last(NodeId node, Predicate<Call> test) {
-        List<Call> calls = Call.at(node, all.trace);
-        return calls.reversed().stream().filter(test).findFirst();
+        return Call.at(node, all.trace).reversed().stream().filter(test).findFirst();
     }
 
     private Violation at(Call call, String what) {

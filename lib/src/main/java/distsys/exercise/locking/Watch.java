@@ -204,8 +204,10 @@ final class Watch {
         for (Attempt attempt : open.values()) {
             Read read = attempt.waiting;
             if (read == null || attempt.optional || open.values().stream().anyMatch(other -> other.mayDelay(read))) continue;
-            report(Topic.PRIORITY, "A read waits without need.", "left " + name(attempt.txn) + " waiting for " + read.key()
-                    + ", although no older or prepared attempt was in its way.");
+            String why = open.values().stream().filter(other -> other.isFirm() && other.holdsAgainst(read)).findFirst()
+                    .map(holder -> ", instead of wounding " + name(holder.txn) + ", which is younger and not prepared.")
+                    .orElse(", although no older or prepared attempt was in its way.");
+            report(Topic.PRIORITY, "A read waits without need.", "left " + name(attempt.txn) + " waiting for " + read.key() + why);
         }
         last = null;
     }
