@@ -65,6 +65,8 @@ class Agreement(unittest.TestCase):
         self.nbgrader("generate_assignment", "*")
         self.nbgrader("autograde", "*", "--create")
         self.nbgrader("generate_feedback", "*")
+        self.assertEqual([file.relative_to(self.course).parts[0] for file in self.course.rglob("answer.java")], ["solutions"],
+                         "a worked solution is neither released nor copied beside a submission")
         for assignment in (CLOCK, READING):
             name = f"{assignment}/{assignment}.ipynb"
             self.assertEqual((self.course / "exercises" / name).read_bytes(), (EXERCISES / name).read_bytes())
