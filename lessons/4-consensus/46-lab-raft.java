@@ -1,10 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 46 · Lab: Raft, built by you
 //
 // Raft's rules fit on one page, yet few first implementations are right: a missing comparison can survive hundreds of test runs and then
 // lose data. In this lab you write all of it, from elections to snapshots, and a simulator hunts for your mistakes. We begin with a short
-// version that looks right and is not. Then you build the real one in four parts,
-// each with its rules, a skeleton and milestones.
+// version that looks right and is not. Then you build the real one in four parts and fifteen short stages, each of which ends with your own
+// cluster doing something new.
 //
 // | | |
 // |---|---|
@@ -316,7 +316,8 @@ oneWrite(3)
 // %% [markdown]
 // ## 3 · Your turn: Raft
 //
-// You write one class. It grows with each part, and each part requires only what this table lists for it:
+// You write one class, in four parts. Each part has three to five **stages** of at most about 25 lines. The check tells you what the current
+// stage needs, tests it, and shows your servers at work. If you are stuck, ask it for a hint.
 //
 // | part | asks for | read | takes about |
 // |---|---|---|---|
@@ -332,52 +333,64 @@ oneWrite(3)
 // Your class extends `Replica`, which takes care of the *service* on top of Raft: it handles the clients' requests, sends the responses,
 // and keeps the list of notes.
 //
-// | you write | it is called |
+// The skeleton below has Raft's messages, and a stub for each method. Write only the methods of the current stage, and leave the other
+// stubs as they are. The checks look only at what your servers do, so you may also use a design of your own.
+//
+// `Replica` calls `begin()` when the server starts, and `hear(from, msg)` when a message arrives or a timer fires. For part A, you need:
+//
+// | call | what it does |
 // |---|---|
-// | `begin()` | when this server starts, and again after a crash, on a new object |
-// | `hear(from, msg)` | when a message from another server arrives, or when one of your timers fires (then `from` is this server) |
-// | `propose(command)` | when a client sends a command. Return the index that the command will have in the log, counting from 1, or 0 if this server does not lead |
-// | `compact(index, snapshot)` | in part D, during every eighth call to `commit(…)`, before that call returns. Everything up to `index` is in `snapshot` |
+// | `leads(term)` | announces that this server has won this term. **Without this call, the checks see no leader** |
+// | `send(to, msg)` | sends a message |
+// | `id()`, `others()`, `servers()` | this server, the other servers, and all of them; `peers()` and `members()` would include clients |
+// | `after(ms(50), msg)`, `cancel(msg)` | sets or stops a timer. Setting a timer with an equal message restarts it |
+// | `random().nextInt(150)` | draws a number from 0 to 149 |
+// | `log("…")` | adds a line to the pictures |
 //
-// | you call | to say |
-// |---|---|
-// | `leads(term)` | that this server has won the election of this term |
-// | `commit(index, command)` | that the command at this index is committed. Call it once for each index, in order |
-// | `install(index, snapshot)` | in part D: that the service is to continue from a snapshot |
+// The checks use three, four or five servers. Messages mostly take 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. One server’s
+// clock may run twice as fast. Election timeouts of 150 to 300 ms and a heartbeat every 50 ms work well.
 //
-// You can also call the methods that every node has, such as `send(to, msg)`, `random().nextInt(150)` and `id()`. `after(ms(50), msg)` sets
-// a timer, or restarts it if a timer with an equal message is already running; `cancel(msg)` stops it. `log("…")` adds a line to the
-// pictures. `servers()` returns all servers, and `others()` all except this one; `members()` and `peers()` would include clients, too. From
-// part C on, you also have `disk().write(key, value)`, `disk().sync()` and `disk().read(key, otherwise)`. A disk cannot store `null`; use
-// `disk().delete(key)` instead.
-//
-// The following timings work well with the checks: a server that does not hear from a leader waits 150 to 300 ms, and a leader sends
-// heartbeats about every 50 ms. One server’s clock may run twice as fast. Messages mostly take 1 to 10 ms, sometimes 40 ms or more, and
-// some arrive twice. What your messages contain is up to you: use records, with `List.copyOf(…)` for lists. `hear` is usually a `switch`
-// with a `case` for each message and timer.
-//
-// The checks use three, four or five servers. From part C on, a server may crash between any two lines of your code. Besides the paper's
-// rules, the checks test these requirements:
-//
-// | part | while a majority can be reached | while there are no new requests |
-// |---|---|---|
-// | A | there is a leader within 2 s, after the start and after every outage | the leader does not change; at most 50 messages per second for each follower, replies included |
-// | B | within 2 s, a note is committed on every reachable server; a server that does not lead, or no longer leads, says so | messages have at most 250 characters on average |
-// | C | the same, after any server has crashed and restarted | each server calls `disk().sync()` at most twice per second |
-// | D | the same, even for a server that lacks entries that all the others have discarded | after each `compact(…)` the disk holds at most 1,800 characters; our clients write 40 notes of one or two characters each |
+// **Part A requires** at most one leader per term, and a leader within 2 s whenever a majority can be reached. While nothing goes wrong,
+// the leader stays, and there are at most 50 messages per second for each follower, replies included.
 
 // %%
 class MyRaft extends Replica<MyRaft.Msg> {
     enum Role { FOLLOWER, CANDIDATE, LEADER }
+    record Entry(int term, Object command) {}
 
-    sealed interface Msg {}                                                 // your messages and timers
-    record ElectionTimeout() implements Msg {}
+    sealed interface Msg {}
+    record ElectionTimeout() implements Msg {}           // the two timers
+    record Heartbeat() implements Msg {}
+
+    // In part A there is no log: send 0 or List.of() in the fields that describe it.
+    sealed interface Rpc extends Msg { int term(); }     // the sender's term
+    record RequestVote(int term, int lastLogIndex, int lastLogTerm) implements Rpc {}
+    record Vote(int term, boolean granted) implements Rpc {}
+    record AppendEntries(int term, int prevLogIndex, int prevLogTerm,
+                         List<Entry> entries, int leaderCommit) implements Rpc {}
+    record Appended(int term, boolean success, int index) implements Rpc {}
+
+    @Override protected void hear(NodeId from, Msg msg) {
+        if (msg instanceof Rpc m && m.term() > currentTerm) adoptTerm(m.term());
+        switch (msg) {
+            case ElectionTimeout _ -> startElection();
+            case RequestVote m -> onRequestVote(from, m);
+            case Vote m -> onVote(from, m);
+            case Heartbeat _ -> sendHeartbeats();
+            case AppendEntries m -> onAppendEntries(from, m);
+            case Appended m -> onAppended(from, m);
+            case InstallSnapshot m -> onInstallSnapshot(from, m);
+        }
+    }
+
+    // ---- Part A: a leader
 
     Role role = Role.FOLLOWER;
     int currentTerm;
-    NodeId votedFor;
+    NodeId votedFor;                                     // null: no vote in this term
+    final Set<NodeId> votes = new TreeSet<>();
 
-    @Override protected void begin() {
+    @Override protected void begin() {                   // stage 1
         // BEGIN SOLUTION
         var saved = disk().read("state", new State(0, null, List.of(), 0, 0, null));
         currentTerm = saved.term();
@@ -388,11 +401,150 @@ class MyRaft extends Replica<MyRaft.Msg> {
         snapshot = saved.snapshot();
         commitIndex = snapshotIndex;
         if (snapshotIndex > 0) install(snapshotIndex, snapshot);
-        waitForLeader();
+        resetElectionTimer();
         // END SOLUTION
     }
 
-    @Override protected int propose(Object command) {                       // from part B on
+    void resetElectionTimer() {                          // stage 1, rule 2
+        // BEGIN SOLUTION
+        after(ms(150 + random().nextInt(150)), new ElectionTimeout());
+        // END SOLUTION
+    }
+
+    void startElection() {                               // stage 1, rule 2
+        // BEGIN SOLUTION
+        role = Role.CANDIDATE;
+        currentTerm++;
+        votedFor = id();
+        save();
+        votes.clear();
+        votes.add(id());
+        resetElectionTimer();                            // in case nobody wins
+        var request = new RequestVote(currentTerm, lastIndex(), termAt(lastIndex()));
+        for (NodeId other : others()) send(other, request);
+        // END SOLUTION
+    }
+
+    void adoptTerm(int later) {                          // stage 2, rule 1
+        // BEGIN SOLUTION
+        currentTerm = later;
+        votedFor = null;
+        save();
+        if (role == Role.LEADER) resetElectionTimer();   // a leader's timer is off
+        role = Role.FOLLOWER;
+        // END SOLUTION
+    }
+
+    void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1, 3 and 5
+        // BEGIN SOLUTION
+        boolean canVote = votedFor == null || votedFor.equals(from);
+        int lastTerm = termAt(lastIndex());
+        boolean isUpToDate = m.lastLogTerm() > lastTerm
+                || m.lastLogTerm() == lastTerm && m.lastLogIndex() >= lastIndex();
+        boolean granted = m.term() == currentTerm && canVote && isUpToDate;
+        if (granted) {
+            votedFor = from;
+            save();
+            resetElectionTimer();
+        }
+        send(from, new Vote(currentTerm, granted));
+        // END SOLUTION
+    }
+
+    // The winner must call leads(currentTerm): that is how the checks know who won.
+    void onVote(NodeId from, Vote m) {                   // stage 2, rules 1 and 3
+        // BEGIN SOLUTION
+        if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
+        votes.add(from);                                 // a duplicate counts once
+        if (votes.size() <= servers().size() / 2) return;
+        role = Role.LEADER;
+        leads(currentTerm);
+        cancel(new ElectionTimeout());
+        for (NodeId other : others()) {
+            nextIndex.put(other, lastIndex() + 1);
+            matchIndex.put(other, 0);
+        }
+        sendHeartbeats();
+        // END SOLUTION
+    }
+
+    void sendHeartbeats() {                              // stage 3, rule 4
+        // BEGIN SOLUTION
+        if (role != Role.LEADER) return;
+        for (NodeId other : others()) replicate(other);
+        after(ms(50), new Heartbeat());
+        // END SOLUTION
+    }
+
+    void onAppendEntries(NodeId from, AppendEntries m) { // stage 3, rules 1, 4 and 5
+        // BEGIN SOLUTION
+        if (m.term() < currentTerm) {                    // tell the old leader
+            send(from, new Appended(currentTerm, false, 0));
+            return;
+        }
+        role = Role.FOLLOWER;
+        resetElectionTimer();
+        int index = m.prevLogIndex();
+        if (index > lastIndex()
+                || index >= snapshotIndex && termAt(index) != m.prevLogTerm()) {
+            int mayMatch = Math.min(index - 1, lastIndex());
+            send(from, new Appended(currentTerm, false, mayMatch));
+            return;
+        }
+        for (Entry entry : m.entries()) {
+            index++;
+            if (index <= snapshotIndex) continue;        // committed, so it matches
+            if (index <= lastIndex() && termAt(index) == entry.term()) continue;
+            while (lastIndex() >= index) log.removeLast();       // only on a conflict
+            log.add(entry);
+        }
+        if (!m.entries().isEmpty()) save();
+        commitUpTo(Math.min(m.leaderCommit(), index));
+        send(from, new Appended(currentTerm, true, index));
+        // END SOLUTION
+    }
+
+    void onAppended(NodeId from, Appended m) {           // stage 4: empty until part B
+        // BEGIN SOLUTION
+        if (role != Role.LEADER || m.term() != currentTerm) return;
+        if (m.success()) {                               // a late reply lowers nothing
+            matchIndex.merge(from, m.index(), Math::max);
+            nextIndex.merge(from, m.index() + 1, Math::max);
+            advanceCommitIndex();
+        } else {
+            int lowered = Math.min(nextIndex.get(from), m.index() + 1);
+            nextIndex.put(from, Math.max(matchIndex.get(from) + 1, lowered));
+            replicate(from);
+        }
+        // END SOLUTION
+    }
+
+    // ---- Part B: a log. Nothing below this line is needed for part A.
+
+    final List<Entry> log = new ArrayList<>();
+    int commitIndex;
+    final Map<NodeId, Integer> nextIndex = new TreeMap<>();
+    final Map<NodeId, Integer> matchIndex = new TreeMap<>();
+
+    int lastIndex() {                                    // stage 1: 0 at first
+        // BEGIN SOLUTION
+        return snapshotIndex + log.size();
+        // END SOLUTION
+    }
+
+    Entry entry(int index) {                             // stage 1: the first is 1
+        // BEGIN SOLUTION
+        return log.get(index - snapshotIndex - 1);
+        // END SOLUTION
+    }
+
+    int termAt(int index) {                              // stage 1: 0 for index 0
+        // BEGIN SOLUTION
+        return index == snapshotIndex ? snapshotTerm : entry(index).term();
+        // END SOLUTION
+    }
+
+    @Override protected int propose(Object command) {    // stage 1, rule 6
         // BEGIN SOLUTION
         if (role != Role.LEADER) return 0;
         log.add(new Entry(currentTerm, command));
@@ -402,198 +554,91 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // END SOLUTION
     }
 
-    @Override protected void hear(NodeId from, Msg msg) {
+    void replicate(NodeId to) {                          // stage 1, rule 6
         // BEGIN SOLUTION
-        if (msg instanceof Rpc rpc && rpc.term() > currentTerm) {           // §5.1, before anything else
-            currentTerm = rpc.term();
-            votedFor = null;
-            save();
-            if (role == Role.LEADER) waitForLeader();
-            role = Role.FOLLOWER;
-        }
-        switch (msg) {
-            case ElectionTimeout() -> campaign();
-            case RequestVote m -> vote(from, m);
-            case Vote m -> count(from, m);
-            case Heartbeat() -> heartbeat();
-            case AppendEntries m -> append(from, m);
-            case InstallSnapshot m -> takeOver(from, m);
-            case Appended m -> appended(from, m);
-        }
-    }
-
-    // ---------------------------------------------------------------- part A: a leader
-
-    sealed interface Rpc extends Msg { int term(); }
-    record RequestVote(int term, int lastLogIndex, int lastLogTerm) implements Rpc {}
-    record Vote(int term, boolean granted) implements Rpc {}
-    record Heartbeat() implements Msg {}
-
-    final Set<NodeId> votes = new TreeSet<>();
-
-    void waitForLeader() {
-        after(ms(150 + random().nextInt(150)), new ElectionTimeout());
-    }
-
-    void campaign() {
-        role = Role.CANDIDATE;
-        currentTerm++;
-        votedFor = id();
-        save();
-        votes.clear();
-        votes.add(id());
-        waitForLeader();                                                    // nobody may win: then it asks again
-        for (NodeId other : others()) send(other, new RequestVote(currentTerm, lastIndex(), termAt(lastIndex())));
-    }
-
-    void vote(NodeId candidate, RequestVote m) {
-        int lastTerm = termAt(lastIndex());                                 // §5.4.1: the later term wins, then the longer log
-        boolean isUpToDate = m.lastLogTerm() > lastTerm || m.lastLogTerm() == lastTerm && m.lastLogIndex() >= lastIndex();
-        boolean granted = m.term() == currentTerm && (votedFor == null || votedFor.equals(candidate)) && isUpToDate;
-        if (granted) {
-            votedFor = candidate;
-            save();
-            waitForLeader();
-        }
-        send(candidate, new Vote(currentTerm, granted));
-    }
-
-    void count(NodeId from, Vote m) {
-        if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
-        votes.add(from);                                                    // a set: a vote that comes twice is one
-        if (votes.size() <= servers().size() / 2) return;
-        role = Role.LEADER;
-        leads(currentTerm);
-        cancel(new ElectionTimeout());
-        for (NodeId other : others()) {
-            nextIndex.put(other, lastIndex() + 1);
-            matchIndex.put(other, 0);
-        }
-        heartbeat();
-    }
-
-    void heartbeat() {
-        if (role != Role.LEADER) return;
-        for (NodeId other : others()) replicate(other);
-        after(ms(50), new Heartbeat());
-    }
-
-    // ---------------------------------------------------------------- part B: a log
-
-    record Entry(int term, Object command) {}
-    record AppendEntries(int term, int prevLogIndex, int prevLogTerm, List<Entry> entries, int leaderCommit) implements Rpc {}
-    /** {@code index}: up to where the logs agree; if refused, up to where they may. */
-    record Appended(int term, boolean success, int index) implements Rpc {}
-
-    final List<Entry> log = new ArrayList<>();                              // what comes after the snapshot
-    int commitIndex;
-    final Map<NodeId, Integer> nextIndex = new TreeMap<>(), matchIndex = new TreeMap<>();
-
-    int lastIndex() { return snapshotIndex + log.size(); }
-
-    Entry entry(int index) { return log.get(index - snapshotIndex - 1); }
-
-    int termAt(int index) { return index == snapshotIndex ? snapshotTerm : entry(index).term(); }
-
-    void replicate(NodeId to) {
         int prev = nextIndex.get(to) - 1;
-        if (prev < snapshotIndex) {
-            send(to, new InstallSnapshot(currentTerm, snapshotIndex, snapshotTerm, snapshot));
-        } else {
-            var entries = List.copyOf(log.subList(prev - snapshotIndex, log.size()));
-            send(to, new AppendEntries(currentTerm, prev, termAt(prev), entries, commitIndex));
-        }
-    }
-
-    /** Whether this is the leader of this term; one of an earlier term hears which term it is. */
-    boolean isLed(NodeId leader, int term) {
-        if (term < currentTerm) {
-            send(leader, new Appended(currentTerm, false, 0));
-            return false;
-        }
-        role = Role.FOLLOWER;
-        waitForLeader();
-        return true;
-    }
-
-    void append(NodeId leader, AppendEntries m) {
-        if (!isLed(leader, m.term())) return;
-        int index = m.prevLogIndex();
-        if (index > lastIndex() || index >= snapshotIndex && termAt(index) != m.prevLogTerm()) {
-            send(leader, new Appended(currentTerm, false, Math.min(index - 1, lastIndex())));
+        if (prev < snapshotIndex) {                      // those entries are gone
+            send(to, new InstallSnapshot(currentTerm, snapshotIndex, snapshotTerm,
+                    snapshot));
             return;
         }
-        for (Entry entry : m.entries()) {
-            index++;
-            if (index <= snapshotIndex || index <= lastIndex() && termAt(index) == entry.term()) continue;     // it is there
-            log.subList(index - snapshotIndex - 1, log.size()).clear();     // only where something conflicts
-            log.add(entry);
-        }
-        if (!m.entries().isEmpty()) save();
-        commitUpTo(Math.min(m.leaderCommit(), index));
-        send(leader, new Appended(currentTerm, true, index));
+        var entries = List.copyOf(log.subList(prev - snapshotIndex, log.size()));
+        send(to, new AppendEntries(currentTerm, prev, termAt(prev), entries,
+                commitIndex));
+        // END SOLUTION
     }
 
-    void appended(NodeId from, Appended m) {
-        if (role != Role.LEADER || m.term() != currentTerm) return;
-        if (m.success()) {
-            matchIndex.merge(from, m.index(), Math::max);
-            nextIndex.merge(from, m.index() + 1, Math::max);
-            for (int index = lastIndex(); index > commitIndex && termAt(index) == currentTerm; index--) {      // §5.4.2: its own term only
-                int at = index;
-                if (1 + matchIndex.values().stream().filter(match -> match >= at).count() > servers().size() / 2) commitUpTo(at);
-            }
-        } else {
-            nextIndex.put(from, Math.max(matchIndex.get(from) + 1, Math.min(nextIndex.get(from), m.index() + 1)));
-            replicate(from);
+    void advanceCommitIndex() {                          // stage 2, rule 11
+        // BEGIN SOLUTION
+        for (int index = lastIndex(); index > commitIndex; index--) {
+            if (termAt(index) != currentTerm) return;    // figure 8
+            int copies = 1;                              // the leader's own
+            for (int match : matchIndex.values()) if (match >= index) copies++;
+            if (copies > servers().size() / 2) commitUpTo(index);
         }
+        // END SOLUTION
     }
 
-    void commitUpTo(int index) {
+    void commitUpTo(int index) {                         // stage 2, rule 12
+        // BEGIN SOLUTION
         while (commitIndex < index) {
             commitIndex++;
             commit(commitIndex, entry(commitIndex).command());
         }
+        // END SOLUTION
     }
 
-    // ---------------------------------------------------------------- part C: a memory
+    // ---- Part C: a memory
 
-    record State(int term, NodeId votedFor, List<Entry> log, int snapshotIndex, int snapshotTerm, Object snapshot) {}
-
-    /** Before anybody hears of it. */
-    void save() {
-        disk().write("state", new State(currentTerm, votedFor, List.copyOf(log), snapshotIndex, snapshotTerm, snapshot));
+    void save() {                                        // stage 1, rules 13 and 14
+        // BEGIN SOLUTION
+        disk().write("state", new State(currentTerm, votedFor, List.copyOf(log),
+                snapshotIndex, snapshotTerm, snapshot));
         disk().sync();
     }
 
-    // ---------------------------------------------------------------- part D: a short log
+    // One record, so that a crash cannot separate these values.
+    record State(int term, NodeId votedFor, List<Entry> log,
+                 int snapshotIndex, int snapshotTerm, Object snapshot) {
+        // END SOLUTION
+    }
 
-    record InstallSnapshot(int term, int index, int lastTerm, Object snapshot) implements Rpc {}
+    // ---- Part D: a short log
 
-    int snapshotIndex, snapshotTerm;
+    record InstallSnapshot(int term, int index, int lastTerm, Object snapshot)
+            implements Rpc {}
+
+    void onInstallSnapshot(NodeId from, InstallSnapshot m) {     // stage 3, rule 18
+        // BEGIN SOLUTION
+        if (m.term() < currentTerm) {
+            send(from, new Appended(currentTerm, false, 0));
+            return;
+        }
+        role = Role.FOLLOWER;
+        resetElectionTimer();
+        int index = m.index();
+        if (index > commitIndex) {                       // never move backwards
+            boolean matches = index <= lastIndex() && termAt(index) == m.lastTerm();
+            log.subList(0, matches ? index - snapshotIndex : log.size()).clear();
+            snapshotIndex = index;
+            snapshotTerm = m.lastTerm();
+            snapshot = m.snapshot();
+            commitIndex = index;
+            save();
+            install(index, snapshot);
+        }
+        send(from, new Appended(currentTerm, true, index));
+    }
+
+    int snapshotIndex, snapshotTerm;                     // of the last entry covered
     Object snapshot;
 
     @Override protected void compact(int index, Object newer) {
-        snapshotTerm = termAt(index);
+        snapshotTerm = termAt(index);                    // while the entry is there
         log.subList(0, index - snapshotIndex).clear();
         snapshotIndex = index;
         snapshot = newer;
         save();
-    }
-
-    void takeOver(NodeId leader, InstallSnapshot m) {
-        if (!isLed(leader, m.term())) return;
-        if (m.index() > commitIndex) {                                      // else it is an old one
-            boolean isMine = m.index() <= lastIndex() && termAt(m.index()) == m.lastTerm();
-            log.subList(0, isMine ? m.index() - snapshotIndex : log.size()).clear();
-            snapshotIndex = m.index();
-            snapshotTerm = m.lastTerm();
-            snapshot = m.snapshot();
-            commitIndex = m.index();
-            save();
-            install(m.index(), snapshot);
-        }
-        send(leader, new Appended(currentTerm, true, m.index()));
         // END SOLUTION
     }
 }
@@ -618,50 +663,6 @@ class MyRaft extends Replica<MyRaft.Msg> {
 //    the current term, even if you refuse its entries. *Why:* if refused requests for votes reset it too, a server that cannot win could
 //    keep those that can from ever trying.
 //
-// ### A skeleton, and four milestones
-//
-// Paste this into `MyRaft`, in place of its `hear`. It compiles as it is, and each empty method needs only a few lines.
-//
-// ```java
-// sealed interface Rpc extends Msg { int term(); }     // the sender's term
-// record RequestVote(int term) implements Rpc {}
-// record Vote(int term, boolean granted) implements Rpc {}
-// record AppendEntries(int term) implements Rpc {}     // only a heartbeat, so far
-// record Appended(int term) implements Rpc {}
-// record HeartbeatTimeout() implements Msg {}
-//
-// Set<NodeId> votes = new TreeSet<>();
-//
-// @Override protected void hear(NodeId from, Msg msg) {
-//     if (msg instanceof Rpc m && m.term() > currentTerm) adoptTerm(m.term());
-//     switch (msg) {
-//         case ElectionTimeout _ -> startElection();
-//         case RequestVote m -> onRequestVote(from, m);
-//         case Vote m -> onVote(from, m);
-//         case HeartbeatTimeout _ -> sendHeartbeats();
-//         case AppendEntries m -> onAppendEntries(from, m);
-//         case Appended m -> onAppended(from, m);
-//     }
-// }
-// void adoptTerm(int later) {}                             // rules 1 and 4
-// void resetElectionTimer() {}                             // rules 2 and 5
-// void startElection() {}                                  // rule 2
-// void onRequestVote(NodeId from, RequestVote m) {}        // rules 1, 3 and 5
-// void onVote(NodeId from, Vote m) {}                      // rules 1, 3 and 4
-// void sendHeartbeats() {}                                 // rule 4
-// void onAppendEntries(NodeId from, AppendEntries m) {}    // rules 1, 4 and 5
-// void onAppended(NodeId from, Appended m) {}              // empty until part B
-// ```
-//
-// After each milestone, run your class and then the cell under "Watch your own servers".
-//
-// | write | you should see |
-// |---|---|
-// | 1. `resetElectionTimer`, a call to it in `begin`, and `startElection` | candidates whose terms keep rising, and no leader |
-// | 2. `adoptTerm`, `onRequestVote` and `onVote` | leaders, each soon replaced because it is silent |
-// | 3. `sendHeartbeats` and `onAppendEntries` | one leader until the crash, and then another |
-// | 4. the refusals of rule 1, and the timers of a leader that steps down | the check for part A passes |
-//
 // ### Part A: a leader
 //
 // Answer these three questions first. Five minutes spent on them can save an hour of debugging.
@@ -678,8 +679,12 @@ class MyRaft extends Replica<MyRaft.Msg> {
 //    timer stops, and its election timer restarts.
 // </details>
 //
-// Begin with the timer, `ElectionTimeout`, and one candidate that asks for votes. Next write the reply to that request, then the leader's
-// heartbeats. Run the check as soon as your servers exchange any messages.
+// | stage | you write | your cluster then |
+// |---|---|---|
+// | 1. Candidates | `begin`, `resetElectionTimer`, `startElection` (rule 2) | holds one election after another |
+// | 2. A first leader | `adoptTerm`, `onRequestVote`, `onVote`, which calls `leads` (rules 1, 3, 5) | elects leaders, each soon replaced because it is silent |
+// | 3. Heartbeats | `sendHeartbeats`, `onAppendEntries` (rules 4, 5) | keeps its leader, and replaces one that crashes |
+// | 4. Stepping down | refusals, and the timers of a replaced leader (rules 1, 4) | takes an old leader back as a follower |
 
 // %%
 grade("46-raft-election", MyRaft.class)
@@ -688,7 +693,7 @@ grade("46-raft-election", MyRaft.class)
 // ### Watch your own servers
 //
 // Here is your class on five servers; the server that leads at 500 ms crashes. After every step, the simulator checks that *no two servers
-// lead the same term*, and ends the run if that rule is violated. Move the slider to follow the run.
+// lead the same term*, and ends the run if that rule is violated. It works from stage 2 on. Move the slider to follow the run.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the invariant oneLeaderPerTerm(servers), titled(run, title), and score(name, day)
@@ -861,41 +866,14 @@ secondReport
 // apply different commands at one index (**state machine safety**). The argument never mentions time. Timing matters only for progress,
 // which needs a majority that can exchange messages in much less than an election timeout.
 //
-// ### A skeleton, and four milestones
-//
-// Three of your messages grow, and `onAppended` gets a body. Keep all arithmetic on indexes in the three small methods; part D will change
-// them.
-//
-// ```java
-// record Entry(int term, Object command) {}
-// record RequestVote(int term, int lastLogIndex, int lastLogTerm) implements Rpc {}
-// record AppendEntries(int term, int prevLogIndex, int prevLogTerm,
-//                      List<Entry> entries, int leaderCommit) implements Rpc {}
-// record Appended(int term, boolean success, int index) implements Rpc {}
-//
-// List<Entry> log = new ArrayList<>();
-// int commitIndex;
-// Map<NodeId, Integer> nextIndex = new TreeMap<>(), matchIndex = new TreeMap<>();
-//
-// int lastIndex() { return log.size(); }
-// Entry entry(int index) { return log.get(index - 1); }
-// int termAt(int index) { return index == 0 ? 0 : entry(index).term(); }
-//
-// void replicate(NodeId follower) {}       // rule 6; also serves as the heartbeat
-// void advanceCommitIndex() {}             // rule 11
-// void commitUpTo(int index) {}            // rule 12; calls commit(…)
-// ```
-//
-// The two cells after the check show your progress.
-//
-// | write | you should see |
-// |---|---|
-// | 1. `propose`, `replicate`, and appending (rules 6 and 8) | *tea* in the logs of your five servers |
-// | 2. the consistency check, refusals and acknowledgements (rules 7 and 9) | `matchIndex` reaches the end of the leader's log |
-// | 3. the election restriction (rule 10) | nothing new yet: Ann still gets no answer |
-// | 4. committing (rules 11 and 12) | none of the days goes wrong, and the check for part B passes |
-//
 // ### Part B: a log
+//
+// When a client sends a command, `Replica` calls `propose(command)`. Return the command's index in the log, counting from 1, or 0 if this
+// server does not lead. On every server, call `commit(index, command)` once for each committed index, in order.
+//
+// **Part B requires** that all servers commit the same commands, even if some crash for good. While a majority can be reached, a note is
+// committed on every reachable server within 2 s, and a server that does not lead, or no longer leads, says so. While there are no new
+// requests, part A's limit on messages still holds, and they have at most 250 characters on average.
 //
 // 1. Ann’s tea was acknowledged, and then it was gone. Which servers can safely be allowed to lead? Answer in terms of the last
 //    entries of two logs.
@@ -912,9 +890,13 @@ secondReport
 //    Two entries conflict if they have the same index but different terms.
 // </details>
 //
-// One way to begin: write `propose` and `AppendEntries` for three healthy servers. Next handle `nextIndex` (the index of the next entry to
-// send to each follower) and the followers' refusals, which may arrive late or twice. Then add the rule from question 1. Leave committing
-// until last, and look at figure 8 of the paper before you write it.
+// | stage | you write | your cluster then |
+// |---|---|---|
+// | 1. Send entries | three small methods for indexes, `propose`, `replicate` (rule 6) | sends a client's note to every follower |
+// | 2. Commit | appending, acknowledging and counting (rules 9, 11, 12) | commits the note and answers the client |
+// | 3. Repair logs | the consistency check and conflicts (rules 7, 8) | overwrites an old leader's uncommitted entries |
+// | 4. Safe elections | the election restriction (rule 10) | saves the tea |
+// | 5. Figure 8 | the rest of rule 11 | survives the paper's hardest scenario |
 
 // %%
 grade("46-raft-log", MyRaft.class)
@@ -952,21 +934,14 @@ titled(logs, "In this run, your servers never disagree about Ann’s notes")
 // 15. **Restart as a follower, with a running election timer and a `commitIndex` of 0.** *Why:* an entry on disk need not be committed. The
 //     leader will say which ones are, and applying them again rebuilds the service, which lost its state in the crash.
 //
-// ### A skeleton, and two milestones
-//
-// ```java
-// record Saved(int term, NodeId votedFor, List<Entry> log) {}
-// void save() {}       // rule 14: one write, then a sync
-// ```
-//
-// 1. Call `save` wherever one of the three values changes: in adopting a term, standing for election, voting, proposing and appending.
-// 2. Read them back in `begin`. To watch a restart, give the crash in the cell `five` an end, `ms(500), ms(700)`, and run it and the cell
-//    with Ann again. The server should come back as a follower, with its old term and log.
-//
 // ### Part C: a memory
 //
 // In parts A and B, a server that crashed stayed down. Now servers come back: each is a new object, and its `begin()` finds the disk as the
-// crash left it.
+// crash left it. You have `disk().write(key, value)`, `disk().sync()` and `disk().read(key, otherwise)`. A value cannot be `null`, but a
+// record that you write may have `null` fields.
+//
+// **Part C requires** that the guarantees of parts A and B survive restarts, although a server may crash between any two lines of your
+// code. While there are no new requests, each server calls `disk().sync()` at most twice per second.
 //
 // 1. A server votes, crashes, and is back within a millisecond. What happens if its vote is not on disk? And if its term is not?
 // 2. Must `disk().sync()` be called before the reply is sent, or is it enough to call it soon afterwards?
@@ -979,6 +954,12 @@ titled(logs, "In this run, your servers never disagree about Ann’s notes")
 //    other servers rely on what the reply says. · 3. No. The server learns it again from the leader. The service starts empty, so all
 //    commands are committed again, starting at index 1.
 // </details>
+//
+// | stage | you write | your cluster then |
+// |---|---|---|
+// | 1. Remember votes | `save`, and reading the term and vote in `begin` (rules 13, 14) | has one leader per term, although voters restart |
+// | 2. Remember the log | saving and reading entries (rules 13, 15) | keeps its notes when all servers crash at once |
+// | 3. Idle disks | saving only after a change (rule 14) | sends heartbeats without touching a disk |
 
 // %%
 grade("46-raft-persistence", MyRaft.class)
@@ -1011,29 +992,14 @@ grade("46-raft-persistence", MyRaft.class)
 // For example, a follower has entries 1 to 10 and has committed up to 5, when a snapshot up to index 8 arrives. If its entry 8 has the
 // snapshot's term, it keeps entries 9 and 10; otherwise it keeps none. Either way, the next index that it applies is 9.
 //
-// ### A skeleton, and three milestones
-//
-// ```java
-// record InstallSnapshot(int term, int lastIndex, int lastTerm, Object snapshot)
-//         implements Rpc {}                // needs a case in hear; reply with Appended
-//
-// int snapshotIndex, snapshotTerm;         // of the last entry that it covers
-// Object snapshot;                         // all three belong in Saved, too
-//
-// @Override protected void compact(int index, Object newer) {}     // rule 16
-// void onInstallSnapshot(NodeId from, InstallSnapshot m) {}        // rule 18
-// ```
-//
-// 1. Rewrite `lastIndex`, `entry` and `termAt` for a list that begins after `snapshotIndex`. That is still 0, so parts B and C must still
-//    pass.
-// 2. Write `compact`, and restore the snapshot in `begin`. The disk now stays small, but a follower that falls behind is stuck.
-// 3. Let `replicate` send the snapshot when it must (rule 17), and install it. All four checks should pass.
-//
 // ### Part D: a short log
 //
-// `Replica` calls `compact(index, snapshot)` after every eighth command. From then on your log may begin after `index`, and `disk()` must
-// hold the snapshot instead of the earlier entries. After a restart, call `install(index, snapshot)` so that the service continues from the
-// snapshot.
+// `Replica` calls `compact(index, snapshot)` during every eighth call to `commit(…)`, before that call returns. Override it: everything up
+// to `index` is in `snapshot`, so the log and the disk can drop those entries. Call `install(index, snapshot)` to make the service continue
+// from a snapshot, whether it comes from the disk or from the leader.
+//
+// **Part D requires** that the disk holds at most 1,800 characters after each `compact(…)`; our clients write 40 notes of one or two
+// characters each. A server must catch up within 2 s, even if it lacks entries that all the others have discarded.
 //
 // 1. Your list holds entries 9 to 12. At which position in the list is entry 10, and in how many places in your code does that matter?
 // 2. A follower needs entry 3, which no server has any more. What does it get, and which entry does it need next?
@@ -1045,6 +1011,12 @@ grade("46-raft-persistence", MyRaft.class)
 //    gets the snapshot, which covers entries 1 to 8, and needs entry 9 next. An old snapshot that arrives late must change nothing. · 3.
 //    Its index and its term.
 // </details>
+//
+// | stage | you write | your cluster then |
+// |---|---|---|
+// | 1. Compact the log | `compact`, and indexes that begin after the snapshot (rules 16, 17) | drops old entries as it goes |
+// | 2. Restore a snapshot | reading and installing it in `begin` (rule 16) | restarts without the entries that it dropped |
+// | 3. Send snapshots | the rest of `replicate`, and `onInstallSnapshot` (rules 17, 18) | updates a lagging follower with one message |
 
 // %%
 grade("46-raft-snapshots", MyRaft.class)

@@ -92,6 +92,11 @@ final class Claims {
         return run;
     }
 
+    /** All servers commit the same notes, each once and in order. */
+    static Seen consistent(Seen run) {
+        return notedOnce(inOrder(agree(run)));
+    }
+
     /** Election safety, §5.2: at most one leader in a term. */
     static Seen oneLeader(Seen run) {
         var leaders = new TreeMap<Integer, Led>();

@@ -61,7 +61,7 @@ final class Crashes {
     }
 
     /** A note is acknowledged, in a large trial after many others, and all servers crash. */
-    private static Seen everybody(Trial<Node<?>> trial) {
+    static Seen everybody(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
         int leader = play.leader();
         boolean isLong = leader >= 0 && Progress.isLarge(trial);

@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -23,6 +24,44 @@ import org.junit.jupiter.api.Order;
                 + "however slow the messages are. Timeouts only decide how soon there is one. What is missing: the winner may know "
                 + "nothing of what was agreed on before. That is part B.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 3, nodes = {3, 5}))
+@Stage(id = "candidates", title = "Candidates", in = ElectionStages.class, checks = {"campaigns"}, seeds = 2,
+        task = "Write `begin`, `resetElectionTimer` and `startElection`, so that a server that hears nothing starts one election after "
+                + "another. The servers are isolated in this stage, so leave the other stubs alone.",
+        calls = {
+                "begin(): starts the election timer",
+                "resetElectionTimer(): sets an ElectionTimeout for 150 to 300 ms, drawn anew every time",
+                "startElection(): rule 2. Become a candidate, increment the term, forget earlier votes, vote for yourself (votedFor and "
+                        + "votes), reset the timer, and send the others RequestVote(currentTerm, 0, 0)",
+                "after(ms(n), new ElectionTimeout()): sets the timer, or restarts it",
+                "random().nextInt(150): a number from 0 to 149",
+                "send(to, message): sends a message; others() lists the other servers, and id() is this one"})
+@Stage(id = "votes", title = "A first leader", in = ElectionStages.class, checks = {"announces", "elects", "oneLeader"}, seeds = 4,
+        task = "Write `adoptTerm`, `onRequestVote` and `onVote`. A candidate with votes from a majority becomes the leader and calls "
+                + "`leads(currentTerm)`. It sends no heartbeats yet, so it will soon be replaced.",
+        calls = {
+                "adoptTerm(later): rule 1. Take the term, clear votedFor, and become a follower",
+                "onRequestVote(from, m): rules 3 and 5. Grant the vote if m.term() is your term and you have voted for nobody else; "
+                        + "only then record it and reset the timer. Always reply with Vote(currentTerm, granted)",
+                "onVote(from, m): rule 3. Only a candidate counts, and only granted votes of its current term",
+                "servers().size(): the number of servers; a majority is more than half",
+                "leads(currentTerm): announces the win. Without it, the checks see no leader"})
+@Stage(id = "heartbeats", title = "Heartbeats", in = ElectionStages.class, checks = {"failsOver", "keepsLeader"}, seeds = 2,
+        task = "Write `sendHeartbeats` and `onAppendEntries`, so that a leader stays until it crashes. In `onVote`, the winner stops "
+                + "its election timer and sends its first heartbeats at once. Followers need not reply yet.",
+        calls = {
+                "sendHeartbeats(): rule 4. If you still lead, send the others AppendEntries(currentTerm, 0, 0, List.of(), 0), and set "
+                        + "the heartbeat timer",
+                "onAppendEntries(from, m): rules 4 and 5. Unless m.term() is earlier than yours, become a follower and reset the "
+                        + "election timer. Keep votedFor",
+                "after(ms(50), new Heartbeat()): calls sendHeartbeats() once more, 50 ms later",
+                "cancel(new ElectionTimeout()): stops the election timer"})
+@Stage(id = "step-down", title = "Stepping down", in = ElectionStages.class, checks = {"stepsDown", "again"}, seeds = 2,
+        task = "An isolated leader does not know that it has been replaced. Refuse its heartbeats, so that it learns the later term, "
+                + "and restart its election timer when it steps down. Then all of part A is checked.",
+        calls = {
+                "onAppendEntries(from, m): rule 1. Answer an earlier term with Appended(currentTerm, false, 0), and do nothing else",
+                "onAppended(from, m): make it empty; hear has already adopted the reply's term",
+                "adoptTerm(later): rule 4. If this server was the leader, restart its election timer"})
 public final class ElectionExercise implements Exercise {
 
     /** A heartbeat every 50 ms and its answer are 40. */
@@ -38,10 +77,16 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "Only votes for the current term count", mutant = "CountsOldVotes"),
             @Rule(value = "Each election begins with no votes but the candidate's own", mutant = "CollectsVotes"),
             @Rule(value = "A refusal is no vote", mutant = "CountsRefusals"),
-            @Rule(value = "An election is won once", mutant = "WinsAgain")})
+            @Rule(value = "An election is won once", mutant = "WinsAgain")}, hints = {
+            "Go to the last call to `leads` in the run. Which servers had really voted for that server, in that term?",
+            "A server votes once per term, and a candidate's vote goes to itself. A candidate wins once, with granted votes of its "
+                    + "current term from more than half of all servers (rules 1 to 3).",
+            "Check three places. Starting an election increments the term, clears `votes` and sets `votedFor`. A voter tests the term "
+                    + "and `votedFor`, which only a later term clears. Counting tests the role, the term and `granted`, and needs a set "
+                    + "larger than `servers().size() / 2`."})
     @DisplayName("A leader needs a majority, and no term has two leaders")
     void oneLeader(Trials<Node<?>> trials) {
-        trials.ifNever("did one of your servers call leads(…)").each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).ifNever("did one of your servers call leads(…)").each(trial -> {
             halves(trial);
             Claims.oneLeader(once(trial, "rivals", Elections::rivals));
             Claims.oneLeader(once(trial, "late", Elections::late));
@@ -57,7 +102,12 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "A candidate that neither wins nor hears of a leader holds another election", mutant = "AsksOnce"),
             @Rule(value = "In a new term a server can vote again", mutant = "KeepsItsVote"),
             @Rule(value = "Terms are compared as numbers, however many there were", mutant = "ComparesObjects"),
-            @Rule(value = "The timeout stays short, however long the outage was", mutant = "BacksOffWithoutLimit")})
+            @Rule(value = "The timeout stays short, however long the outage was", mutant = "BacksOffWithoutLimit")}, hints = {
+            "Follow the last election in the run. Where does it stop: at the timeout, the requests, the votes, or the call to `leads`?",
+            "Every server but a leader needs a running election timer, drawn at random each time. Each timeout starts a new term, in "
+                    + "which everyone can vote again (rules 1 to 3).",
+            "Check that `begin` and every election set a fresh timeout of 150 to 300 ms, that a later term clears `votedFor` before the "
+                    + "request is handled, that terms are compared as `int`, and that the winner calls `leads(currentTerm)`."})
     @DisplayName("There is a leader within 2 s, even if every server was isolated before")
     void soon(Trials<Node<?>> trials) {
         trials.andOnce(Elections::afterMinutes).each(Elections::soon);
@@ -70,10 +120,16 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "A server draws a new timeout every time", mutant = "DrawsOnce"),
             @Rule(value = "A leader of an earlier term does not put off an election", mutant = "ListensToOldLeaders"),
             @Rule(value = "A leader that steps down waits for the next leader, like all others", mutant = "NeverRunsAgain"),
-            @Rule(value = "It does so even if it hears of the later term in an answer", mutant = "StepsDownWithoutTimer")})
+            @Rule(value = "It does so even if it hears of the later term in an answer", mutant = "StepsDownWithoutTimer")}, hints = {
+            "Look at the servers that can still reach each other. Does each have an election timer, and what happens when it fires?",
+            "A leader that steps down needs its election timer again. A heartbeat from an earlier term must not reset that timer, and a "
+                    + "majority is enough to win (rules 1 to 5).",
+            "Check that `adoptTerm` restarts a leader's timer before it changes the role, that `onAppendEntries` refuses an earlier "
+                    + "term before it resets the timer, that each timeout is drawn anew, and that a candidate with a majority, itself "
+                    + "included, calls `leads`."})
     @DisplayName("When the leader crashes or is isolated, another one leads within 2 s, however often that happens")
     void again(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
             if (trial.size() == 3 && trial.length() == 1) Elections.bothDeposed(trial);
             else Elections.crash(trial);
             Elections.inTurn(trial);
@@ -88,10 +144,16 @@ public final class ElectionExercise implements Exercise {
             @Rule(value = "A heartbeat puts off the next election", mutant = "Impatient"),
             @Rule(value = "So does a vote that a server gives", mutant = "VotesAndStands"),
             @Rule(value = "A candidate that hears from the leader of its term follows it", mutant = "KeepsCampaigning"),
-            @Rule(value = "A leader that steps down does not stand for election at once", mutant = "StandsAtOnce")})
+            @Rule(value = "A leader that steps down does not stand for election at once", mutant = "StandsAtOnce")}, hints = {
+            "Find the server that started the unnecessary election. When was its timer last reset, and what has it heard since?",
+            "A leader sends heartbeats at once, and for as long as it leads. A heartbeat of the current term resets the election timer, "
+                    + "and so does granting a vote (rules 4 and 5).",
+            "Check that the winner cancels its election timer, that each round of heartbeats schedules the next in 50 ms, that "
+                    + "heartbeats and granted votes reset the timer to at least 150 ms, and that a replaced leader waits a full "
+                    + "timeout."})
     @DisplayName("While nothing goes wrong, the leader stays")
     void stays(Trials<Node<?>> trials) {
-        trials.ifNever("did one of your servers call leads(…)").each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).ifNever("did one of your servers call leads(…)").each(trial -> {
             Elections.stays(once(trial, "calm", Elections::quiet));
             // This run is expensive, and a leader that tires does so on any seed.
             if (trial.size() == 3 && trial.length() == 3 && trial.seed() % 2 == 0) Elections.stays(Elections.lasting(trial));
@@ -104,11 +166,17 @@ public final class ElectionExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "Followers get heartbeats about every 50 ms, and answer each once", mutant = "AnswersAnswers"),
             @Rule(value = "A leader that hears of a later term stops its heartbeats", mutant = "HeartbeatsGoOn"),
-            @Rule(value = "It does so even if it hears of that term in an answer", mutant = "IgnoresTermsInAnswers")})
+            @Rule(value = "It does so even if it hears of that term in an answer", mutant = "IgnoresTermsInAnswers")}, hints = {
+            "Look at the last second of the run. Who keeps sending, and what triggers each message?",
+            "Only the current leader sends heartbeats, about every 50 ms, and each gets at most one reply. An old leader learns the "
+                    + "later term from a refusal, and stops (rules 1 and 4).",
+            "Check that `sendHeartbeats` returns unless the server leads and waits 50 ms between rounds, that a heartbeat of an earlier "
+                    + "term gets a reply with `currentTerm`, and that a reply can end a leader's term but never triggers another "
+                    + "message."})
     @DisplayName("While nothing goes wrong, there are at most " + BUDGET + " messages per second and follower, and an old leader "
             + "falls silent")
     void few(Trials<Node<?>> trials) {
-        trials.ifNever("did your servers say anything to each other").each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).ifNever("did your servers say anything to each other").each(trial -> {
             few(trial, once(trial, "calm", Elections::quiet));
             few(trial, once(trial, "back", Elections::back));
             Elections.answered(trial);
@@ -129,6 +197,7 @@ public final class ElectionExercise implements Exercise {
     static Seen once(Trial<Node<?>> trial, String name, Function<Trial<Node<?>>, Seen> play) {
         Seen run = trial.once(name, () -> Claims.notEndless(play.apply(trial)));
         if (!run.leaders().isEmpty() || !run.sent(Duration.ZERO).isEmpty()) trial.acted();
+        if (!run.leaders().isEmpty()) trial.tested();
         return run;
     }
 

@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -24,6 +25,55 @@ import org.junit.jupiter.api.Order;
                 + "leader's own term, so it counts only those. What is missing: a server that crashes forgets what it has promised. "
                 + "That is part C.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
+@Stage(id = "send", title = "Send entries", in = LogStages.class, checks = {"sends"}, seeds = 2,
+        task = "Write `lastIndex`, `entry`, `termAt`, `propose` and `replicate`, so that a client's note travels from the leader to "
+                + "every follower. The followers can ignore it for now.",
+        calls = {
+                "lastIndex(), entry(index), termAt(index): indexes count from 1, list positions from 0. Index 0 has term 0",
+                "propose(command): returns 0 unless you lead. Otherwise append an Entry of your term, replicate to the others, and "
+                        + "return its index",
+                "replicate(to): rule 6. Send AppendEntries with the index and term of the entry before that follower's nextIndex, all "
+                        + "entries after that one, and commitIndex",
+                "onVote(from, m): before its first heartbeat, a winner sets each nextIndex to lastIndex() + 1, and each matchIndex to 0",
+                "sendHeartbeats(): now calls replicate for each follower",
+                "List.copyOf(log.subList(from, to)): copies part of the log; a message must not share your list"})
+@Stage(id = "commit", title = "Commit", in = LogStages.class, checks = {"commits", "needsMajority", "few"}, seeds = 2,
+        task = "Followers append and acknowledge entries. The leader commits what a majority has, and its next message tells the "
+                + "followers. The leader never changes in this stage, so logs cannot conflict yet.",
+        calls = {
+                "onAppendEntries(from, m): rules 9 and 12. Append the entries that you lack; they can arrive twice. Let index be "
+                        + "prevLogIndex plus the number of entries. Commit up to the smaller of index and leaderCommit, and reply with "
+                        + "Appended(currentTerm, true, index)",
+                "onAppended(from, m): rule 9. On a success in the term that you lead, raise matchIndex to m.index() and nextIndex to "
+                        + "one more; never lower them. Then call advanceCommitIndex()",
+                "advanceCommitIndex(): rule 11. Commit up to the highest index that a majority has, going by matchIndex and counting "
+                        + "yourself",
+                "commitUpTo(index): raises commitIndex one step at a time, and commits each entry",
+                "commit(index, command): applies an entry's command and answers the client. Call it once per index, in order"})
+@Stage(id = "repair", title = "Repair logs", in = LogStages.class, checks = {"repairs"}, seeds = 2,
+        task = "A server returns with entries missing, or with entries that were never committed. Make it refuse what does not fit its "
+                + "log. The leader steps back until the logs agree, and the follower replaces the rest.",
+        calls = {
+                "onAppendEntries(from, m): rule 7. After resetting the timer, refuse unless you have prevLogIndex with prevLogTerm, "
+                        + "even in a heartbeat. The refusal's index is the smaller of prevLogIndex - 1 and lastIndex()",
+                "log.removeLast(): rule 8. If your entry at a new entry's index has another term, delete it and all after it. Never "
+                        + "delete otherwise",
+                "onAppended(from, m): on a refusal, lower nextIndex to m.index() + 1, but never below matchIndex + 1, and replicate "
+                        + "again"})
+@Stage(id = "restriction", title = "Safe elections", in = LogStages.class, checks = {"keepsCommitted", "repair"}, seeds = 2,
+        task = "A leader can now overwrite its followers, so a server that lacks a committed note must never win. Vote only for a "
+                + "candidate whose log is at least as up to date as yours.",
+        calls = {
+                "startElection(): puts the index and term of your last entry into RequestVote",
+                "onRequestVote(from, m): rule 10. The candidate's last term must be later than yours, or equal with a last index at "
+                        + "least as high",
+                "resetElectionTimer(): rule 5. Refusing a vote must not reset a running timer, not even through adoptTerm"})
+@Stage(id = "figure-8", title = "Figure 8", in = LogStages.class, checks = {"figure8"}, seeds = 2,
+        task = "An entry from an earlier term can be on a majority and still be overwritten. Run the check first to see whether your "
+                + "cluster loses one, and then complete rule 11. All of part B is checked.",
+        calls = {
+                "advanceCommitIndex(): rule 11. Count copies only of entries from currentTerm. Earlier entries are committed along with "
+                        + "them"})
 public final class LogExercise implements Exercise {
 
     /** Characters of a message that says only that a leader is there. */
@@ -50,7 +100,13 @@ public final class LogExercise implements Exercise {
             @Rule(value = "An answer to an earlier term says nothing", mutant = "BelievesOldAnswers"),
             @Rule(value = "A leader that steps down keeps its log", mutant = "ForgetsWhenItStepsDown"),
             @Rule(value = "A new leader knows nothing of the others' logs", mutant = "RemembersWhatOthersHad"),
-            @Rule(value = "A message does not change after it was sent", mutant = "SharesItsList")})
+            @Rule(value = "A message does not change after it was sent", mutant = "SharesItsList")}, hints = {
+            "Go to the first commit that the report names. Which servers really had that entry then, and what happened to their copies?",
+            "If too few had it, look at acknowledging and counting (rules 9 and 11). If a server without it won, look at voting and the "
+                    + "entry's term (10 and 11). If a follower lost it or committed another, look at appending (7, 8 and 12).",
+            "A follower checks `prevLogTerm`, deletes only from a conflict on, and neither acknowledges nor commits beyond the "
+                    + "message's last index. A leader resets `matchIndex` when elected, ignores replies of other terms, and needs a "
+                    + "majority for an entry of its own term. A voter compares last terms, then lengths."})
     @DisplayName("All servers commit the same at each index, and what was acknowledged stays")
     void agree(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
@@ -63,7 +119,12 @@ public final class LogExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "Each server commits each index once", mutant = "AppliesInTwoPlaces"),
-            @Rule(value = "It leaves out none", mutant = "AppliesTheLast")})
+            @Rule(value = "It leaves out none", mutant = "AppliesTheLast")}, hints = {
+            "List the indexes that this server passes to `commit`. Where does the sequence stop being 1, 2, 3?",
+            "Every index is applied once, in order, even if several are committed at once or an old message arrives. `commitIndex` "
+                    + "never falls (rule 12).",
+            "Change `commitIndex` in one loop only: while it is below the target, increment it and call `commit` with it and that "
+                    + "entry's command."})
     @DisplayName("Every server commits each index once, in order")
     void inOrder(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
@@ -79,7 +140,14 @@ public final class LogExercise implements Exercise {
             @Rule(value = "What was lost is sent again", mutant = "SendsOnce"),
             @Rule(value = "Followers hear what is committed, even if nothing new comes", mutant = "TellsWithTheNext"),
             @Rule(value = "Indexes are compared as numbers, however long the log is", mutant = "ComparesObjects"),
-            @Rule(value = "A new entry commits those of earlier terms before it", mutant = "StopsAtOldTerms")})
+            @Rule(value = "A new entry commits those of earlier terms before it", mutant = "StopsAtOldTerms")}, hints = {
+            "Follow the note from `propose` to the followers, back to the leader, and on to each `commit`. Where does it first go "
+                    + "wrong?",
+            "Only a leader takes notes. Each heartbeat carries the unacknowledged entries and `commitIndex`. A majority for one entry "
+                    + "of the leader's term commits all earlier entries too (rules 6, 11 and 12).",
+            "Check that `propose` returns the index from 1, or 0 on a follower; that heartbeats call `replicate`; that the leader "
+                    + "counts itself and every `matchIndex >= index`, even if older entries come first; and that followers also commit "
+                    + "on empty heartbeats."})
     @DisplayName("While a majority can be reached, a note is committed everywhere within 2 s, even if messages are lost")
     void soon(Trials<Node<?>> trials) {
         trials.each(trial -> {
@@ -98,10 +166,17 @@ public final class LogExercise implements Exercise {
             @Rule(value = "A request that a server refuses does not put off its own election", mutant = "PutOffByAnyRequest"),
             @Rule(value = "A leader that steps down sets its election timeout again", mutant = "StepsDownForGood"),
             @Rule(value = "A leader that hears of a later term steps down, even if it hears of it in an answer",
-                    mutant = "IgnoresTermsInAnswers")})
+                    mutant = "IgnoresTermsInAnswers")}, hints = {
+            "Is there exactly one leader at the end of the run? If so, watch its `nextIndex` for the lagging server. If not, watch the "
+                    + "terms, votes and timers.",
+            "Refusals move `nextIndex` back until the logs agree (rule 7). A later last term beats a longer log (10). A refused vote "
+                    + "resets no timer (5), and a leader that sees a later term steps down and restarts its own (1 and 4).",
+            "Check that a refusal names an index below `prevLogIndex`, that `nextIndex` drops to just past it but stays above "
+                    + "`matchIndex`, that lengths matter only for equal last terms, that old leaders get a refusal, and that "
+                    + "`adoptTerm` resets the timer of a leader and of nobody else."})
     @DisplayName("When links work again, every server has all that was committed within 2 s, and no old leader keeps a client waiting")
     void repair(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
             Progress.farBehind(trial);
             if (Progress.isLarge(trial) && trial.seed() % 2 == 0) Progress.veryFarBehind(trial);
             Progress.astray(trial);
@@ -114,7 +189,13 @@ public final class LogExercise implements Exercise {
 
     @Order(5)
     @Property(kind = Kind.BUDGET, points = 1, rules =
-            @Rule(value = "While nothing new is asked for, heartbeats carry no old entries", mutant = "SendsAllAgain"))
+            @Rule(value = "While nothing new is asked for, heartbeats carry no old entries", mutant = "SendsAllAgain"), hints = {
+            "Look at the messages after the last note is committed. What do they carry, and what triggers them?",
+            "Once a follower has acknowledged everything, it gets only an empty heartbeat every 50 ms, and replies once (rules 6 and "
+                    + "9).",
+            "Check that a success raises `nextIndex` to the acknowledged index plus 1, that `replicate` sends only the entries from "
+                    + "there on, and that a success triggers no further message. If a follower keeps refusing, check that an old "
+                    + "message cannot shorten its log."})
     @DisplayName("While nothing new is asked for, messages are few, and have at most " + SHORT + " characters on average")
     void few(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {

@@ -110,7 +110,7 @@ final class Logs {
     }
 
     /** The paper's figure 8: an entry of an earlier term reaches a majority, and is overwritten all the same. */
-    private static Seen figure8(Trial<Node<?>> trial) {
+    static Seen figure8(Trial<Node<?>> trial) {
         Play play = new Play(trial, 5, trial.settings());
         int one = play.leader();
         if (one < 0) return play.seen();

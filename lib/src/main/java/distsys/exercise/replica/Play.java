@@ -33,6 +33,8 @@ final class Play {
     static final Duration PATIENCE = Duration.ofSeconds(2);
     /** Milliseconds in which a note gets from the client to a follower, even if the leader sends entries only with its heartbeats. */
     static final int PASSED_ON = 75;
+    /** Why a property is not tested yet: most plays end early unless {@link #leader()} finds one. */
+    static final String NO_LEADER = "no server has called leads(term)";
     /** Most waits are over by then: for an answer, and for a leader. */
     private static final List<Duration> LOOKS = List.of(Duration.ofMillis(50), Duration.ofMillis(350), PATIENCE);
     /** Stands for a fault's end that is not known yet. */
@@ -253,9 +255,9 @@ final class Play {
     int leader() {
         boolean isFirst = now.isZero() && faults.isEmpty() && questions.isEmpty();
         // All plays of a trial begin alike, so that who leads first need be found out only once.
-        if (!isFirst) return awaitLeader().map(e -> e.node().index()).orElse(-1);
-        Optional<Event> leads = trial.once("first leader of " + size + " " + settings.words(), this::awaitLeader);
-        now = leads.map(Play::just).orElse(PATIENCE);
+        Optional<Event> leads = isFirst ? trial.once("first leader of " + size + " " + settings.words(), this::awaitLeader) : awaitLeader();
+        if (isFirst) now = leads.map(Play::just).orElse(PATIENCE);
+        if (leads.isPresent()) trial.tested();
         return leads.map(e -> e.node().index()).orElse(-1);
     }
 

@@ -19,7 +19,7 @@ final class Snapshots {
     private Snapshots() {}
 
     /** So many notes, a few at a time, so that few are open at once. Every server is asked: whoever leads will see to it. */
-    private static void notes(Play play, int count) {
+    static void notes(Play play, int count) {
         for (int i = 0; i < count; i++) {
             play.others().forEach(play::ask);
             play.pass(12);

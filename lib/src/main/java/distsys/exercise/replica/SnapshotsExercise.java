@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -21,6 +22,35 @@ import org.junit.jupiter.api.Order;
                 + "last index and term stay, for the next entry is compared with them. This is a whole Raft now, but for changes "
                 + "of its servers (§6). Lab 60 puts a store on it.",
         visible = @Runs(seeds = 8, length = 2, nodes = {3, 5}), submission = @Runs(seeds = 40, length = 3, nodes = {3, 5}))
+@Stage(id = "compact", title = "Compact the log", in = SnapshotsStages.class, checks = {"compacts", "bounded"}, seeds = 2,
+        task = "Override `compact`, which replaces the entries up to an index by a snapshot. Your list then begins after "
+                + "`snapshotIndex`, so adjust every place that turns an index into a list position.",
+        calls = {
+                "int snapshotIndex, snapshotTerm; Object snapshot: add these fields, and put them into State",
+                "protected void compact(int index, Object newer): rule 16. Called inside every eighth commit(…). Note the term at "
+                        + "index, drop the entries up to it, set the three fields, and save",
+                "log.subList(0, n).clear(): drops the first n entries",
+                "lastIndex(), entry(index), termAt(index): position 0 now holds index snapshotIndex + 1, and the term at snapshotIndex "
+                        + "is snapshotTerm",
+                "replicate(to): adjust the sublist. For now, send nothing if nextIndex is at most snapshotIndex",
+                "onAppendEntries(from, m): rule 17. A prevLogIndex below snapshotIndex counts as matching; skip entries up to "
+                        + "snapshotIndex"})
+@Stage(id = "restart", title = "Restore a snapshot", in = SnapshotsStages.class, checks = {"restores"}, seeds = 1,
+        task = "A restarted server can no longer replay its log from index 1. In `begin`, read the snapshot back and hand it to the "
+                + "service.",
+        calls = {
+                "begin(): rule 16. Restore the three snapshot fields, and start commitIndex at snapshotIndex",
+                "install(snapshotIndex, snapshot): makes the service continue from the snapshot. Call it only if there is one"})
+@Stage(id = "install", title = "Send snapshots", in = SnapshotsStages.class, checks = {"installs"}, seeds = 1,
+        task = "A lagging follower may need entries that the leader has dropped. Send it the snapshot instead, and write "
+                + "`onInstallSnapshot`. Then all of part D is checked.",
+        calls = {
+                "replicate(to): rule 17. If nextIndex is at most snapshotIndex, send InstallSnapshot with your term and the three "
+                        + "snapshot fields",
+                "onInstallSnapshot(from, m): rule 18. Treat the term, role and timer as for a heartbeat. Take the snapshot only if "
+                        + "m.index() is beyond commitIndex; either way, end by replying with Appended(currentTerm, true, m.index())",
+                "log.subList(0, n).clear(): if you have m.index() with m.lastTerm(), keep the entries after it; otherwise keep none",
+                "install(index, snapshot): call it once you have set the snapshot fields and commitIndex, and saved"})
 public final class SnapshotsExercise implements Exercise {
 
     /** Characters: a snapshot of forty notes, and more entries behind it than are ever open in these runs. */
@@ -28,7 +58,11 @@ public final class SnapshotsExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.BUDGET, points = 3, rules = {
-            @Rule(value = "compact(…) removes from the disk what the snapshot contains", mutant = "KeepsBoth")})
+            @Rule(value = "compact(…) removes from the disk what the snapshot contains", mutant = "KeepsBoth")}, hints = {
+            "Look at the disk just after a snapshot is taken. What on it does the snapshot already cover?",
+            "By the time `compact` returns, the disk should hold one snapshot and only the entries after it (rule 16).",
+            "Override `compact(int index, Object newer)`. Drop the first `index - snapshotIndex` entries, set the snapshot fields, and "
+                    + "save under the same key as before, so that the old log is replaced."})
     @DisplayName("However much was noted, the disk holds a snapshot and little more")
     void bounded(Trials<Node<?>> trials) {
         trials.ifNever("did your servers commit as much as a snapshot takes").each(trial -> {
@@ -53,11 +87,18 @@ public final class SnapshotsExercise implements Exercise {
             @Rule(value = "A follower keeps the entries after a snapshot that matches its log", mutant = "DropsWhatFollows"),
             @Rule(value = "That holds even if entries travel only with heartbeats", mutant = "DropsBatchesThatFollow"),
             @Rule(value = "Entries that conflict with a snapshot are not committed", mutant = "TrustsItsOwnEntries"),
-            @Rule(value = "A follower that confirms a snapshot confirms nothing after it", mutant = "CountsMoreThanTheSnapshot")})
+            @Rule(value = "A follower that confirms a snapshot confirms nothing after it", mutant = "CountsMoreThanTheSnapshot")}, hints = {
+            "Find the last snapshot that was taken, restored or received before the failure. Compare that server's log, `snapshotIndex` "
+                    + "and `commitIndex` before and after.",
+            "A snapshot replaces exactly the entries up to its index, and is saved with its index, its term and the rest of the log. It "
+                    + "never moves a service backwards (rules 16 to 18).",
+            "Check that one write saves everything, and that `begin` restores and installs it. Take a leader's snapshot only beyond "
+                    + "`commitIndex`, keep later entries exactly if its last entry matches yours, set `commitIndex` to its index, and "
+                    + "acknowledge only that index."})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
     void inOrder(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
-            for (Seen run : all(trial)) Claims.snapshots(Claims.notedOnce(Claims.inOrder(Claims.agree(run))));
+            for (Seen run : all(trial)) Claims.snapshots(Claims.consistent(run));
         });
     }
 
@@ -67,10 +108,16 @@ public final class SnapshotsExercise implements Exercise {
             @Rule(value = "It confirms the snapshot", mutant = "DoesNotSaySo"),
             @Rule(value = "It saves the snapshot", mutant = "InstallsWithoutSaving"),
             @Rule(value = "It does so before it confirms it", mutant = "ConfirmsSnapshotsFirst"),
-            @Rule(value = "A snapshot has the term of its last entry, not the current one", mutant = "StampsCurrentTerm")})
+            @Rule(value = "A snapshot has the term of its last entry, not the current one", mutant = "StampsCurrentTerm")}, hints = {
+            "What does the leader send to the lagging server, what does that server reply, and how does `nextIndex` change?",
+            "A follower that needs discarded entries gets the snapshot, with the index and term of its last entry. It saves and "
+                    + "installs the snapshot, and then acknowledges that index (rules 16 to 18).",
+            "Check that `replicate` sends `InstallSnapshot` if `nextIndex <= snapshotIndex`, and that `snapshotTerm` is the entry's "
+                    + "term. The follower trims its log, sets all three snapshot fields and `commitIndex`, saves, calls `install`, and "
+                    + "replies with a success, as it does for an old snapshot."})
     @DisplayName("A server that lacks what all others have forgotten has everything again within 2 s, every time")
     void catchesUp(Trials<Node<?>> trials) {
-        trials.each(trial -> {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
             Snapshots.behind(trial);
             Snapshots.laterTerm(trial);
         });
