@@ -40,7 +40,8 @@ def staged(day, stage="first"):
 def some_progress(lessons, draw):
     begun = draw.sample(lessons, draw.choice([0, 1, 5, len(lessons)]))
     return {"version": 1,
-            "lessons": {one.name: {"guesses": {task.get("first", task["name"]): "x" for task in one.tasks[:draw.randint(0, len(one.tasks))]},
+            "lessons": {one.name: {"guesses": {task.get("first", task["name"]): "x"
+                                               for task in one.tasks[:draw.randint(0, len(one.tasks))]},
                                    "cell": draw.choice([one.last, "other"]), "at": f"2026-01-01T00:00:{i:02}Z"}
                         for i, one in enumerate(begun)},
             "exercises": {name: draw.choice([{"points": 3, "of": 3}, {"points": 3, "of": 3}, {"points": 1, "of": 3}, "edited",
