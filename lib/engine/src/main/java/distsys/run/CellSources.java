@@ -23,7 +23,7 @@ public final class CellSources {
     private static final String CELL_MAGIC = MAGIC + "cellMagic(";
 
     /** What can hold words that look like code: strings, characters, comments. */
-    private static final Pattern NO_CODE = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*\""
+    public static final Pattern NO_CODE = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*\""
             + "|'(?:\\\\.|[^'\\\\\n])+'|//[^\n]*|/\\*.*?\\*/");
     private static final Pattern WRAPPED = Pattern.compile("REPL\\.\\$JShell\\$(\\d+)[A-Z\\d_]*");
     /** So many lines JShell writes before a snippet's own: the package, the imports in one, the class, its modifiers. */
