@@ -582,7 +582,7 @@ class WholeHistory extends Zab {
 }
 class SlotBySlot extends WholeHistory {
     @Override AckEpoch choose(AckEpoch a, AckEpoch b) {
-        AckEpoch later = super.choose(a, b), other = later == a ? b : a;
+        AckEpoch later = super.choose(a, b), other = later.equals(a) ? b : a;
         var merged = new ArrayList<>(later.history());   // then fill its empty slots
         merged.addAll(other.history().stream().skip(merged.size()).toList());
         return new AckEpoch(later.epoch(), later.current(), List.copyOf(merged));

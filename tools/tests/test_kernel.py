@@ -105,10 +105,16 @@ class KernelCase(unittest.TestCase):
 
 class Definitions(KernelCase):
     def test_a_typo_in_a_class_is_noted_at_once_and_named_at_use(self) -> None:
-        defined = self.cell("class Typo { int g() { return clok + 1; } }")
-        self.assertEqual(defined.err, "note: your class Typo uses `clok`, which is not defined (yet): a typo, or a cell still to be run?\n")
-        used = self.cell("new Typo().g()")
-        self.assertEqual(used.error, "your class Typo uses `clok`, which is not defined (yet): a typo, or a cell still to be run?")
+        source = "class Typo implements distsys.algo.counter.MessageCount { int clock;\npublic int perAddition() { return clok; } }"
+        advice = "line 2: clok is not defined: did you mean clock?"
+        self.assertEqual(self.cell(source).err.splitlines(), [f"note: {advice}", "    " + source.splitlines()[1], " " * 38 + "^^^^"])
+        self.assertEqual(self.cell("new Typo().perAddition()").error, f"In Typo, {advice}")
+        self.assertIn(advice, self.cell('grade("00-first-cell", Typo.class)').value)
+
+    def test_comparing_values_by_identity_is_noted_at_its_line(self) -> None:
+        noted = self.cell("boolean same(Object a, Object b) {\n  return a == b;\n}\nsame(List.of(1), List.of(1))").err
+        self.assertIn("same compares objects with == or != (line 2: return a == b;)", noted)
+        self.assertEqual(self.cell("same(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)").err, "")
 
     def test_a_forward_reference_that_the_cell_itself_resolves_needs_no_note(self) -> None:
         self.assertEqual(self.cell("int early() { return late(); }\nint late() { return 1; }").err, "")
@@ -237,7 +243,7 @@ class Drafts(KernelCase):
         self.cell("class Gone {} var thing = new Gone();")
         self.cell("class Gone { int n; Missing m; }")
         self.assertIn("thing lost its value when Gone was defined again", "".join(self.cell("thing.n").trace))
-        self.assertIn("your class Gone uses `Missing`", "".join(self.cell("new Gone()").trace))
+        self.assertIn("In Gone, line 1: cannot find symbol: class Missing", "".join(self.cell("new Gone()").trace))
 
 
 @slow
@@ -256,7 +262,7 @@ class RedefinitionsInAPlainKernel(Redefinitions):
 class Errors(KernelCase):
     def test_a_compile_error_names_the_line_and_marks_the_place(self) -> None:
         output = self.cell('int right = 3;\nint wrong = "s" + right.foo();')
-        self.assertEqual(output.error, "line 2: int cannot be dereferenced")
+        self.assertEqual(output.error, "line 2: right has the type int, which has no methods: use the value itself")
         self.assertEqual(output.trace[1:], ['    int wrong = "s" + right.foo();',
                                             "                      ^^^^^^^^^"])
 
@@ -305,7 +311,8 @@ class Errors(KernelCase):
         self.cell(right)
         self.assertIn("1 of 1 points", self.cell(check).value)
         self.cell(right.replace("4;", "4"))
-        self.assertIn("Your last version of Mine did not compile: line 1: ';' expected. Nothing was judged", self.cell(check).value)
+        self.assertIn("Your last version of Mine did not compile: line 1: a semicolon is missing: add ; here. Nothing was judged",
+                      self.cell(check).value)
         self.assertIn("Judged is the version before it.", self.cell(check.replace("grade", "submit")).out)
         self.cell("// class Mine is next\nunknown();")
         self.cell(right)
@@ -326,7 +333,7 @@ class Errors(KernelCase):
         self.assertIn("a cell's value is its last expression", self.cell("return 5;").error)
 
     def test_an_unfinished_cell(self) -> None:
-        self.assertIn("unfinished", self.cell("if (true) {").error)
+        self.assertEqual(self.cell("if (true) {").error, "line 1: this { is never closed: add a }")
 
     def test_an_endless_recursion(self) -> None:
         self.assertEqual(self.cell("int deep(int n) { return deep(n + 1) + 1; }\ndeep(0)").error, "StackOverflowError: deep calls itself without an end?")

@@ -14,13 +14,18 @@ const COLORS = HighlightStyle.define([
   { tag: [tags.string, tags.character], class: 's' }, { tag: tags.number, class: 'm' }, { tag: tags.comment, class: 'c' },
 ]);
 /** How distsys.kernel.Explain names a line of the cell that has just run. Where it knows no line, it quotes the names at fault. */
-const AT_LINE = /^( *)line (\d+): +(.*)/gm, UNKNOWN = /`([\w$]+)/g;
+const AT_LINE = /^( *)line (\d+): +(.*)(?:\n {4}(.*)\n {4}([ \t]*)(\^+)$)?/gm, UNKNOWN = /`([\w$]+)/g;
 const restored = Annotation.define();
 
 function diagnostics(doc, error) {
   const mark = (line, message) => ({ from: line.from + Math.max(0, line.text.search(/\S/)), to: line.to, severity: 'error', message });
   const lines = [...error.matchAll(AT_LINE)].filter(([, , number]) => number >= 1 && number <= doc.lines)
-    .map(([, isFrame, number, message]) => mark(doc.line(+number), isFrame ? error.split('\n')[0] : message));
+    .map(([, isFrame, number, message, code, before, carets]) => {
+      const line = doc.line(+number), whole = mark(line, isFrame ? error.split('\n')[0] : message);
+      if (!carets || !line.text.includes(code)) return whole;
+      const from = Math.max(line.from, Math.min(line.from + line.text.indexOf(code) + before.length, line.to - 1));
+      return { ...whole, from, to: Math.min(from + carets.length, line.to) };
+    });
   return lines.length ? lines : [...error.matchAll(UNKNOWN)].flatMap(([, name]) =>
     [...doc.toString().matchAll(/[\w$]+/g)].filter(([word]) => word === name)
       .map(({ index }) => ({ from: index, to: index + name.length, severity: 'error', message: error.split('\n')[0] })));

@@ -57,7 +57,7 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
   await test.step('an error is marked at its line, a loop can be stopped, and Reset restores the code', async () => {
     await editAndRun(sweep, '= 10;', '= 10;\nint broken = "ten";');
     await expect(statusOf(sweep)).toHaveText('Failed.');
-    await expect.poll(async () => (await sweep.locator('.cm-lintRange-error').allTextContents()).join('')).toBe('int broken = "ten";');
+    await expect.poll(async () => (await sweep.locator('.cm-lintRange-error').allTextContents()).join('')).toBe('"ten"');
     await editAndRun(sweep, 'int broken = "ten";', 'System.out.println("looping"); while (true) Thread.sleep(1);');
     await expect(sweep.locator('.outputs')).toContainText('looping');
     await press(sweep, 'Stop');

@@ -67,6 +67,12 @@ final class Calls {
         }
     }
 
+    /** Emits a look at the two references on the stack, which are about to be compared. */
+    static void watchComparison(CodeBuilder builder, String place, int line) {
+        builder.dup2().loadConstant(place + ":" + line)
+                .invokestatic(WATCH, "compared", LOOK_AT.insertParameterTypes(0, ConstantDescs.CD_Object));
+    }
+
     /** What a handler does to the world; the owner of a node's methods is the learner's own class, so their name and type must do. */
     private static boolean isEffect(InvokeInstruction call, String owner, String name, String type) {
         if (call.opcode() == Opcode.INVOKESTATIC || owner.startsWith("java/")) return false;

@@ -100,6 +100,7 @@ public final class Evaluation {
         cell = source;
         inner = null;
         DEFINED.clear();
+        Watch.cellBegins();
         PrintStream out = System.out;
         PrintStream err = System.err;
         PrintStream notes = MARKED.matcher(source).find() ? out : err;
@@ -232,6 +233,7 @@ public final class Evaluation {
         Snippet snippet = event.snippet();
         if (event.causeSnippet() == null) SOURCES.seen(snippet);
         SOURCES.compiled(jshell, snippet);
+        if (snippet instanceof DeclarationSnippet changed && event.status().isActive()) Drafts.unresolved(changed.name(), "");
         if (event.causeSnippet() == null && snippet instanceof TypeDeclSnippet type && event.status().isDefined()) {
             DEFINED.add(type.name());
             Drafts.defined(type.name()); // at once: the cell may go on with grade(…)
@@ -257,7 +259,9 @@ public final class Evaluation {
         UNRESOLVED.forEach((name, snippet) -> {
             Snippet.Status status = jshell.status(snippet);
             if (status == Snippet.Status.RECOVERABLE_DEFINED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED) {
-                Notes.add("unresolved", name, explain.missing(snippet));
+                String why = explain.missing(snippet);
+                if (why.startsWith("line ")) Drafts.unresolved(name, "In " + name + ", " + why.lines().findFirst().orElseThrow());
+                Notes.add("unresolved", name, why);
             }
         });
         UNRESOLVED.clear();

@@ -4,6 +4,7 @@ import distsys.judge.grade.Drafts;
 import distsys.model.Steps;
 import distsys.platform.Platform;
 import distsys.run.CellSources;
+import distsys.run.slips.RunTimeSlips;
 import distsys.run.world.Frames;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +28,6 @@ import jdk.jshell.UnresolvedReferenceException;
 final class Explain {
 
     private static final int FRAMES = 6;
-    private static final int WIDEST_MARK = 60;
     /** A run that failed says by itself who did what, and when. */
     private static final String NODE_FAILURE = "distsys.Run$NodeFailure";
     /** What no class or library is said to lack, but the notebook. */
@@ -52,7 +53,11 @@ final class Explain {
         // The kernel's own exceptions are not on our compile path.
         return switch (thrown.getClass().getSimpleName()) {
             case "CompilationException" -> compile((SnippetEvent) get(thrown, "getBadSnippetCompilation"));
-            case "IncompleteSourceException" -> incomplete((String) get(thrown, "getSource"));
+            case "IncompleteSourceException" -> incomplete();
+            case "InternalError" -> {
+                List<String> lines = ifAvailable(() -> SlipText.crashing(sources));
+                yield lines.isEmpty() ? other(thrown) : error(lines);
+            }
             case "EvaluationInterruptedException" -> new CellError("stopped", List.of());
             case "EvaluationTimeoutException" -> new CellError("this cell took longer than the kernel allows", List.of());
             default -> String.valueOf(thrown.getMessage()).startsWith("No result with key")
@@ -63,7 +68,7 @@ final class Explain {
 
     /** Whether the code was never run. */
     static boolean isOfCompiler(Throwable thrown) {
-        return List.of("CompilationException", "IncompleteSourceException").contains(thrown.getClass().getSimpleName());
+        return List.of("CompilationException", "IncompleteSourceException", "InternalError").contains(thrown.getClass().getSimpleName());
     }
 
     /** An error that did not come through JShell: a magic, a picture that cannot be drawn, a toString that throws. */
@@ -94,7 +99,21 @@ final class Explain {
                 lines.addAll(from);
             }
         }
+        EvalException root = exception.getCause() instanceof EvalException inner ? inner : exception;
+        String said = root.getMessage() == null || root.getMessage().equals("null") ? "" : Names.plain(root.getMessage());
+        if (root.getExceptionClassName().startsWith("java.")) {
+            lines.addAll(ifAvailable(() -> RunTimeSlips.advice(root.getExceptionClassName(), said).lines().map(s -> s + ".").toList()));
+        }
         return new CellError(sentence, lines);
+    }
+
+    /** A tab that is offline may be unable to download the classes that explain slips. The error must be shown all the same. */
+    private static List<String> ifAvailable(Supplier<List<String>> explanation) {
+        try {
+            return explanation.get();
+        } catch (RuntimeException | Error e) {
+            return List.of();
+        }
     }
 
     /** The kernel wraps what a magic throws; what counts is inside. */
@@ -172,7 +191,18 @@ final class Explain {
                 frames(exception.getStackTrace()));
     }
 
+    /** Only a line of the running cell starts with "line", since the site's editor underlines those. */
     String missing(DeclarationSnippet snippet) {
+        if (!sources.isCurrent(snippet.id())) {
+            String known = Drafts.unresolved(snippet.name());
+            return known.isEmpty() ? missingNames(snippet) : known;
+        }
+        List<String> lines = ifAvailable(() -> SlipText.of(jshell, sources, snippet,
+                message -> diagnosis(message) + "; check the spelling, declare it, or run the cell that defines it"));
+        return lines.isEmpty() ? missingNames(snippet) : String.join("\n", lines);
+    }
+
+    private String missingNames(DeclarationSnippet snippet) {
         List<String> names = jshell.unresolvedDependencies(snippet).map(Explain::dependency).sorted().distinct().toList();
         String user = switch (snippet.kind()) {
             case METHOD -> "your method " + snippet.name();
@@ -190,32 +220,24 @@ final class Explain {
 
     private CellError compile(SnippetEvent event) {
         Snippet snippet = event.snippet();
-        String source = snippet.source();
-        var lines = new ArrayList<String>();
-        String headline = null;
-        for (Diag diag : jshell.diagnostics(snippet).toList()) {
-            if (!diag.isError()) continue;
-            String message = diagnosis(diag.getMessage(Locale.ENGLISH));
-            message += CellSources.remedy(message);
-            int at = (int) Math.clamp(diag.getPosition(), 0, source.length());
-            int start = (int) Math.clamp(diag.getStartPosition(), 0, at);
-            int end = (int) Math.clamp(diag.getEndPosition(), at, source.length());
-            int lineStart = source.lastIndexOf('\n', at - 1) + 1;
-            int lineEnd = source.indexOf('\n', at) < 0 ? source.length() : source.indexOf('\n', at);
-            int line = 1 + (int) source.substring(0, lineStart).chars().filter(c -> c == '\n').count();
-            String shown = sources.line(snippet.id(), line);
-            String where = shown.isEmpty() ? "line " + line : shown.replaceFirst(":.*", "");
-            if (headline == null) headline = where + ": " + message;
-            else lines.add(where + ": " + message);
-            boolean wide = start < lineStart || end > lineEnd || end - start > WIDEST_MARK;
-            int from = wide ? at : start;
-            int marks = wide ? 1 : Math.max(1, end - from);
-            lines.add("    " + source.substring(lineStart, lineEnd));
-            lines.add("    " + source.substring(lineStart, from).replaceAll("[^\t]", " ") + "^".repeat(marks));
-            if (lines.size() == 2) lines.addAll(remedy(message));
+        var lines = new ArrayList<>(ifAvailable(() -> SlipText.unbalanced(sources)));
+        if (!lines.isEmpty()) return error(lines);
+        Diag first = jshell.diagnostics(snippet).filter(Diag::isError).findFirst().orElse(null);
+        if (first == null) {
+            return error((snippet instanceof DeclarationSnippet own ? missing(own) : "this cell does not compile").lines().toList());
         }
-        if (headline == null && snippet instanceof DeclarationSnippet declared) headline = missing(declared);
-        return new CellError(headline == null ? "this cell does not compile" : headline, lines);
+        String message = diagnosis(first.getMessage(Locale.ENGLISH));
+        lines.addAll(ifAvailable(() -> SlipText.of(jshell, sources, snippet, said -> diagnosis(said) + CellSources.remedy(said))));
+        if (lines.isEmpty()) {
+            long above = snippet.source().chars().limit(Math.max(0, first.getPosition())).filter(c -> c == '\n').count();
+            lines.add("line " + (sources.firstLine(snippet) + above) + ": " + message);
+        }
+        if (!lines.getFirst().contains(": write ")) lines.addAll(Math.min(3, lines.size()), remedy(message));
+        return error(lines);
+    }
+
+    private static CellError error(List<String> lines) {
+        return new CellError(lines.getFirst(), lines.subList(1, lines.size()));
     }
 
     /** A name that no cell has defined so far: after a restart that is every name of the notebook. */
@@ -244,10 +266,10 @@ final class Explain {
         return out.toString();
     }
 
-    private CellError incomplete(String rest) {
-        String first = rest == null ? "" : rest.lines().findFirst().orElse("").strip();
-        return new CellError("this cell is unfinished: a bracket, a quote or a semicolon is missing after"
-                + (first.isEmpty() ? " its end" : ":  " + first), List.of());
+    private CellError incomplete() {
+        List<String> lines = ifAvailable(() -> SlipText.unbalanced(sources));
+        if (lines.isEmpty()) lines = ifAvailable(() -> SlipText.unfinished(sources));
+        return error(lines.isEmpty() ? List.of("this cell is unfinished: a bracket, a quote or a semicolon is missing") : lines);
     }
 
     private static Object get(Object holder, String getter) {

@@ -7,9 +7,11 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.constant.ClassDesc;
@@ -64,6 +66,7 @@ final class Instrumenter implements ClassFileTransformer {
         private final boolean statement;
         private final String place;
         private final Set<Label> passed = new HashSet<>();
+        private int line;
 
         Insertions(String type, String method) {
             statement = method.equals("do_it$");
@@ -79,7 +82,12 @@ final class Instrumenter implements ClassFileTransformer {
         public void accept(CodeBuilder builder, CodeElement element) {
             switch (element) {
                 case LabelTarget target -> passed.add(target.label());
-                case BranchInstruction branch when passed.contains(branch.target()) -> step(builder);
+                case LineNumber number -> line = number.line();
+                case BranchInstruction branch -> {
+                    boolean comparesObjects = branch.opcode() == Opcode.IF_ACMPEQ || branch.opcode() == Opcode.IF_ACMPNE;
+                    if (comparesObjects && !place.endsWith(".equals")) Calls.watchComparison(builder, place, line);
+                    if (passed.contains(branch.target())) step(builder);
+                }
                 case TableSwitchInstruction table when table.cases().stream().anyMatch(c -> passed.contains(c.target())) -> step(builder);
                 case LookupSwitchInstruction lookup when lookup.cases().stream().anyMatch(c -> passed.contains(c.target())) -> step(builder);
                 case InvokeInstruction call -> {

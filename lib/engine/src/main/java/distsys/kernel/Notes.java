@@ -39,6 +39,11 @@ final class Notes {
         NOTES.merge(key, note, (a, b) -> a.text().compareTo(b.text()) <= 0 ? a : b);
     }
 
+    /** Drops the notes of one kind. */
+    static synchronized void forget(String kind) {
+        NOTES.values().removeIf(note -> note.kind().equals(kind));
+    }
+
     /** Prints what was collected. */
     static synchronized void flush(PrintStream out) {
         NOTES.values().forEach(note -> Platform.current().note(out, note.kind(), note.subject(), note.text()));

@@ -2,7 +2,10 @@ package distsys.kernel;
 
 import distsys.judge.grade.Nondeterminism;
 import distsys.model.Steps;
+import distsys.run.world.Blame;
 import distsys.run.world.IterationOrder;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Watches determinism: instrumented cells call these methods before what would make one run differ from the next.
@@ -10,7 +13,27 @@ import distsys.run.world.IterationOrder;
  */
 public final class Watch {
 
+    /** The kinds of note that were made since the cell began. */
+    private static final Set<String> NOTED = ConcurrentHashMap.newKeySet();
+
     private Watch() {}
+
+    /** Between cells, the debugger replays old code. What that did must not be blamed on the next cell. */
+    static void cellBegins() {
+        for (String kind : NOTED) Notes.forget(kind);
+        NOTED.clear();
+    }
+
+    /**
+     * Two references are compared with {@code ==} or {@code !=}. That is noted only if {@code equals} would disagree.
+     *
+     * @param site identifies the comparison, so that it is noted once
+     */
+    public static void compared(Object a, Object b, String site) {
+        if (a == b || a instanceof Enum || NOTED.contains(site) || !SameValue.holds(a, b) || !NOTED.add(site)) return;
+        Notes.add(site, site.substring(0, site.indexOf(':')) + " compares objects with == or !=" + Blame.line(new Throwable())
+                + ", which tests whether they are the same object; to compare their values, use equals: a.equals(b) or !a.equals(b)");
+    }
 
     /** The system's clock is read. */
     public static void clock(String what, String place) {
@@ -93,6 +116,7 @@ public final class Watch {
 
     private static void note(String kind, String place, String fact, String remedy) {
         if (kind.equals("clock") || kind.equals("random") || kind.equals("identity")) Nondeterminism.seen(fact + "; " + remedy);
+        NOTED.add(kind);
         Notes.add(kind, atTop(place) && !kind.startsWith("order")
                 ? fact + ", so what it shows may differ from run to run"
                 : fact + "; " + remedy);

@@ -77,6 +77,16 @@ public final class CellSources {
         texts.push(new Text(text, !texts.isEmpty() && texts.peek().text.contains(CELL_MAGIC) ? 1 : 0));
     }
 
+    /** The text that is being evaluated; empty before the first cell. */
+    public Origin current() {
+        return texts.isEmpty() ? new Origin(cell, 1, "") : new Origin(cell, 1 + texts.peek().linesBefore, texts.peek().text);
+    }
+
+    /** The line of its cell on which a snippet begins; 1 if it is unknown. */
+    public int firstLine(Snippet snippet) {
+        return versions.containsKey(snippet) ? versions.get(snippet).firstLine : 1;
+    }
+
     /** Back to what was evaluated before. */
     public void leave() {
         texts.pop();

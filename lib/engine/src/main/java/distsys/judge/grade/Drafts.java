@@ -18,6 +18,7 @@ public final class Drafts {
     private static final Pattern TYPE = Pattern.compile("[{}]|\\b(?:class|record|enum|interface)\\s+([\\p{L}_$][\\p{L}\\p{N}_$]*)");
 
     private static final Map<String, String> FAILED = new TreeMap<>();
+    private static final Map<String, String> UNRESOLVED = new TreeMap<>();
     private static final Map<String, Integer> CHANGES = new TreeMap<>();
     private static Function<String, Set<String>> uses = name -> Set.of();
 
@@ -42,6 +43,28 @@ public final class Drafts {
         FAILED.remove(name);
     }
 
+    /** Records where a class or method that JShell has accepted uses an unknown name; empty if it no longer does. */
+    public static synchronized void unresolved(String name, String where) {
+        UNRESOLVED.put(name, where);
+    }
+
+    /** What was recorded for this class or method, or an empty string. */
+    public static synchronized String unresolved(String name) {
+        return UNRESOLVED.getOrDefault(name, "");
+    }
+
+    /** The same as a sentence, for the code that threw JShell's exception: a method, or a class such as "REPL.$JShell$17$Mine". */
+    static String unresolvedIn(Throwable thrown) {
+        StackTraceElement[] frames = thrown.getStackTrace();
+        String[] parts = frames.length == 0 ? new String[0] : frames[0].getClassName().split("\\$");
+        String where = parts.length < 3 ? "" : unresolved(parts.length > 3 ? parts[3] : frames[0].getMethodName());
+        return where.isEmpty() ? "Your class uses a name that is not defined (yet): a typo, or a cell still to be run?" : ended(where);
+    }
+
+    private static String ended(String sentence) {
+        return sentence.endsWith("?") || sentence.endsWith(".") ? sentence : sentence + ".";
+    }
+
     /** From now on this knows which of the notebook's classes a class uses, directly or through others. */
     public static synchronized void uses(Function<String, Set<String>> known) {
         uses = known;
@@ -51,9 +74,9 @@ public final class Drafts {
     static synchronized String problem(Class<?> answer) {
         for (Class<?> c = answer; c != null; c = c.getEnclosingClass()) {
             String name = c.getSimpleName(), why = why(name);
-            if (!why.isEmpty()) return "Your last version of " + name + " " + why + ".";
+            if (!why.isEmpty()) return "Your last version of " + name + " " + ended(why);
             for (String used : new TreeSet<>(uses.apply(name))) {
-                if (!why(used).isEmpty()) return "Your last version of " + used + ", which " + name + " uses, " + why(used) + ".";
+                if (!why(used).isEmpty()) return "Your last version of " + used + ", which " + name + " uses, " + ended(why(used));
             }
         }
         return "";

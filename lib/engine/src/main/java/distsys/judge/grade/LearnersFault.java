@@ -76,22 +76,24 @@ public final class LearnersFault extends Error implements Spoken {
                     "All calls for one property together took more than %,d steps: %s does far too much.", e.limit(), call), null);
             case Steps.StepsExhausted e -> new LearnersFault(Reason.ENDLESS, call + " " + e.excess() + ": a loop in it does not end.", null);
             case Steps.SleepRefused e -> new LearnersFault(Reason.ENDLESS, call + " sleeps (" + e.getMessage()
-                    + "). No verdict waits in real time: leave it out; what a node does later is a timer.", null);
+                    + "). A node never waits: use after(ms(100), message) instead" + Blame.line(e) + ".", null);
             case Steps.ThreadRefused e -> startsThread(call, " (" + e.getMessage() + ")");
             case StackOverflowError _ -> new LearnersFault(Reason.ENDLESS, Blame.overflow(call) + ".", null);
             case OutOfMemoryError _ -> new LearnersFault(Reason.ENDLESS, call + " asked for more memory than there is: does something grow without bound?", null);
             case UnsupportedOperationException e when said(e).startsWith("not written yet") || said(e).isEmpty() && isOfCell(e) ->
                     new LearnersFault(Reason.NOT_WRITTEN, call + " is not written yet.", null);
-            case UnsupportedOperationException e when isRefusedChange(e) -> new LearnersFault(Reason.THROWN, call + CHANGES + ".", null);
+            case UnsupportedOperationException e when isRefusedChange(e) -> new LearnersFault(Reason.THROWN,
+                    call + CHANGES + "."
+                            + (Blame.line(e).isEmpty() ? "" : " For a list, use new ArrayList<>(list)" + Blame.line(e) + "."), null);
             case ExceptionInInitializerError e when e.getCause() != null -> of(call, e.getCause());
             case NoClassDefFoundError e when said(e).startsWith("Could not initialize class ") -> new LearnersFault(Reason.THROWN, call + " needs class "
                     + said(e).replaceFirst("(?s)^.*[.$/]", "") + ", whose static fields could not be set" + reason(e.getCause()) + ".", null);
             case LinkageError e when said(e).contains("REPL") -> new LearnersFault(Reason.THROWN, call + " met a class that was defined again meanwhile ("
                     + name(e) + "): run the cells from the top once more.", null);
             default -> new LearnersFault(Reason.THROWN, unresolved(thrown)
-                    ? "Your class uses a name that is not defined (yet): a typo, or a cell still to be run?"
-                    : call + " threw " + name(thrown) + (said(thrown).isEmpty() ? "." : ": " + said(thrown))
-                            + Blame.line(thrown), null);
+                    ? Drafts.unresolvedIn(thrown)
+                    : call + " threw " + name(thrown) + (said(thrown).isEmpty() ? "." : ": " + Blame.unwrapped(said(thrown)))
+                            + Blame.line(thrown) + (advice(thrown).isEmpty() ? "" : "." + advice(thrown)), null);
         };
     }
 
@@ -114,7 +116,15 @@ public final class LearnersFault extends Error implements Spoken {
         if (thrown instanceof LearnersFault already) return already;
         LearnersFault plain = of(id.name(), thrown);
         boolean known = plain.reason == Reason.ENDLESS || plain.reason == Reason.SHARED || unresolved(thrown);
-        return known ? plain : told(plain.reason, sentence + (isRefusedChange(thrown) ? ": it" + CHANGES : "") + ".", placeless);
+        if (known) return plain;
+        boolean isStub = plain.reason == Reason.NOT_WRITTEN;
+        String advice = isStub ? "" : advice(thrown), change = isRefusedChange(thrown) && advice.isEmpty() ? ": it" + CHANGES : "";
+        return told(plain.reason, OwnCode.named(sentence, thrown, isStub) + change + "." + advice, placeless);
+    }
+
+    /** Only where we can point at the line. */
+    private static String advice(Throwable thrown) {
+        return Blame.line(thrown).isEmpty() ? "" : OwnCode.advice(thrown, Blame.unwrapped(said(thrown)));
     }
 
     /** The same, with the run in which it happened; {@code node} failed at {@code time}. */

@@ -3,6 +3,7 @@ package distsys.judge.submissions;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.LearnersFault;
 import distsys.run.CellSources;
+import distsys.run.slips.Slips;
 import distsys.run.Imports;
 import distsys.run.world.Blame;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -346,7 +348,7 @@ final class Definitions implements AutoCloseable {
                         + " does not compile and does not count: "
                 + diagnosis(s).replaceFirst("\\.$", "")));
         if (last != null && shell.status(last) == Snippet.Status.RECOVERABLE_DEFINED) {
-            all.add(name + " uses a name that is not defined: " + missing(last));
+            all.add(name + " uses a name that is not defined: " + missing(last) + slip(last).map(advice -> "; " + advice).orElse(""));
         }
         return all;
     }
@@ -365,6 +367,14 @@ final class Definitions implements AutoCloseable {
         return s instanceof DeclarationSnippet d ? String.join(", ", shell.unresolvedDependencies(d).sorted().toList()) : "";
     }
 
+    /** The first slip with its fix, for a learner who checks a file. */
+    private Optional<String> slip(Snippet s) {
+        if (!files) return Optional.empty();
+        return Slips.unbalanced(s.source(), sources.firstLine(s)).or(() -> Slips.in(shell, s).stream().findFirst())
+                .filter(slip -> slip.advice() != null)
+                .map(slip -> sources.line(s.id(), slip.line()).replaceFirst("(?s):.*", "") + " of its file: " + slip.advice());
+    }
+
     private String diagnosis(Snippet s) {
         for (Diag d : shell.diagnostics(s).toList()) {
             // The compiler says first that the class does not override the method, and this only then.
@@ -373,6 +383,8 @@ final class Definitions implements AutoCloseable {
                 return result.group(1) + " must return " + plain(result.group(3)) + ", yours returns " + plain(result.group(2)) + ".";
             }
         }
+        Optional<String> slip = slip(s);
+        if (slip.isPresent()) return slip.get() + (slip.get().endsWith("?") ? "" : ".");
         for (Diag d : shell.diagnostics(s).toList()) {
             if (!d.isError()) continue;
             String source = s.source();

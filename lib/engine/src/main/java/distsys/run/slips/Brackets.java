@@ -10,7 +10,7 @@ final class Brackets {
     private Brackets() {}
 
     /** Null if all of them match. */
-    static Slip check(String source) {
+    static Slip check(String source, int firstLine) {
         String code = SyntaxSlips.masked(source);
         if (code.contains("#")) return SyntaxSlips.onLine(source, code, code.indexOf('#'));
         if (code.contains("/*")) return at(source, code.indexOf("/*"), "this comment never ends: add */");
@@ -27,7 +27,8 @@ final class Brackets {
             if (startsLine && !open.isEmpty() && code.charAt(open.peek()) == '{') {
                 int depth = indent(code, i) - indent(code, statementStart(code, open.peek()));
                 if (unclosed == null && (depth < 0 || depth == 0 && c != '}')) {
-                    unclosed = at(source, open.peek(), "this { is never closed: add a }, probably before line " + at(source, i, "").line());
+                    String next = "line " + (firstLine - 1 + at(source, i, "").line());
+                    unclosed = at(source, open.peek(), "this { is never closed: add a }, probably before " + next);
                 }
                 if (unopened == null && c == '}' && depth > 0) unopened = unopened(source, code, i);
             }

@@ -5,6 +5,7 @@ import static distsys.run.slips.TypedSnippet.simple;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CaseLabelTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ConstantCaseLabelTree;
@@ -48,7 +49,7 @@ record NameSlips(TypedSnippet code) {
             math: Math""");
     /** $1 and $2 are the first two arguments, and $* is all of them. */
     private static final Map<String, String> FUNCTIONS = table("""
-            print println printf: log("" + $1) in a node, or System.out.println($1)
+            print println printf: log(text) in a node, or System.out.println($1)
             str: String.valueOf($1)
             max: Math.max($*)
             min: Math.min($*)
@@ -119,13 +120,14 @@ record NameSlips(TypedSnippet code) {
         var known = new ArrayList<>(code.candidates(tree));
         boolean isInClass = code.around(tree, ClassTree.class).size() > 1;
         code.imported().stream().filter(TypeElement.class::isInstance).forEach(known::add);
-        if (code.around(tree, ConstantCaseLabelTree.class).size() > 0) {
-            return call == null ? "to match a type, give it a variable: write case " + name + " it"
-                    : "each field of a pattern needs a type: write case " + name + "("
-                            + call.getArguments().stream().map(field -> "var " + code.text(field)).collect(Collectors.joining(", ")) + ")";
+        for (ConstantCaseLabelTree label : code.around(tree, ConstantCaseLabelTree.class)) {
+            if (!(label.getConstantExpression() instanceof MethodInvocationTree pattern)) continue;
+            return "each field of a pattern needs a type: write case " + name(pattern) + pattern.getArguments().stream()
+                    .map(field -> "var " + (field instanceof IdentifierTree ? field : "x")).collect(Collectors.joining(", ", "(", ")"));
         }
         boolean isType = known.stream().anyMatch(one -> one instanceof TypeElement && one.getSimpleName().contentEquals(name))
-                || Stream.of("java.util.", "java.lang.").anyMatch(prefix -> code.elements.getTypeElement(prefix + name) != null);
+                || Character.isUpperCase(name.charAt(0)) && code.isInImportedPackage(name);
+        if (isType && parent instanceof CaseLabelTree) return "to match a type, give it a variable: write case " + name + " it";
         if (isType && parent instanceof BinaryTree) return name + " is a type: test for it with instanceof " + name;
         if (isType) return "creating an object needs new: write new " + (call == null ? name + "()" : code.text(call));
         if (call == null && WORDS.containsKey(name)) return "Java has no " + name + ": write " + WORDS.get(name);
@@ -190,7 +192,8 @@ record NameSlips(TypedSnippet code) {
         String parentheses = parentheses(tree, members);
         if (parentheses != null) return parentheses;
         if (names(members).anyMatch(name::equals)) return null;
-        String lacks = simple(type) + " has no " + name + ": ", arguments = "(" + (call == null ? "" : code.text(call.getArguments())) + ")";
+        String lacks = simple(type) + " has no " + name + ": ";
+        String arguments = "(" + (call == null ? "" : code.text(call.getArguments())) + ")";
         for (String other : (METHODS.getOrDefault(name, "") + " get" + name + " " + name.replaceFirst("^(get|is)", "")).split(" ")) {
             Optional<String> found = names(ElementFilter.methodsIn(members)).filter(other::equalsIgnoreCase).findFirst();
             if (found.isPresent()) return lacks + "write " + owner + "." + found.get() + arguments;

@@ -28,10 +28,12 @@ public final class Slips {
         try (var code = new TypedSnippet(shell, snippet)) {
             var slips = new ArrayList<Slip>();
             for (Problem problem : problems.isEmpty() ? unresolved(shell, snippet, code) : problems) {
+                if (problem.code().startsWith("not.exhaustive") && !slips.isEmpty()) continue; // a faulty case covers nothing
                 Slip slip = problem.slip(source, advice(code, problem));
                 // A misdeclared method is reported at its class too, and its own line is the more useful one.
                 if (slip.advice() != null && problem.code().contains("override")) slips.removeIf(s -> slip.advice().equals(s.advice()));
-                if (slips.size() < MOST) slips.add(slip);
+                boolean isLineExplained = slips.stream().anyMatch(s -> s.line() == slip.line() && s.advice() != null);
+                if (!isLineExplained && slips.size() < MOST) slips.add(slip);
             }
             return slips;
         } catch (IOException | RuntimeException e) { // javac makes no promises about the trees of erroneous code
@@ -40,13 +42,18 @@ public final class Slips {
     }
 
     /** A missing or extra bracket or quote. It makes JShell split a cell in the wrong places, so look for it first. */
-    public static Optional<Slip> unbalanced(String cell) {
-        return Optional.ofNullable(Brackets.check(cell));
+    public static Optional<Slip> unbalanced(String cell, int firstLine) {
+        return Optional.ofNullable(Brackets.check(cell, firstLine));
     }
 
     /** Why JShell considers this text unfinished, although its brackets match. */
     public static Slip unfinished(String cell) {
         return SyntaxSlips.unfinished(cell);
+    }
+
+    /** The slip on which javac 25 crashes instead of reporting an error, if the cell has it. */
+    public static Optional<Slip> crashing(String cell) {
+        return SyntaxSlips.returnInForEach(cell);
     }
 
     /** JShell keeps only the names. We may miss more than it does, since we don't see jars that a cell has added. */

@@ -2,6 +2,7 @@ package distsys.run.slips;
 
 import distsys.run.CellSources;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +14,8 @@ final class SyntaxSlips {
     private record Rule(Pattern pattern, String advice) {}
 
     private static final Pattern CODES = Pattern.compile("expected.*|illegal\\.(start|char).*|not\\.stmt|unclosed.*|premature\\.eof"
-            + "|.*\\.without\\.(if|try|catch).*|orphaned|invalid\\.meth\\.decl.*|empty\\.char\\.lit|.*\\.expected|variable\\.not\\.allowed"
+            + "|.*\\.without\\.(if|try|catch).*|orphaned|invalid\\.meth\\.decl.*|empty\\.char\\.lit|variable\\.not\\.allowed"
+            + "|(class|statement|record)\\..*expected"
             + "|array\\.dimension.*|record\\.(cannot|cant)\\.declare.*|int\\.number\\.too\\.large|restricted\\.type\\.not\\.allowed\\.here"
             + "|bad\\.initializer|wrong\\.receiver|this\\.as\\.identifier");
 
@@ -32,6 +34,8 @@ final class SyntaxSlips {
             rule("\\bfor\\b.*?(\\w+) in range\\b", "write for (int $1 = start; $1 < end; $1++) { … }"),
             rule("\\bfor\\b.*(?: in|:) (\\w+)\\.items\\(\\)", "write for (var entry : $1.entrySet()), then use getKey() and getValue()"),
             rule("\\bfor\\b.*?(\\w+) *(?: in| of|:= *range) +((?:[\\w.]|\\(\\))+)", "write for (var $1 : $2) { … }"),
+            rule("\\bfor *\\([\\w ]+,[\\w ]+: *(\\w+)", "write for (var entry : $1.entrySet()), then use getKey() and getValue()"),
+            rule("[=(,] *([A-Z]\\w*<[\\w, <>]*>)\\(", "creating an object needs new: write new $1(…)"),
             rule("\\bfor *\\( *(\\w+) *:(?!=)", "the loop variable needs a type: write for (var $1 : …)"),
             rule("\\bfor +(\\w+) *:?=", "write for (int $1 = …; …; …) { … }, with parentheses and a type"),
             rule("\\bfor +(?=[\\w{])", "write while (condition) { … } or for (var x : list) { … }, with parentheses"),
@@ -114,6 +118,13 @@ final class SyntaxSlips {
         int last = Math.max(0, code.stripTrailing().length() - 1);
         Slip slip = onLine(source, code, last);
         return slip != null ? slip : new Slip(source, last, last + 1, "this cell is unfinished: complete the statement", "");
+    }
+
+    static Optional<Slip> returnInForEach(String source) {
+        return Pattern.compile("\\.forEach\\([^{;]*-> *\\{(?:[^{}]++|\\{[^{}]*+\\})*+\\}").matcher(masked(source)).results()
+                .flatMap(body -> Pattern.compile("\\breturn +[^; ][^;]*").matcher(body.group()).results()
+                        .map(found -> new Slip(source, body.start() + found.start(), body.start() + found.end(),
+                                "a lambda in forEach cannot return a value: write a for loop instead", ""))).findFirst();
     }
 
     static Slip onLine(String source, String code, int at) {

@@ -32,7 +32,6 @@ import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.WhileLoopTree;
-import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.Collection;
@@ -127,9 +126,13 @@ record TypeSlips(TypedSnippet code) {
         if (parent instanceof ArrayAccessTree access && code.type(access.getExpression()).getKind() != TypeKind.ARRAY) {
             return indexed(access);
         }
-        if (tree instanceof PatternTree || parent instanceof PatternTree) {
-            return parent instanceof DeconstructionPatternTree pattern ? new StructureSlips(code).fields(pattern)
-                    : "the value can never have this type: remove the case, or make the record implement the value's interface";
+        if (!code.around(tree, PatternTree.class).isEmpty()) {
+            return code.around(parent, DeconstructionPatternTree.class).stream().findFirst().map(new StructureSlips(code)::fields)
+                    .orElse("the value can never have this type: remove the case, or make the record implement the value's interface");
+        }
+        if (tree instanceof LambdaExpressionTree lambda && parent instanceof MethodInvocationTree call) return lambda(call, lambda);
+        if (parent instanceof LambdaExpressionTree lambda && code.parent(lambda) instanceof MethodInvocationTree call) {
+            return lambda(call, lambda);
         }
         if (parent instanceof MethodInvocationTree || parent instanceof NewClassTree) return arguments(parent);
         if (parent instanceof EnhancedForLoopTree loop) {
@@ -144,6 +147,20 @@ record TypeSlips(TypedSnippet code) {
         if (code.type(value).getKind() == TypeKind.NONE) return null;
         String fix = conversion(value, wanted);
         return needs(value, wanted) + (fix == null ? "change the value or the declared type" : fix);
+    }
+
+    private String lambda(MethodInvocationTree call, LambdaExpressionTree lambda) {
+        String name = name(call);
+        return switch (name) {
+            case "after" -> "a timer delivers a message, not a function: pass a record to after, and handle it when it arrives";
+            case "filter", "removeIf", "anyMatch", "allMatch", "noneMatch" -> name + " needs a test of one element, as in x -> x > 0";
+            case "sort", "sorted", "max", "min" -> name + " needs a comparator, which returns an int: write Comparator.comparing("
+                    + (lambda.getParameters().size() == 1 ? code.text(lambda) : "x -> …") + ")";
+            case "forEach" -> "forEach takes (key, value) -> { … } on a map, and x -> { … } on a list or set, and returns nothing";
+            case "merge" -> "merge needs a function of two values: write (old, added) -> …";
+            case "computeIfAbsent" -> "computeIfAbsent needs a function from the key to its value: write key -> …";
+            default -> null;
+        };
     }
 
     private TypeMirror wanted(Tree tree) {
@@ -189,7 +206,7 @@ record TypeSlips(TypedSnippet code) {
             if (code.is(found, NodeId.class)) return "use the type NodeId, or write members().indexOf(" + text + ") for its number";
             if (found.getKind() == TypeKind.BOOLEAN) return "write " + operand + " ? 1 : 0";
             if (code.is(found, Number.class)) return "write " + operand + "." + cast.replaceAll("\\W", "") + "Value()";
-            if (isNumber(found)) return "write " + cast + operand + ", or declare it as " + simple(found);
+            if (isNumber(found)) return "write " + cast + operand + ", or use " + simple(found) + " on both sides";
         }
         if (code.is(wanted, Collection.class) && code.is(found, Stream.class)) return "add .toList()";
         if (code.is(wanted, Collection.class) && code.is(found, Collection.class)
@@ -216,6 +233,7 @@ record TypeSlips(TypedSnippet code) {
             return arguments(creation.getArguments(), owner, ElementFilter.constructorsIn(code.members(owner)));
         }
         if (!(tree instanceof MethodInvocationTree call)) return null;
+        for (Tree argument : call.getArguments()) if (argument instanceof LambdaExpressionTree lambda) return lambda(call, lambda);
         Tree method = call.getMethodSelect();
         TypeMirror owner = code.type(method instanceof MemberSelectTree select ? select.getExpression()
                 : code.around(tree, ClassTree.class).getFirst());
@@ -230,8 +248,7 @@ record TypeSlips(TypedSnippet code) {
     }
 
     private String arguments(List<? extends ExpressionTree> given, TypeMirror owner, List<ExecutableElement> overloads) {
-        // What is wrong inside a lambda, the compiler says better.
-        if (overloads.isEmpty() || given.stream().anyMatch(LambdaExpressionTree.class::isInstance) && !code.is(owner, Node.class)) return null;
+        if (overloads.isEmpty()) return null;
         for (ExecutableElement method : overloads) {
             List<? extends TypeMirror> wanted = code.asMember(method, owner).getParameterTypes();
             if (wanted.size() != given.size()) continue;
@@ -241,7 +258,7 @@ record TypeSlips(TypedSnippet code) {
                     return "the arguments are in the wrong order: write (" + code.text(given.reversed()) + ")";
                 }
                 String fix = conversion(given.get(i), wanted.get(i));
-                if (fix != null) return needs(given.get(i), wanted.get(i)) + fix + ", to fit " + code.signature(method, owner);
+                if (fix != null) return "in " + code.signature(method, owner) + ", " + needs(given.get(i), wanted.get(i)) + fix;
             }
         }
         return "the arguments (" + code.text(given) + ") don't fit: call it as "

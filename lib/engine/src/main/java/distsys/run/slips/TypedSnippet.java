@@ -185,6 +185,11 @@ final class TypedSnippet implements AutoCloseable {
         return all;
     }
 
+    boolean isInImportedPackage(String type) {
+        return Stream.concat(Stream.of("java.lang.*"), unit.getImports().stream().map(line -> line.getQualifiedIdentifier().toString()))
+                .anyMatch(name -> name.endsWith("*") && elements.getTypeElement(name.replace("*", type)) != null);
+    }
+
     String text(Tree tree) {
         return source.substring(Math.max(0, start(tree)), Math.min(source.length(), end(tree))).replaceAll("\\s*\n\\s*", " ");
     }

@@ -44,6 +44,13 @@ public final class Blame {
         return id + ", " + inHandler(type, msg, thrown);
     }
 
+    /** A message without the classes that JShell wraps around a cell's code, and without the JVM's remark on their class loaders. */
+    public static String unwrapped(String message) {
+        if (message == null || !message.contains("$JShell$")) return message;
+        return message.replaceAll("(REPL[./])?\\$JShell\\$\\d+[A-Z]*[$.]?| \\([^()]*in unnamed module[^()]*\\)", "")
+                .replaceAll("(?<=\\w)\\$(?=[A-Z])", ".");
+    }
+
     /** Why the stack overflowed in {@code method}. */
     public static String overflow(String method) {
         return Platform.current().whyStackOverflows(method).orElse(method + " calls itself without end");
@@ -65,10 +72,10 @@ public final class Blame {
                     + " does not understand " + Canon.name(msg.getClass()) + "; add it to the messages of that node, or send it to another";
             case UnsupportedOperationException e when "not written yet".equals(said(e)) -> "this part is not written yet";
             case Disk.Full e -> said(e);
-            case IllegalArgumentException e -> said(e) + line(e);
-            case IllegalStateException e -> said(e) + line(e);
+            case IllegalArgumentException e -> unwrapped(said(e)) + line(e);
+            case IllegalStateException e -> unwrapped(said(e)) + line(e);
             case Spoken _ -> said(thrown).replaceFirst("\\.$", "");
-            default -> thrown.getClass().getSimpleName() + (said(thrown) == null ? "" : ": " + said(thrown)) + line(thrown);
+            default -> thrown.getClass().getSimpleName() + (said(thrown) == null ? "" : ": " + unwrapped(said(thrown))) + line(thrown);
         };
     }
 

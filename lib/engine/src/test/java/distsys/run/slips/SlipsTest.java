@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.Depth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class SlipsTest {
                 }
             }""";
 
-    /** Line 5 of the node, and a part of the advice. */
+    /** Line 5 of the node, and a part of the advice. The first 12 rows have one of each kind, and the rest run at full depth. */
     private static final String SLIPS = """
             cancel(Alarm()); | write new Alarm()
             left = attempt.ticket; | write attempt.ticket()
@@ -78,6 +79,7 @@ class SlipsTest {
             switch (msg) { case Cas(int t) -> {} default -> {} } | Cas(int ticket, int value)
             switch (msg) { case Cas(t, v) -> {} default -> {} } | var t
             switch (msg) { case Alarm -> {} default -> {} } | case Alarm it
+            seen.sort((a, b) -> a < b); | Comparator.comparing
             int n = 0; seen.forEach(x -> n += x); | write a for loop
             class A implements Runnable { void run() {} } | public void run()
             class A extends Node<Msg> { @Override void recieve() {} } | protected void receive(NodeId
@@ -90,10 +92,10 @@ class SlipsTest {
             shell.eval("interface Protocol { sealed interface Msg {} record Alarm() implements Msg {}"
                     + " record Cas(int ticket, int value) implements Msg {} }");
             var wrong = new ArrayList<String>();
-            for (String row : SLIPS.lines().toList()) {
+            for (String row : SLIPS.lines().limit(Depth.of(12, Integer.MAX_VALUE)).toList()) {
                 String[] parts = row.split(" \\| ");
                 String cell = NODE.formatted(parts[0]);
-                Slip slip = Slips.unbalanced(cell).or(() -> Slips.in(shell, shell.eval(cell).getFirst().snippet()).stream().findFirst())
+                Slip slip = Slips.unbalanced(cell, 1).or(() -> Slips.in(shell, shell.eval(cell).getFirst().snippet()).stream().findFirst())
                         .orElse(new Slip(cell, 0, 0, null, "no error"));
                 if (slip.line() != 5 || slip.advice() == null || !slip.advice().contains(parts[1])) {
                     wrong.add(row + " -> line " + slip.line() + ": " + slip.advice() + " " + slip.compiler());

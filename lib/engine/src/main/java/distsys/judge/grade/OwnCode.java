@@ -1,0 +1,35 @@
+package distsys.judge.grade;
+
+import distsys.run.slips.RunTimeSlips;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+
+/** Rewords a failure in a cell's code for a report. The simulator's own sentence must stay as it is, because it is part of the digest. */
+final class OwnCode {
+
+    private static final List<String> HANDLERS = List.of("start", "receive");
+
+    private OwnCode() {}
+
+    /** Names the learner's method instead of a handler that a base class provides, or that merely called a stub. */
+    static String named(String sentence, Throwable thrown, boolean isStub) {
+        var own = new ArrayList<String>();
+        for (StackTraceElement frame : thrown.getStackTrace()) {
+            String method = frame.getMethodName();
+            boolean isOwn = frame.getClassName().startsWith("REPL.");
+            if (HANDLERS.contains(method)) {
+                return own.isEmpty() || isOwn && !isStub ? sentence : sentence.replaceFirst("\\bin (start|receive)\\(.*?\\): ",
+                        Matcher.quoteReplacement("in " + own.getFirst() + "(): "));
+            }
+            if (isOwn && !method.contains("$") && !method.startsWith("<")) own.add(method);
+        }
+        return sentence;
+    }
+
+    /** How to fix a common exception, as a sentence with a space before it; otherwise empty. */
+    static String advice(Throwable thrown, String message) {
+        String advice = RunTimeSlips.advice(thrown.getClass().getName(), message);
+        return advice.isEmpty() ? "" : " " + advice + ".";
+    }
+}
