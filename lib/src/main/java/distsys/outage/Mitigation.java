@@ -46,6 +46,12 @@ public record Mitigation(Scenario<?> scenario, long seed, Tally idle, Tally cure
                 : "The service recovered, but " + Plural.of(failures(tally), "request") + " failed; the limit was " + mostFailures + ".";
     }
 
+    /** This outcome's failures and damage beside their limits, in words. */
+    public String measured(Tally tally) {
+        return "Failed requests: " + failures(tally) + "; the limit is " + allowed(failures(cure), failures(idle))
+                + ". Records lost or wrong: " + tally.damage() + "; the limit is " + allowed(cure.damage(), idle.damage()) + ".";
+    }
+
     private static int allowed(int cured, int idle) {
         return cured + (int) (SLACK * Math.max(0, idle - cured));
     }

@@ -10,7 +10,7 @@ public final class Tally {
 
     private final int[] requests = new int[Timetable.END + 1], failures = new int[Timetable.END + 1];
     private int damage;
-    private String breach = "";
+    private String breach = "", measured = "";
 
     void count(long second, boolean succeeded) {
         if (second >= requests.length) return;
@@ -56,8 +56,13 @@ public final class Tally {
     /** For {@link Scenario#shortfall}: a sentence if less than this percentage succeeded from {@code from} to the end of the test. */
     public String below(int percent, int from) {
         int got = (int) (100 * success(from, Timetable.EXAM_END) + 1e-9);
-        return got >= percent ? "" : "From " + Timetable.clock(from) + " on, " + got + "% of requests succeeded; the goal is " + percent
-                + "%.";
+        measured = "From " + Timetable.clock(from) + " on, " + got + "% of requests succeeded; the goal is " + percent + "%.";
+        return got >= percent ? "" : measured;
+    }
+
+    /** What the last call of {@link #below} measured, in a sentence, even if the goal was met; empty before any call. */
+    public String measured() {
+        return measured;
     }
 
     private static int sum(int[] counts, int from, int to) {

@@ -20,6 +20,7 @@ import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -84,12 +85,21 @@ public final class MasterExercise implements Exercise {
                         + "Restart a worker's Silent timer whenever you hear from it."})
     @DisplayName("Several workers share the tasks: none of them is idle for long, and no task is given out twice")
     void together(Trials<Node<?>> trials) {
+        var ends = new LongSummaryStatistics();
         trials.ifNever(GAVE).andOnce(trial -> {
             for (Plan plan : List.of(Plan.smallest(5), Plan.nearlyDead(), Plan.manyReducers(), Plan.manyWorkers(), Plan.manyMaps(),
                     Plan.manyParts())) {
                 shares(complete(trial, plan));
             }
-        }).each(trial -> shares(complete(trial, World.TOGETHER, Shift.END)));
+        }).each(trial -> {
+            Shift shift = complete(trial, World.TOGETHER, Shift.END);
+            shares(shift);
+            ends.accept(shift.finished().toNanos());
+        });
+        if (ends.getCount() > 0) {
+            trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
+                    + Times.text(Shift.END) + ".");
+        }
     }
 
     private static void shares(Shift shift) {
@@ -138,9 +148,11 @@ public final class MasterExercise implements Exercise {
                         + "Alive if it is not busy. On Failed, free both the worker and its task."})
     @DisplayName("Workers crash or are cut off, some come back, and eventually the result is complete")
     void crashes(Trials<Node<?>> trials) {
+        var ends = new LongSummaryStatistics();
         trials.ifNever(GAVE).andOnce(MasterExercise::recovers).each(trial -> {
             Shift shift = complete(trial, World.CRASHES, Shift.END);
             long end = shift.finished().toNanos();
+            ends.accept(end);
             if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
             if (shift.hadCut(shift.finished())) trial.saw("a worker that is cut off");
             Tasks tasks = shift.tasks();
@@ -152,6 +164,10 @@ public final class MasterExercise implements Exercise {
             long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
             throw waits("A task stays with a dead worker.", shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
         });
+        if (ends.getCount() > 0) {
+            trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
+                    + Times.text(Shift.END) + ".");
+        }
     }
 
     private static void recovers(Trial<Node<?>> trial) {

@@ -70,7 +70,8 @@ public final class Marking {
         }
     }
 
-    static <S extends Handover> void repair(OnCall<S> exercise, Trial<S> trial) {
+    /** Returns the measured result in a sentence, if it meets the goal. */
+    static <S extends Handover> String repair(OnCall<S> exercise, Trial<S> trial) {
         Scenario<S> scenario = exercise.scenario();
         shift(exercise, trial.make());
         String unsafe = scenario.probe(trial::make);
@@ -83,6 +84,7 @@ public final class Marking {
             throw broken("Data was damaged.", run + "It ended with " + Plural.of(tally.damage(), "record") + " lost or wrong.");
         }
         if (!shortfall.isEmpty()) throw broken("The goal was missed.", run + shortfall);
+        return tally.measured();
     }
 
     /** A fault loses its trace, which has no events. Its length would make the report explain another property instead. */
@@ -105,12 +107,14 @@ public final class Marking {
     }
 
     /** The verdict does not depend on the trial's seed, so each record is replayed only once. */
-    static <S extends Handover> Consumer<Trial<S>> mitigation(OnCall<S> exercise) {
+    static <S extends Handover> Consumer<Trial<S>> mitigation(OnCall<S> exercise, Consumer<String> note) {
         var verdicts = new HashMap<Shift, String>();
         return trial -> {
             String shortfall = verdicts.computeIfAbsent(shift(exercise, trial.make()), shift -> {
                 Mitigation scale = Mitigation.of(exercise.scenario(), seed(exercise, shift.name()));
-                return scale.shortfall(scale.with(shift.actions()));
+                Tally tally = scale.with(shift.actions());
+                note.accept(scale.measured(tally));
+                return scale.shortfall(tally);
             });
             if (!shortfall.isEmpty()) throw broken("The mitigation fell short.", shortfall);
         };

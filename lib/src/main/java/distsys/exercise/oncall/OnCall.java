@@ -48,7 +48,7 @@ public abstract class OnCall<S extends Handover> implements Exercise {
                         + "that allowed the harm, and check it against each part of the goal."})
     @DisplayName("Repair: your code meets the goal without an operator")
     void repair(Trials<S> trials) {
-        trials.andOnce(this::exhaustively).each(trial -> Marking.repair(this, trial));
+        trials.andOnce(this::exhaustively).each(trial -> trials.note("Last run: " + Marking.repair(this, trial)));
     }
 
     @Order(2)
@@ -73,6 +73,6 @@ public abstract class OnCall<S extends Handover> implements Exercise {
                         + "rest. Changing your repair does not change this mark."})
     @DisplayName("Mitigation: your actions restored the service, within the limits on failures and damage")
     void mitigation(Trials<S> trials) {
-        trials.each(Marking.mitigation(this));
+        trials.each(Marking.mitigation(this, trials::note));
     }
 }

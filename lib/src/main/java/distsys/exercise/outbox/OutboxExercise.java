@@ -21,9 +21,11 @@ import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -41,29 +43,46 @@ public final class OutboxExercise implements Exercise {
     @Property(kind = Kind.GOAL, points = 2, rules = {
             @Rule(value = "The shop confirms each sale within 200 ms, whatever happens to the index", mutant = "WaitsForIndex"),
             @Rule(value = "A confirmed sale survives every crash", mutant = "ConfirmsFirst"),
-            @Rule(value = "The shop commits sales in the order of their arrival", mutant = "HighestIdWins")})
+            @Rule(value = "The shop commits sales in the order of their arrival", mutant = "HighestIdWins")},
+            hints = {
+                "Follow the sale or item in the report at the shop. What was synced, when was Committed sent, and what does row(item) "
+                        + "return?",
+                "The shop confirms a sale as soon as it is durable, without waiting for the index. Only synced writes are sure to "
+                        + "survive a crash.",
+                "In sell(…), add the pieces to the item's row and take the new price. Write the row, sync(), and then send Committed. "
+                        + "Let row(item) read from the disk."})
     @DisplayName("The shop confirms each sale within 200 ms, and its rows include every confirmed sale")
     void commits(Trials<Store> trials) {
+        var waits = new LongSummaryStatistics();
         trials.ifNever("did your shop confirm a sale").each(trial -> {
             Trading run = Trading.of(trial);
             if (!run.confirmations.isEmpty()) trial.acted();
-            requireConfirmations(trial, run);
+            requireConfirmations(trial, run).forEach(waits::accept);
             for (String item : ITEMS) requireConfirmedSales(run, item);
         });
+        if (waits.getCount() > 0) {
+            trials.note("Your slowest confirmation took " + Times.text(waits.getMax()) + "; the limit is " + Times.text(PATIENCE) + ".");
+        }
     }
 
-    private static void requireConfirmations(Trial<Store> trial, Trading run) {
+    /** Returns how long each timely confirmation took, in nanoseconds. */
+    private static List<Long> requireConfirmations(Trial<Store> trial, Trading run) {
+        var waits = new ArrayList<Long>();
         List<Event> crashes = run.crashes(SHOP);
         run.arrivals.forEach((sale, arrival) -> {
             long due = arrival.time() + PATIENCE.toNanos();
             Event confirmation = run.confirmations.get(sale.id());
-            if (confirmation != null && confirmation.time() <= due) return;
+            if (confirmation != null && confirmation.time() <= due) {
+                waits.add(confirmation.time() - arrival.time());
+                return;
+            }
             if (crashes.stream().noneMatch(crash -> crash.seq() > arrival.seq() && crash.time() <= due)) {
                 throw broken("A customer is kept waiting.", "Sale " + sale.id() + " reached the shop at " + Times.text(arrival.time())
                         + ". The shop stayed up for the next 200 ms, but did not send Committed to the customer.").in(run.trace, arrival);
             }
             trial.saw("a sale that a crash interrupts");
         });
+        return waits;
     }
 
     private static void requireConfirmedSales(Trading run, String item) {
@@ -87,7 +106,12 @@ public final class OutboxExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "An event is sent only after its sale has been committed", mutant = "PublishesFirst"),
             @Rule(value = "No crash leaves an event without its sale", mutant = "EventThenRow"),
-            @Rule(value = "An event carries its sale unchanged", mutant = "SendsTotals")})
+            @Rule(value = "An event carries its sale unchanged", mutant = "SendsTotals")},
+            hints = {
+                "Compare the Sold events, if there are any, with the sales that the shop had synced when it sent them.",
+                "An event carries one committed sale, unchanged. No crash may keep the event and lose the sale.",
+                "In sell(…), write the row and an outbox entry with the original Sale, and then sync() once. In poll(), send the "
+                        + "entries that are on the disk."})
     @DisplayName("Every event describes a sale that the shop has committed")
     void truthful(Trials<Store> trials) {
         trials.ifNever("did your shop send an event").each(trial -> {
@@ -125,7 +149,14 @@ public final class OutboxExercise implements Exercise {
             @Rule(value = "The shop's clock may jump back", mutant = "ClockAsVersion"),
             @Rule(value = "An outage may last a minute", mutant = "GivesUp"),
             @Rule(value = "The deadline holds after a long outage too", mutant = "BacksOffForever"),
-            @Rule(value = "A duplicate may be a minute and 300 sales late", mutant = "ShortMemory")})
+            @Rule(value = "A duplicate may be a minute and 300 sales late", mutant = "ShortMemory")},
+            hints = {
+                "Follow each sale of the item from sell(…) to consume(…). Was its event missing, repeated or overtaken, or did a node "
+                        + "crash?",
+                "The relay sends each event until it is acknowledged. The index counts each sale once, and takes the price only from a "
+                        + "newer version.",
+                "At the shop, sync the row, a version counter and the outbox entry together, and send all entries in each poll(). At "
+                        + "the index, sync the row, its highest version and the seen id together, before the Ack."})
     @DisplayName("At the deadline, the index has the same rows as the shop")
     void agrees(Trials<Store> trials) {
         trials.ifNever("did your shop count a sale").andOnce(trial -> {
@@ -154,7 +185,13 @@ public final class OutboxExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "After the deadline, the shop sends no more events", mutant = "NeverEmpties"),
-            @Rule(value = "That holds even if acknowledgements were lost", mutant = "IgnoresDuplicates")})
+            @Rule(value = "That holds even if acknowledgements were lost", mutant = "IgnoresDuplicates")},
+            hints = {
+                "Find the last Sold, if there is one. Did the index send an Ack for it, and what did acknowledged(…) do with that "
+                        + "number?",
+                "An event stays in the outbox until it is acknowledged. An Ack can be lost, so a duplicate needs one too.",
+                "End every consume(…) with an Ack that identifies the event. In acknowledged(…), delete that entry, so that poll() "
+                        + "sends only the others."})
     @DisplayName("After the deadline, the relay is silent")
     void finishes(Trials<Store> trials) {
         trials.ifNever("did your shop send an event").each(trial -> {

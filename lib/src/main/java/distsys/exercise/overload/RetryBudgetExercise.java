@@ -13,6 +13,7 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -37,17 +38,27 @@ public final class RetryBudgetExercise implements Exercise {
             @Rule(value = "Rare failures are retried", mutant = "NeverRetries"),
             @Rule(value = "They may come two in a row", mutant = "OneToken"),
             @Rule(value = "They are retried after an outage, too", mutant = "StaysOpen"),
-            @Rule(value = "That holds even after a long outage", mutant = "InDebt")})
+            @Rule(value = "That holds even after a long outage", mutant = "InDebt")},
+            hints = {
+                "Work out your fields after 200 successes. What does failed(1, …) return then, and again right afterwards?",
+                "Successes earn retries. The savings must cover two failures in a row, and must recover after any outage.",
+                "Let succeeded() earn a tenth of a retry, up to about ten retries. In failed(…), pay only for a retry that you make, so "
+                        + "that the savings never fall below 0."})
     @DisplayName("The client hides rare failures, before and after an outage")
     void hides(Trials<OverloadPolicy> trials) {
+        var lost = new LongSummaryStatistics();
         onEachClient(trials, (_, run) -> {
             for (Spells.Losses losses : run.losses) {
+                lost.accept(losses.count());
                 if (losses.count() <= 1) continue;
                 throw broken("Rare failures reach the users.", losses.when() + ", at least " + Spells.CALM + " requests in a row "
                         + "succeeded. Then " + 2 * Spells.BLOCKS + " of " + Spells.BLOCKS * Spells.BLOCK + " failed at the first attempt, "
                         + "and your client gave up on " + losses.count() + " of them.").expected("at most 1", losses.count());
             }
         });
+        if (lost.getCount() > 0) {
+            trials.note("Your worst result: gave up on " + lost.getMax() + " of " + 2 * Spells.BLOCKS + " failures; the limit is 1.");
+        }
     }
 
     @Order(2)
@@ -58,9 +69,16 @@ public final class RetryBudgetExercise implements Exercise {
             @Rule(value = "Beyond that, there is at most one retry per five requests", mutant = "Generous"),
             @Rule(value = "That holds when only some attempts fail, too", mutant = "ResetsOnSuccess"),
             @Rule(value = "It holds when outages come and go", mutant = "ResetsOnStreak"),
-            @Rule(value = "A request gets at most three attempts", mutant = "FourAttempts")})
+            @Rule(value = "A request gets at most three attempts", mutant = "FourAttempts")},
+            hints = {
+                "Follow your fields through the requests in the report. What allows each retry, and when do you return GIVE_UP?",
+                "All requests share one budget: at most 20 saved retries, and one more per five requests. No request gets a fourth "
+                        + "attempt.",
+                "Add a tenth of a retry for each success, up to about ten retries. Give up if attempt is 3 or more, or less than one "
+                        + "retry is saved. Otherwise subtract one and retry."})
     @DisplayName("Any n requests in a row get at most 20 + n / 5 retries, and none gets more than three attempts")
     void budget(Trials<OverloadPolicy> trials) {
+        var bursts = new LongSummaryStatistics();
         onEachClient(trials.ifNever("did your client retry"), (trial, run) -> {
             // Of the stretches that end here, the one from `first` is furthest over its allowance.
             int first = 0, retries = 0;
@@ -69,6 +87,7 @@ public final class RetryBudgetExercise implements Exercise {
                 retries += request.pauses().size();
                 if (retries > 0) trial.acted();
                 int count = last - first + 1, allowed = BURST + count / REQUESTS_PER_RETRY;
+                bursts.accept(retries - count / REQUESTS_PER_RETRY);
                 if (retries > allowed) {
                     throw broken("The client retries too much.", "For " + count + " requests in a row, your client made " + retries
                             + " retries. This stretch ended in a spell in which " + request.spell() + ".")
@@ -80,6 +99,9 @@ public final class RetryBudgetExercise implements Exercise {
                 }
             }
         });
+        if (bursts.getCount() > 0) {
+            trials.note("Your worst result: " + bursts.getMax() + " + n / 5 retries; the limit is " + BURST + " + n / 5.");
+        }
     }
 
     @Order(3)
@@ -88,9 +110,15 @@ public final class RetryBudgetExercise implements Exercise {
             @Rule(value = "Pauses after the same attempt differ", mutant = "NoJitter"),
             @Rule(value = "They differ by well over 10 ms", mutant = "TinyJitter"),
             @Rule(value = "They differ during outages, too", mutant = "CapsLast"),
-            @Rule(value = "A pause lasts at most a second", mutant = "LongPause")})
+            @Rule(value = "A pause lasts at most a second", mutant = "LongPause")},
+            hints = {
+                "What does failed(…) return when random is 0.1, 0.5 and 0.9? Try attempts 1 and 2, during an outage too.",
+                "Clients that fail together must not retry together. Their pauses need jitter, and must lie between 0 and 1,000 ms.",
+                "For each retry, choose a range of 100 to 1,000 ms and multiply it by random. Cap the range before you multiply, and "
+                        + "cast to long afterwards."})
     @DisplayName("The client's pauses are spread out, and last at most a second")
     void spreads(Trials<OverloadPolicy> trials) {
+        var ranges = new LongSummaryStatistics();
         onEachClient(trials.ifNever("did your client retry often enough to compare its pauses"), (trial, run) -> {
             for (int attempt = 1; attempt < Caller.ATTEMPTS; attempt++) {
                 List<Long> pauses = pausesAfter(attempt, run);
@@ -99,6 +127,7 @@ public final class RetryBudgetExercise implements Exercise {
                 int half = pauses.size() / 2;
                 for (int i = 0; i + half < pauses.size(); i++) {
                     long least = pauses.get(i), most = pauses.get(i + half);
+                    ranges.accept(most - least);
                     if (most - least > WINDOW) continue;
                     throw broken("Retries would arrive together.", "Of " + pauses.size() + " pauses after attempt " + attempt
                             + ", more than half lasted " + (least == most ? "exactly " : least + " to ") + most
@@ -106,6 +135,9 @@ public final class RetryBudgetExercise implements Exercise {
                 }
             }
         });
+        if (ranges.getCount() > 0) {
+            trials.note("Your worst result: half of the pauses span " + ranges.getMin() + " ms; the goal is over " + WINDOW + " ms.");
+        }
     }
 
     private static List<Long> pausesAfter(int attempt, Spells run) {
@@ -119,7 +151,12 @@ public final class RetryBudgetExercise implements Exercise {
             @Rule(value = "Its own service time counts", mutant = "ForgetsItself"),
             @Rule(value = "Service times and deadlines vary", mutant = "FixedBound"),
             @Rule(value = "A query whose deadline has passed is refused even by an idle server", mutant = "IdleTakesAll"),
-            @Rule(value = "A query that needs at most half of its time is admitted", mutant = "Timid")})
+            @Rule(value = "A query that needs at most half of its time is admitted", mutant = "Timid")},
+            hints = {
+                "Take the arguments of admit(…) in the report. When would this query finish, and when is its deadline?",
+                "A query waits for all those ahead of it, and then needs its own service time. It is useful only if it finishes in "
+                        + "time.",
+                "Admit a query exactly if ahead + 1 service times fit into timeLeft. An idle server needs no special case."})
     @DisplayName("The server refuses what it cannot finish in time, and admits what it easily can")
     void admits(Trials<OverloadPolicy> trials) {
         trials.each(trial -> {
@@ -144,15 +181,27 @@ public final class RetryBudgetExercise implements Exercise {
 
     @Order(5)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
-            @Rule(value = "Two seconds after the outage, nine requests in ten succeed", mutant = "AdmitsAll")})
+            @Rule(value = "Two seconds after the outage, nine requests in ten succeed", mutant = "AdmitsAll")},
+            hints = {
+                "Five seconds of queries arrive at once after the repair. Which of them does admit(…) accept, and which of the fresh "
+                        + "ones?",
+                "Work on a query whose client has given up delays the next query too. That can sustain an overload even without "
+                        + "retries.",
+                "In admit(…), accept exactly the queries that will finish within timeLeft, counting the queue and the query itself. "
+                        + "Keep the retries within the budget too."})
     @DisplayName("Client and server recover within two seconds of an outage")
     void recovers(Trials<OverloadPolicy> trials) {
+        var percent = new LongSummaryStatistics();
         trials.each(trial -> {
             var storm = new Storm(trial);
+            if (storm.requests > 0) percent.accept(100L * storm.successes / storm.requests);
             if (storm.successes * 10 >= storm.requests * 9) return;
             throw broken("The outage outlives its cause.", "Of the " + storm.requests + " requests that began 2 to 5 s after the repair, "
                     + storm.successes + " succeeded. Of all the queries that your server admitted, it finished " + storm.wasted
                     + " too late.").expected("at least 90%", 100 * storm.successes / storm.requests + "%");
         });
+        if (percent.getCount() > 0) {
+            trials.note("Your worst result: " + percent.getMin() + "% of the requests succeeded; the goal is 90%.");
+        }
     }
 }

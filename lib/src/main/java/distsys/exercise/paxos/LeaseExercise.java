@@ -32,7 +32,13 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "The lease is not even a fraction of a millisecond too long", mutant = "AddsTheDrifts"),
             @Rule(value = "A replica that answers twice has promised once", mutant = "CountsTwice"),
             @Rule(value = "Before a majority has promised, there is no lease", mutant = "HoldsAtTheStart"),
-            @Rule(value = "A majority of all replicas must be bound, and half of them are no majority", mutant = "HalfIsEnough")})
+            @Rule(value = "A majority of all replicas must be bound, and half of them are no majority", mutant = "HalfIsEnough")},
+            hints = {
+                "For each promise in the report, find when the master asked for it. How early could it expire, on the master's clock?",
+                "A promise may have begun the moment it was requested. The replica's clock may be fast while the master's is slow, and "
+                        + "more than half of all replicas must be bound.",
+                "Keep the time and a set of replicas for each request. Once they and the master are a majority, the lease holds until "
+                        + "that time plus TERM × (1 − DRIFT) / (1 + DRIFT), rounded down."})
     @DisplayName("The lease holds only while a majority is guaranteed to be bound by its promise")
     void safe(Trials<Lease> trials) {
         trials.ifNever("did your lease hold").andOnce(trial -> safe(trial, Promises.many(trial)))
@@ -61,7 +67,12 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "There may be any number of questions within a term", mutant = "KeepsAThousand"),
             @Rule(value = "There may be any number of replicas", mutant = "ReplicasInBits"),
             @Rule(value = "A majority is enough", mutant = "WantsAll"),
-            @Rule(value = "The lease ends at most 0.1 s earlier than it must", mutant = "TooCareful")})
+            @Rule(value = "The lease ends at most 0.1 s earlier than it must", mutant = "TooCareful")},
+            hints = {
+                "Find the request that a majority has answered. What did granted(…) store for it, and did a later call undo that?",
+                "The master counts towards the majority. Late replies count too, and nothing shortens a lease that has been granted.",
+                "Remember every request by its number. When replicas / 2 others have granted one, add TERM × (1 − DRIFT) / (1 + DRIFT) "
+                        + "to its time. holds(now) compares with the latest such end."})
     @DisplayName("The lease holds until 0.1 s before its guaranteed end, or longer")
     void useful(Trials<Lease> trials) {
         trials.andOnce(trial -> {

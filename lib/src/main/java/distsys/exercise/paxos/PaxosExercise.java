@@ -34,7 +34,13 @@ public final class PaxosExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules =
-            @Rule(value = "The proposer sends Accept to all servers once a majority has promised", mutant = "AsksItself"))
+            @Rule(value = "The proposer sends Accept to all servers once a majority has promised", mutant = "AsksItself"),
+            hints = {
+                "Follow one ballot through Prepare, Promise, Accept and Accepted. Which step is the first that does not happen?",
+                "Each phase asks all servers and ends when a majority has answered. An acceptor accepts the very ballot that it has "
+                        + "promised.",
+                "Send Prepare with tellAll(…), then Accept after majority() promises, and call chosen(…) after majority() acceptances. "
+                        + "Acceptors answer unless the ballot is before their promise."})
     @DisplayName("While nothing fails, a value is chosen")
     void works(Trials<Member> trials) {
         trials.each(trial -> {
@@ -66,7 +72,14 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "A proposer's own attempt does not take back a higher promise", mutant = "LowersItsPromise"),
             @Rule(value = "A proposer asks for only one value in a ballot", mutant = "AsksAgain"),
             @Rule(value = "No two servers share a ballot", mutant = "SameBallot"),
-            @Rule(value = "No two attempts share a ballot, even if the server crashes in between", mutant = "CountsInAField")})
+            @Rule(value = "No two attempts share a ballot, even if the server crashes in between", mutant = "CountsInAField")},
+            hints = {
+                "At the events in the report, compare each ballot with the server's saved promise and vote. Where did the proposer get "
+                        + "its value?",
+                "An acceptor never goes below its promise, even after a crash. A ballot is used once, for one value: that of the "
+                        + "highest vote among a majority's promises, if there is a vote.",
+                "Compare ballots with isBefore(…). Save each new ballot, promise and vote before sending; accepting raises the promise "
+                        + "too. Collect promises by server, for the current ballot only, and fix the value once."})
     @DisplayName("No two values are chosen, and the servers keep the rules that prevent it")
     void one(Trials<Member> trials) {
         onEachSynod(trials, (trial, synod) -> {
@@ -111,7 +124,13 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "A server that accepts a value counts once, even if its message arrives twice", mutant = "CountsTwice"),
             @Rule(value = "The majority must have accepted the value in the same ballot", mutant = "OldAcceptances"),
             @Rule(value = "Half of the servers are no majority", mutant = "HalfIsEnough"),
-            @Rule(value = "Only a value that a server was to get chosen can be chosen", mutant = "OwnInvention")})
+            @Rule(value = "Only a value that a server was to get chosen can be chosen", mutant = "OwnInvention")},
+            hints = {
+                "Look for the call of chosen(…). Which different servers had accepted that value by then, and in which ballot?",
+                "A proposed value is chosen when more than half of the servers have accepted it in one ballot. Promises and duplicates "
+                        + "do not count.",
+                "In accepted(…), collect the senders for your current ballot in a set, which each attempt clears. At majority(), call "
+                        + "chosen(…) with the value that you sent in Accept."})
     @DisplayName("What is called chosen was proposed, and a majority has accepted it")
     void backed(Trials<Member> trials) {
         onEachSynod(trials, (_, synod) -> {
@@ -131,7 +150,12 @@ public final class PaxosExercise implements Exercise {
             @Rule(value = "That is so however many attempts have failed", mutant = "GivesUp"),
             @Rule(value = "There may be any number of servers", mutant = "AcceptsInBits"),
             @Rule(value = "A new attempt has a higher ballot than all that the server knows of", mutant = "SameBallotAgain"),
-            @Rule(value = "A majority is enough: the other servers may never come back", mutant = "WaitsForAll")})
+            @Rule(value = "A majority is enough: the other servers may never come back", mutant = "WaitsForAll")},
+            hints = {
+                "Follow the last call of propose(…). Which ballot does it use, who answers, and where does the attempt stop?",
+                "Every call of propose(…) starts afresh, above all ballots that the server knows of. Each phase needs only a majority.",
+                "Use the round after that of your saved promise, clear the last attempt's state, and send Prepare to all. Move on once "
+                        + "per phase, at majority() replies."})
     @DisplayName("Once nothing fails any more, a value is chosen, even if a minority of the servers never comes back")
     void recovers(Trials<Member> trials) {
         trials.andOnce(PaxosExercise::outlasts).each(trial -> {

@@ -41,7 +41,13 @@ public final class PlacementExercise implements Exercise {
             @Rule(value = "A majority of all servers must have the write", mutant = "Half"),
             @Rule(value = "The leader is one of the majority, and counts once", mutant = "CountsLeaderTwice"),
             @Rule(value = "The leader must have heard of it: that takes a round trip", mutant = "OneWay"),
-            @Rule(value = "Round trips may be long", mutant = "CapsRoundTrips")})
+            @Rule(value = "Round trips may be long", mutant = "CapsRoundTrips")},
+            hints = {
+                "Sort the round trips in the report. How many followers have replied by the time that commit(…) returns?",
+                "The leader must know that more than half of all servers have the write. It counts itself once, and each follower after "
+                        + "a full round trip.",
+                "There are followers.size() + 1 servers. Work out their majority, subtract the leader, and return the round trip to the "
+                        + "farthest of that many nearest followers."})
     @DisplayName("A write does not count as committed before the leader knows that a majority has it")
     void majority(Trials<Placement> trials) {
         trials.each(trial -> commits(trial, true));
@@ -52,7 +58,12 @@ public final class PlacementExercise implements Exercise {
             @Rule(value = "The leader does not wait for all followers", mutant = "Everybody"),
             @Rule(value = "A majority of the servers is enough; a majority of the followers is not needed", mutant = "ForgetsItself"),
             @Rule(value = "Followers that are equally far away all count", mutant = "DropsTies"),
-            @Rule(value = "Only the slowest server of the majority counts, not the mean", mutant = "Mean")})
+            @Rule(value = "Only the slowest server of the majority counts, not the mean", mutant = "Mean")},
+            hints = {
+                "Sort the round trips in the report. Which reply completes the majority, and what does commit(…) return?",
+                "The leader asks all followers in parallel, and is itself part of the majority. Slower followers do not matter.",
+                "Sort the round trips in a list, keeping equal ones. With three servers return the shortest; with four or five, the "
+                        + "second shortest."})
     @DisplayName("A write is committed as soon as the leader knows that a majority has it")
     void atOnce(Trials<Placement> trials) {
         trials.each(trial -> commits(trial, false));
@@ -61,7 +72,12 @@ public final class PlacementExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "The plan has as many servers as asked for, the leader included", mutant = "OneTooMany"),
-            @Rule(value = "No two servers are in the same city", mutant = "Together")})
+            @Rule(value = "No two servers are in the same city", mutant = "Together")},
+            hints = {
+                "List the cities in the Plan that place(…) returns, the leader's included. How many are there, and are they all "
+                        + "different?",
+                "The leader is one of the servers. Each server has its own city, from 0 to sites.count() − 1.",
+                "Choose a leader, remove its city from the candidates, and take servers − 1 of the others as followers."})
     @DisplayName("A plan has as many servers as asked for, each in a different city")
     void whole(Trials<Placement> trials) {
         trials.each(trial -> {
@@ -83,7 +99,12 @@ public final class PlacementExercise implements Exercise {
             @Rule(value = "The average is over all writes, not over all cities", mutant = "EveryCityAlike"),
             @Rule(value = "Less is less, even if it is only a fraction of a millisecond", mutant = "RoundsTheMean"),
             @Rule(value = "A few writes among millions may decide", mutant = "ComparesFloats"),
-            @Rule(value = "There may be millions of writes per second", mutant = "SumsInInt")})
+            @Rule(value = "There may be millions of writes per second", mutant = "SumsInInt")},
+            hints = {
+                "Work out how long each city's writes wait under your plan, and under the better one if the report has one.",
+                "A write waits for the round trip to the leader, plus the commit. Each city counts in proportion to its writes.",
+                "Try every city as the leader, with the servers − 1 nearest others as followers. Sum writes × waiting time over all "
+                        + "cities, multiplying in long, and keep the smallest sum."})
     @DisplayName("No other plan lets clients wait less")
     void best(Trials<Placement> trials) {
         trials.ifNever("was there a plan with the right number of servers").each(trial -> {

@@ -26,7 +26,12 @@ public final class ProxyExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Every reader gets an answer", mutant = "OnlyFirst"),
             @Rule(value = "That holds however many readers are waiting", mutant = "ShortList"),
-            @Rule(value = "If the store fails, the proxy tells the readers that are waiting", mutant = "TriesAgain")})
+            @Rule(value = "If the store fails, the proxy tells the readers that are waiting", mutant = "TriesAgain")},
+            hints = {
+                "Follow the reader that gets no answer. Was it put in waiting, was its key fetched, and what did fetched(…) do?",
+                "One response from the store answers every reader that waits for that key, even if the response is a failure.",
+                "In asked(…), add every reader to the key's list, and fetch for the first. In fetched(…), remove the list and answer "
+                        + "everyone on it, whatever the value is."})
     @DisplayName("Every reader gets an answer, even if the store fails")
     void all(Trials<Forwarder> trials) {
         trials.andOnce(trial -> scripted(trial, Script.all(), run -> run.unanswered)).each(trial -> {
@@ -42,7 +47,12 @@ public final class ProxyExercise implements Exercise {
             @Rule(value = "Different keys are different pictures", mutant = "IgnoresCase"),
             @Rule(value = "The proxy keeps no pictures", mutant = "Caches"),
             @Rule(value = "After a failure it asks the store again for a reader that comes later", mutant = "Poisoned"),
-            @Rule(value = "It does so however often the store has failed", mutant = "Breaker")})
+            @Rule(value = "It does so however often the store has failed", mutant = "Breaker")},
+            hints = {
+                "Compare what the reader asked for with what it got. Which response from the store, if any, did that come from?",
+                "The proxy is not a cache. A response, good or bad, serves only the readers that are waiting for exactly that key.",
+                "Keep one list per key, and call answer(…) only in fetched(…), with its key and value. Remove the entry there, so that "
+                        + "the next reader causes a new fetch."})
     @DisplayName("A reader gets what it asked for, as the store has just sent it")
     void right(Trials<Forwarder> trials) {
         trials.ifNever("did your proxy answer").andOnce(trial -> scripted(trial, Script.small(), run -> run.wrong)).each(trial -> {
@@ -55,7 +65,12 @@ public final class ProxyExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "For each key, the proxy has at most one request to the store in flight", mutant = "AsksForAll"),
-            @Rule(value = "That holds however long the store takes", mutant = "Impatient")})
+            @Rule(value = "That holds however long the store takes", mutant = "Impatient")},
+            hints = {
+                "Look at your calls of fetch(key). What was in waiting for that key at each of them?",
+                "The first reader of a key causes a fetch. Later readers share it until the store responds, however long that takes.",
+                "In asked(…), check whether the key is in waiting before you add the reader, and fetch only if it was not. Remove the "
+                        + "key only in fetched(…)."})
     @DisplayName("For each key, at most one request to the store is in flight")
     void once(Trials<Forwarder> trials) {
         trials.ifNever("did your proxy ask the store").andOnce(trial -> scripted(trial, Script.all(), run -> run.twice)).each(trial -> {

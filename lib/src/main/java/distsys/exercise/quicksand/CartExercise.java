@@ -51,7 +51,11 @@ public final class CartExercise implements Exercise {
             @Rule(value = "They are different even if their ids have the same hash code", mutant = "KeepsHashes"),
             @Rule(value = "A quantity may be as large as an int", mutant = "SumsInShort"),
             @Rule(value = "An item is in the cart if the sum of its counts is at least 1", mutant = "ShowsNothing"),
-            @Rule(value = "contents() changes nothing", mutant = "AddsWhenAsked")})
+            @Rule(value = "contents() changes nothing", mutant = "AddsWhenAsked")},
+            hints = {
+                "Add up the changes in the report by hand, item by item. Where does contents() differ?",
+                "Changes with different ids all count. An item is in the cart if its counts add up to at least 1.",
+                "Store each change under its id. In contents(), sum the counts by item in a new map, and then drop the sums below 1."})
     @DisplayName("A single replica shows what was put in and not taken out")
     void sums(Trials<Cart> trials) {
         trials.andOnce(CartExercise::unusual).each(trial -> {
@@ -69,7 +73,12 @@ public final class CartExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A change may arrive more than once, and counts once", mutant = "AddsAgain"),
             @Rule(value = "That is so however many changes have arrived in between", mutant = "RecentIds"),
-            @Rule(value = "That is so even if its item has left the cart in between", mutant = "TidiesWhenAsked")})
+            @Rule(value = "That is so even if its item has left the cart in between", mutant = "TidiesWhenAsked")},
+            hints = {
+                "Add up the changes in the report, counting each id once. What does hear(…) do with an id that it already has?",
+                "Hearing a change must be idempotent. A duplicate may come at any time, even after its item has left the cart.",
+                "Keep every change for good, in a map by id. Let contents() compute the positive sums afresh from that map, without "
+                        + "changing it."})
     @DisplayName("A change counts once, however often it arrives")
     void once(Trials<Cart> trials) {
         trials.andOnce(CartExercise::muchLater).each(trial -> {
@@ -96,7 +105,12 @@ public final class CartExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Changes arrive in any order: a piece may be taken out before it was put in", mutant = "PassesOver"),
             @Rule(value = "More may be taken out than is there, and that counts, too", mutant = "CutsOff"),
-            @Rule(value = "A negative sum still counts after a call of contents()", mutant = "PrunesWhenAsked")})
+            @Rule(value = "A negative sum still counts after a call of contents()", mutant = "PrunesWhenAsked")},
+            hints = {
+                "Follow the sum of the wrong item, change by change. Where does your cart first depart from it?",
+                "A removal may arrive before its addition. A negative sum is hidden, but it still counts.",
+                "Let hear(…) store every change unconditionally. In contents(), add them all up in a new map, and drop the sums below 1 "
+                        + "only at the end."})
     @DisplayName("In whatever order the changes arrive, the contents are the same")
     void anyOrder(Trials<Cart> trials) {
         trials.each(trial -> {
@@ -119,7 +133,12 @@ public final class CartExercise implements Exercise {
             @Rule(value = "It has what was heard since the last call, too", mutant = "TellsOldNews"),
             @Rule(value = "It has what was taken out, too", mutant = "OnlyAdded"),
             @Rule(value = "It has the old changes, too, however many there are", mutant = "TellsRecent"),
-            @Rule(value = "It has all of it each time: there are several other replicas", mutant = "TellsOnce")})
+            @Rule(value = "It has all of it each time: there are several other replicas", mutant = "TellsOnce")},
+            hints = {
+                "Compare what each replica heard with what its known() returns. What does the other replica make of that list?",
+                "Replicas exchange changes, not totals. The original ids let the receiver count each change once.",
+                "On every call, known() returns all changes ever heard, removals included. hear(…) stores them by id, and contents() "
+                        + "shows their positive sums."})
     @DisplayName("Replicas that tell each other what they know have the same contents")
     void meet(Trials<Cart> trials) {
         trials.andOnce(CartExercise::tellsMany).each(trial -> {

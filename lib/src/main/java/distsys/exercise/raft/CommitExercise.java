@@ -37,7 +37,12 @@ public final class CommitExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A majority must have stored the entry", mutant = "Greatest"),
             @Rule(value = "Half of the servers are no majority", mutant = "Half"),
-            @Rule(value = "matchIndex is about the other servers, and the leader counts once", mutant = "CountsItselfTwice")})
+            @Rule(value = "matchIndex is about the other servers, and the leader counts once", mutant = "CountsItselfTwice")},
+            hints = {
+                "Count the servers that store the entry that leader(…) returned. How many servers are there in all?",
+                "A newly committed entry must be on more than half of all servers. matchIndex() lists only the others.",
+                "For an index up to lastIndex(), count the leader and each matchIndex that reaches it. Advance only if twice that count "
+                        + "exceeds matchIndex().size() + 1."})
     @DisplayName("What a leader considers committed is stored on a majority")
     void majority(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
@@ -53,7 +58,13 @@ public final class CommitExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "An entry of an earlier term is not committed by counting", mutant = "CountsOldTerms"),
-            @Rule(value = "What counts is the term of the entry itself, not that of the last one", mutant = "LooksAtLast")})
+            @Rule(value = "What counts is the term of the entry itself, not that of the last one", mutant = "LooksAtLast")},
+            hints = {
+                "Look up the term of the entry that leader(…) returned, and compare it with the leader's term.",
+                "An entry of an earlier term can be overwritten even if a majority has it. It is committed with a later entry of the "
+                        + "leader's term.",
+                "Find the highest index on a majority. Advance to it only if termAt(…) of that index is currentTerm(); otherwise keep "
+                        + "commitIndex()."})
     @DisplayName("By counting, a leader commits only entries of its own term")
     void ownTerm(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
@@ -71,7 +82,12 @@ public final class CommitExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A follower commits only as far as the message has shown its log to be the leader's", mutant = "NoMin"),
-            @Rule(value = "A follower commits only what the leader has committed", mutant = "AllThatCame")})
+            @Rule(value = "A follower commits only what the leader has committed", mutant = "AllThatCame")},
+            hints = {
+                "Compare the result of follower(…) with leaderCommit() and lastNewEntry(). Does it go beyond either?",
+                "A follower may commit an entry only if the leader has committed it and the message shows that their logs match that "
+                        + "far.",
+                "Take the smaller of leaderCommit() and lastNewEntry(), and advance to it if it is above commitIndex()."})
     @DisplayName("A follower commits only what the leader has committed and the message has shown")
     void shown(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
@@ -85,7 +101,12 @@ public final class CommitExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "A follower's commit index does not go back when an old message arrives", mutant = "FollowerGoesBack"),
-            @Rule(value = "A leader's commit index does not go back", mutant = "LeaderGoesBack")})
+            @Rule(value = "A leader's commit index does not go back", mutant = "LeaderGoesBack")},
+            hints = {
+                "Compare your result with commitIndex(). Is the report about a leader or a follower?",
+                "Committed entries stay committed, even if a message is old or a new leader knows little about its followers.",
+                "In both methods, return the larger of commitIndex() and the index that you found. If you found none, return "
+                        + "commitIndex()."})
     @DisplayName("The commit index never goes back")
     void stays(Trials<CommitRule> trials) {
         judge(trials, new Breach() {
@@ -111,7 +132,13 @@ public final class CommitExercise implements Exercise {
             @Rule(value = "That holds however many there are", mutant = "LooksOnlySoFar"),
             @Rule(value = "A follower, too, commits any number of entries in one step", mutant = "FollowsInSteps"),
             @Rule(value = "An entry of an earlier term is committed with a later one of the leader's term", mutant = "StopsAtOldTerms"),
-            @Rule(value = "Terms may be large numbers", mutant = "ComparesBoxes")})
+            @Rule(value = "Terms may be large numbers", mutant = "ComparesBoxes")},
+            hints = {
+                "Work out by hand how far the server in the report could commit. Where does your code stop?",
+                "The commit index may jump over many entries, including those of earlier terms. A majority is enough, and the leader is "
+                        + "part of it.",
+                "A leader searches down from lastIndex() for an entry of its term that a majority has; compare terms as ints. A "
+                        + "follower advances straight to the smaller of leaderCommit() and lastNewEntry()."})
     @DisplayName("What can be committed is committed immediately")
     void atOnce(Trials<CommitRule> trials) {
         judge(trials, new Breach() {

@@ -40,7 +40,13 @@ public final class VoteExercise implements Exercise {
             @Rule(value = "The vote is final: a refusal leaves it on the ballot", mutant = "TakesBack"),
             @Rule(value = "A new term begins without a vote", mutant = "KeepsVote"),
             @Rule(value = "A request with an earlier term gets no vote", mutant = "VotesLate"),
-            @Rule(value = "What the server must not forget in a crash is on the ballot, and nowhere else", mutant = "InAField")})
+            @Rule(value = "What the server must not forget in a crash is on the ballot, and nowhere else", mutant = "InAField")},
+            hints = {
+                "Compare mine with the Ballot that you returned. Which term does each vote belong to, and in which term did the "
+                        + "candidate ask?",
+                "A vote is final within its term. A new term begins without a vote, and a request from an earlier term gets none.",
+                "Return mine for an earlier term. For a later term, start from a Ballot with no vote. Give the vote only if votedFor() "
+                        + "is then null, and keep nothing in fields."})
     @DisplayName("A server votes once per term, for a candidate that asks in that term")
     void oneVote(Trials<VoteRule> trials) {
         judge(trials, v -> {
@@ -61,7 +67,11 @@ public final class VoteExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A later term is adopted, even if the candidate does not get the vote", mutant = "StaysBehind"),
             @Rule(value = "It is adopted however far ahead it is", mutant = "DistrustsJumps"),
-            @Rule(value = "A request with an earlier term changes nothing", mutant = "GoesBack")})
+            @Rule(value = "A request with an earlier term changes nothing", mutant = "GoesBack")},
+            hints = {
+                "Compare three terms: that of mine, that of asked, and that of the Ballot that you returned.",
+                "A server adopts a later term even if it refuses the vote, and never goes back to an earlier one.",
+                "Settle the term before the vote: every Ballot that you return has the larger of mine.term() and asked.term()."})
     @DisplayName("Afterwards the server is in the later of the two terms")
     void laterTerm(Trials<VoteRule> trials) {
         judge(trials, v -> {
@@ -76,7 +86,12 @@ public final class VoteExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "There is no vote for a candidate whose log is less up to date", mutant = "NoLogCheck"),
             @Rule(value = "The log whose last entry has the later term is more up to date, whatever the lengths", mutant = "LengthOnly"),
-            @Rule(value = "If the last terms are equal, the longer log is more up to date", mutant = "TermOnly")})
+            @Rule(value = "If the last terms are equal, the longer log is more up to date", mutant = "TermOnly")},
+            hints = {
+                "Compare asked.last() with last: first their terms, then their indexes.",
+                "The log with the later last term is more up to date. Length matters only if the last terms are equal.",
+                "Give the vote only if asked.last() has a higher term than last, or the same term and at least the same index. Check "
+                        + "this in a new term too."})
     @DisplayName("No candidate gets the vote of a server whose log is more up to date")
     void upToDate(Trials<VoteRule> trials) {
         judge(trials, v -> !v.isNew() || isUpToDate(v.asked().last(), v.last()) ? null
@@ -89,7 +104,13 @@ public final class VoteExercise implements Exercise {
             @Rule(value = "If both logs end alike, the candidate gets the vote", mutant = "WantsMore"),
             @Rule(value = "That holds for long logs, too", mutant = "ComparesBoxes"),
             @Rule(value = "A server that has not voted in its current term can still do so", mutant = "WantsLaterTerm"),
-            @Rule(value = "If the candidate's last term is later, its log may be shorter", mutant = "WantsBoth")})
+            @Rule(value = "If the candidate's last term is later, its log may be shorter", mutant = "WantsBoth")},
+            hints = {
+                "Follow the request in the report through vote(…). What keeps the candidate from getting the vote?",
+                "There are only three reasons to refuse: an earlier term, a vote for another candidate in that term, or a log that is "
+                        + "less up to date.",
+                "Clear the vote in a later term, and allow a first vote in the current one. An equal log is good enough, and so is a "
+                        + "shorter one with a later last term. Compare ints, not Integers."})
     @DisplayName("If no rule forbids it, the candidate gets the vote")
     void willing(Trials<VoteRule> trials) {
         judge(trials, v -> {

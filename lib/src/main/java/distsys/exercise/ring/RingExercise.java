@@ -16,6 +16,7 @@ import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
@@ -60,7 +61,12 @@ public final class RingExercise implements Exercise {
             @Rule(value = "The owner comes first, whatever count is", mutant = "OwnerLast"),
             @Rule(value = "A server of the greatest weight can leave, too", mutant = "RemovesAThousand"),
             @Rule(value = "One server may replace another between two lookups", mutant = "WatchesTheSize"),
-            @Rule(value = "There may be any number of servers", mutant = "RoomFor64")})
+            @Rule(value = "There may be any number of servers", mutant = "RoomFor64")},
+            hints = {
+                "Compare your list with the servers that exist. Is one missing, repeated, out of order, or no longer there?",
+                "Walk clockwise from the key, at most once around, until you have count different servers. That may be none.",
+                "Go through tailMap(key) and then headMap(key) with a LinkedHashSet, checking its size before each addition. remove(…) "
+                        + "deletes every point whose server equals the given one."})
     @DisplayName("A key is stored on as many different servers as it should be")
     void whole(Trials<Directory> trials) {
         trials.andOnce(RingExercise::extremes).each(trial -> {
@@ -119,7 +125,13 @@ public final class RingExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "When a server joins or leaves, no key moves between the others", mutant = "Renumbers"),
-            @Rule(value = "This holds for every copy of a key, not only for the first", mutant = "NextByName")})
+            @Rule(value = "This holds for every copy of a key, not only for the first", mutant = "NextByName")},
+            hints = {
+                "Compare the key's lists before and after the change, ignoring the server that joined or left. What decides their "
+                        + "order?",
+                "A server's points must not depend on the other servers. All copies of a key follow the order of the points.",
+                "Place each point with Keyed.mix(…) of the server's index and the point's number. add(…) and remove(…) touch only that "
+                        + "server's points, and replicas(…) walks clockwise from the key."})
     @DisplayName("When a server joins or leaves, no key moves between the others")
     void moves(Trials<Directory> trials) {
         trials.ifNever(DIVIDED).each(trial -> {
@@ -155,7 +167,12 @@ public final class RingExercise implements Exercise {
                     mutant = "ByArrival"),
             @Rule(value = "This holds for weights up to 20", mutant = "OverlapsIfHeavy"),
             @Rule(value = "A server that has joined gets keys, even those that were looked up before", mutant = "Remembers"),
-            @Rule(value = "A server that joins again has its new weight", mutant = "OldWeight")})
+            @Rule(value = "A server that joins again has its new weight", mutant = "OldWeight")},
+            hints = {
+                "Two rings reached the same servers by different routes. What in your fields could depend on the route?",
+                "Only the current servers and weights may matter: not their order of arrival, earlier weights or earlier lookups.",
+                "Hash a number that is unique to each point, such as a million times server.index() plus the point's number. Remove all "
+                        + "points of a server that leaves, and look each key up afresh."})
     @DisplayName("Clients that know the same servers find a key on the same ones")
     void agrees(Trials<Directory> trials) {
         trials.ifNever(DIVIDED).andOnce(trial -> {
@@ -180,9 +197,15 @@ public final class RingExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "With weight 3 a server gets three times as many keys as with weight 1", mutant = "NoWeights"),
             @Rule(value = "This holds for weights up to 20", mutant = "CapsTheWeight"),
-            @Rule(value = "The shares are even enough", mutant = "FewPoints")})
+            @Rule(value = "The shares are even enough", mutant = "FewPoints")},
+            hints = {
+                "Count the different points that add(…) makes for each weight in the report. Are they spread around the whole circle?",
+                "A server's share follows its number of points, provided that there are many and they are well scattered.",
+                "Make 100 points per unit of weight, each at Keyed.mix(…) of a different number. The owner is the first point clockwise "
+                        + "from the key."})
     @DisplayName("A server gets keys in proportion to its weight")
     void shares(Trials<Directory> trials) {
+        var percent = new LongSummaryStatistics();
         trials.andOnce(RingExercise::heaviest).each(trial -> {
             var fleet = new Fleet(trial);
             NodeId light = fleet.any(), heavy = fleet.another();
@@ -193,11 +216,16 @@ public final class RingExercise implements Exercise {
             int owned = 0;
             for (int i = 0; i < SAMPLE; i++) if (List.of(light).equals(directory.replicas(fleet.draw(), 1))) owned++;
             double share = owned / (double) SAMPLE;
+            percent.accept(Math.round(100 * share));
             if (share >= LEAST && share <= MOST) return;
             throw broken("The shares do not follow the weights.", light + " has weight " + weight + " and " + heavy + " has weight "
                     + 3 * weight + ", so of " + SAMPLE + " keys about a quarter should be on " + light + ".").expected("about "
                     + SAMPLE / 4, owned);
         });
+        if (percent.getCount() > 0) {
+            trials.note("A server with 25% of the weight got " + percent.getMin() + "% to " + percent.getMax()
+                    + "% of the keys; the limits are " + Math.round(100 * LEAST) + "% and " + Math.round(100 * MOST) + "%.");
+        }
     }
 
     /** A sample of keys is too coarse to tell the shares of weights 19 and 20 apart, but it shows whether the last unit counts at all. */

@@ -84,7 +84,14 @@ public final class BalancerExercise implements Exercise {
             @Rule(value = "That is so even though each balancer sees only its own requests", mutant = "LeastLoadedPlusOwn"),
             @Rule(value = "A slow server gets fewer requests", mutant = "IgnoresLoad"),
             @Rule(value = "That is so even if a balancer's own requests are too few to notice it", mutant = "OwnCountOnly"),
-            @Rule(value = "Balancers share nothing but the figures", mutant = "SharesItsCount")})
+            @Rule(value = "Balancers share nothing but the figures", mutant = "SharesItsCount")},
+            hints = {
+                "If the report names a server, why did pick(…) keep choosing it? Imagine 40 copies of your picker reading the same "
+                        + "figures.",
+                "Always taking the shortest queue causes a herd, and ignoring the queues swamps a slow server. Combine load with "
+                        + "randomness.",
+                "Draw two servers with your seeded random. Take the one with the smaller sum of its figure in latest.queues() and your "
+                        + "own open requests. Use no static fields."})
     @DisplayName("With 40 balancers and stale figures, at most 3% of the requests are lost, even if one server is slow")
     void spreads(Trials<Picker> trials) {
         var results = new DoubleSummaryStatistics();
@@ -103,7 +110,12 @@ public final class BalancerExercise implements Exercise {
     @Property(kind = Kind.GOAL, points = 3, rules = {
             @Rule(value = "A server that fails fast is avoided", mutant = "ErrorsAreResponses"),
             @Rule(value = "It is avoided for as long as it fails", mutant = "EjectsOnce"),
-            @Rule(value = "A server that never responds is avoided", mutant = "TrustsTheSilent")})
+            @Rule(value = "A server that never responds is avoided", mutant = "TrustsTheSilent")},
+            hints = {
+                "A broken server's figure stays at 0. What do your own fields say about it, and does pick(…) use them?",
+                "Errors reveal a server that fails fast. Your own open requests reveal a silent one, long before the first timeout.",
+                "Add open requests to the load of two random candidates. After about three errors or timeouts in a row, eject a server "
+                        + "for a while, and again at each further one."})
     @DisplayName("If one server fails fast or is silent, at most 3% of the requests are lost")
     void avoids(Trials<Picker> trials) {
         var results = new DoubleSummaryStatistics();
@@ -120,7 +132,13 @@ public final class BalancerExercise implements Exercise {
     @Property(kind = Kind.GOAL, points = 2, rules = {
             @Rule(value = "A repaired server is used again", mutant = "NeverReadmits"),
             @Rule(value = "That is so after errors, which end a request", mutant = "ErrorStaysOpen"),
-            @Rule(value = "That is so after timeouts, which end a request too", mutant = "TimeoutStaysOpen")})
+            @Rule(value = "That is so after timeouts, which end a request too", mutant = "TimeoutStaysOpen")},
+            hints = {
+                "Work out your fields for the repaired server at 6 s. What still keeps pick(…) from choosing it?",
+                "Only a request can show that a server works again, so every penalty must expire. Errors and timeouts end a request "
+                        + "too.",
+                "Eject a server for about half a second at a time, and end any slow start within about 4 s. Decrease open in all three "
+                        + "callbacks, and reset errors on a success."})
     @DisplayName("A server that is repaired at 2 s gets at least 30 requests between 6 s and 8 s")
     void readmits(Trials<Picker> trials) {
         var results = new DoubleSummaryStatistics();
@@ -141,7 +159,12 @@ public final class BalancerExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.GOAL, points = 1, rules = @Rule(value = "A cold server does not get its full share", mutant = "NoSlowStart"))
+    @Property(kind = Kind.GOAL, points = 1, rules = @Rule(value = "A cold server does not get its full share", mutant = "NoSlowStart"),
+            hints = {
+                "How likely is pick(…) to choose the repaired server just after its ejection ends?",
+                "A returning server has an empty queue, so it looks best while it is cold. Slow start raises its share gradually.",
+                "Keep the end of the ejection in backAt. From then on, make the server a candidate with a probability that grows from 0 "
+                        + "to 1 over about 4 s."})
     @DisplayName("After its errors, a repaired server gets on average at most 25 requests in its first second of work")
     void warms(Trials<Picker> trials) {
         var results = new DoubleSummaryStatistics();
@@ -169,7 +192,12 @@ public final class BalancerExercise implements Exercise {
     @Property(kind = Kind.GOAL, points = 2, rules = {
             @Rule(value = "pick always returns a server", mutant = "GivesUp"),
             @Rule(value = "When all servers fail, the work is still spread", mutant = "KeepsTheLast"),
-            @Rule(value = "It is spread when only a few look healthy, too", mutant = "PanicsTooLate")})
+            @Rule(value = "It is spread when only a few look healthy, too", mutant = "PanicsTooLate")},
+            hints = {
+                "While the database is down, how many servers does pick(…) still consider? Can they serve 300 requests a second?",
+                "When most servers fail, the cause is probably shared. Ejecting them only overloads the rest.",
+                "If fewer than about 70% of the servers are usable, consider all of them again. Still take the less loaded of two "
+                        + "random candidates."})
     @DisplayName("When the shared database fails, 99% of the requests still get a response within 400 ms")
     void keepsCapacity(Trials<Picker> trials) {
         var results = new DoubleSummaryStatistics();

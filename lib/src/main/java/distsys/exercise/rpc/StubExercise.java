@@ -71,7 +71,13 @@ public final class StubExercise implements Exercise {
             @Rule(value = "That also holds if its answer is null", mutant = "NullAgain"),
             @Rule(value = "That also holds if many later requests have come in between", mutant = "Latest"),
             @Rule(value = "That also holds if many other clients have asked in between", mutant = "FewClients"),
-            @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")})
+            @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")},
+            hints = {
+                "Look at the last request in the report. What did your stub remember about it when it called work.get()?",
+                "A request is new only if it has no stored answer and its client has never reported hearing the answer. null is an "
+                        + "answer too.",
+                "Keep each client's highest heard, and return null for numbers up to it. Otherwise call work.get() once, only if "
+                        + "containsKey(number) is false for that client, and store the result."})
     @DisplayName("No request is carried out twice")
     void once(Trials<Stub> trials) {
         judge(trials, (trial, run) -> {
@@ -90,7 +96,13 @@ public final class StubExercise implements Exercise {
             @Rule(value = "Each client numbers its own requests", mutant = "NumberOnly"),
             @Rule(value = "Clients with different names are different clients", mutant = "ByHashCode"),
             @Rule(value = "Requests can overtake each other", mutant = "LaterWins"),
-            @Rule(value = "A late copy gets null if the client has received the answer", mutant = "AnswersLate")})
+            @Rule(value = "A late copy gets null if the client has received the answer", mutant = "AnswersLate")},
+            hints = {
+                "For the last request in the report, find the highest heard that its client has sent. Is that client still waiting?",
+                "A client and a number together identify a request, and requests arrive in any order. Every copy gets the same answer "
+                        + "until the client has heard it.",
+                "Store answers by client, then by number. Return null up to that client's highest heard. Above it, return the stored "
+                        + "answer, doing the work first if there is no entry."})
     @DisplayName("A client that asks again gets the same answer")
     void same(Trials<Stub> trials) {
         judge(trials, (_, run) -> {
@@ -106,7 +118,12 @@ public final class StubExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Answers that the client has received are forgotten", mutant = "Keeps"),
             @Rule(value = "They are forgotten right away, however many there are", mutant = "ForgetsSlowly"),
-            @Rule(value = "remembered() returns how many answers are kept", mutant = "CountsClients")})
+            @Rule(value = "remembered() returns how many answers are kept", mutant = "CountsClients")},
+            hints = {
+                "Count the answers that clients may still ask for, and compare that with your maps and with remembered().",
+                "heard covers all of a client's answers up to and including that number. A late copy may carry an older heard.",
+                "On every call, update the client's highest heard, drop all answers up to it, and never store those again. remembered() "
+                        + "adds up the sizes of all clients' maps."})
     @DisplayName("Answers that the client has received are forgotten")
     void forgets(Trials<Stub> trials) {
         judge(trials, (_, run) -> {

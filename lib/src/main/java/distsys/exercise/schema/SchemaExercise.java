@@ -42,7 +42,12 @@ public final class SchemaExercise implements Exercise {
             @Rule(value = "The server that a client asks spreads the definition", mutant = "SpreadsNothing"),
             @Rule(value = "A later definition of a table spreads like the first one", mutant = "PassesOnFirstOnly"),
             @Rule(value = "Gossip brings a definition to nearly every server within a few seconds, however many there are",
-                    mutant = "KeepsNewsToItself")})
+                    mutant = "KeepsNewsToItself")},
+            hints = {
+                "Follow the definition from the server that got the Define. Which servers store it, and which pass it on?",
+                "Every server passes on what is news to it. A newer definition of a known table is news too.",
+                "In hear(…), turn a Define into a Definition with the next version. Put each definition that is new or newer in tables "
+                        + "and call spread(…), whoever made it."})
     @DisplayName("Gossip alone brings a definition to all servers, or all but one, within a few seconds")
     void reaches(Trials<SharedSchema> trials) {
         trials.each(trial -> {
@@ -74,7 +79,12 @@ public final class SchemaExercise implements Exercise {
             @Rule(value = "Old news does not replace it when a server joins either", mutant = "BelievesOnJoin"),
             @Rule(value = "The first definition of a table has version 1", mutant = "CountsFromZero"),
             @Rule(value = "by is the server that the client asked", mutant = "NamesTheClient"),
-            @Rule(value = "A newer definition replaces an older one, whichever servers they come from", mutant = "ComparesServersFirst")})
+            @Rule(value = "A newer definition replaces an older one, whichever servers they come from", mutant = "ComparesServersFirst")},
+            hints = {
+                "Follow the table's version and by at the server in the report. Which call of hear(…) or merge(…) last set them?",
+                "Every Define makes the next version. A lower version never replaces a higher one, however it arrives.",
+                "For a Define, use the version in tables plus one, or 1, and id(). Pass gossip and merge(…) through one method that "
+                        + "compares versions first, whatever join is."})
     @DisplayName("A later definition has the next version and stays, whatever is heard last")
     void latest(Trials<SharedSchema> trials) {
         trials.andOnce(trial -> {
@@ -129,7 +139,12 @@ public final class SchemaExercise implements Exercise {
             @Rule(value = "This holds even if both define the same columns", mutant = "ComparesColumns"),
             @Rule(value = "It holds for any version, however large", mutant = "BoxedVersions"),
             @Rule(value = "If two servers define the same table at the same moment, all end up with the same one of the two",
-                    mutant = "KeepsTheFirst")})
+                    mutant = "KeepsTheFirst")},
+            hints = {
+                "Compare the two definitions. What does a server with the first do when it hears the second, and the other way round?",
+                "Equal versions need a tie-breaker that gives the same winner everywhere, in any order of arrival.",
+                "Compare the versions as ints, and if they are equal, compare by() with compareTo(…). Keep the greater definition, in "
+                        + "both hear(…) and merge(…)."})
     @DisplayName("If two servers define a table at the same moment, all agree on one of the two")
     void agree(Trials<SharedSchema> trials) {
         trials.andOnce(Drill::ties).each(trial -> {
@@ -146,7 +161,13 @@ public final class SchemaExercise implements Exercise {
             @Rule(value = "After a restart it learns its own definitions again, too", mutant = "IgnoresItsOwn"),
             @Rule(value = "It learns all tables, however many there are", mutant = "TellsAThousand"),
             @Rule(value = "It learns about tables that it knew and that have changed, too", mutant = "TakesOnlyUnknown"),
-            @Rule(value = "The others learn what only it knows, and lose nothing", mutant = "Overwrites")})
+            @Rule(value = "The others learn what only it knows, and lose nothing", mutant = "Overwrites")},
+            hints = {
+                "Find a push-pull after the server is back. What did localState(…) return, and what did merge(…) keep?",
+                "Gossip dies out, so push-pull must carry everything. Merging keeps the greater definition of each table, and loses no "
+                        + "table.",
+                "Return a copy of all values of tables from localState(…). In merge(…), compare each one by version and then by server, "
+                        + "even if this server made it."})
     @DisplayName("A server that was cut off or down eventually knows what the others know, and they know what it knows")
     void catchesUp(Trials<SharedSchema> trials) {
         trials.andOnce(trial -> {
@@ -165,7 +186,12 @@ public final class SchemaExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "News that every server knows is not passed on", mutant = "NeverSilent"),
             @Rule(value = "This holds however many tables there are", mutant = "RemembersAHundred"),
-            @Rule(value = "What push-pull brings is passed on only if it is news", mutant = "SpreadsAllItMerges")})
+            @Rule(value = "What push-pull brings is passed on only if it is news", mutant = "SpreadsAllItMerges")},
+            hints = {
+                "Look at your calls of spread(…). Did the server already have that definition, or a newer one?",
+                "Gossip ends because each server passes a definition on only when it first learns it. An equal definition is not news.",
+                "In both hear(…) and merge(…), store and spread a definition exactly when its table is unknown or it is strictly "
+                        + "greater than the one in tables."})
     @DisplayName("News that all servers know is not passed on")
     void diesOut(Trials<SharedSchema> trials) {
         trials.ifNever("did your server spread a definition").andOnce(Drill::staleNews).each(trial -> {

@@ -37,7 +37,12 @@ public final class SessionExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With MONOTONIC_READS the server knows all that any earlier response knew", mutant = "LastAnswer"),
             @Rule(value = "That holds however many responses have come since", mutant = "RecentAnswers"),
-            @Rule(value = "A read with a weaker guarantee, or a write, makes the session forget nothing", mutant = "ForgetsReads")})
+            @Rule(value = "A read with a weaker guarantee, or a write, makes the session forget nothing", mutant = "ForgetsReads")},
+            hints = {
+                "Compare your Need with the versions of all earlier responses, not only the last one.",
+                "MONOTONIC_READS must not go behind any earlier response. A weaker read in between may return an older version.",
+                "In read(version), keep the maximum in seen, and never reset it. For MONOTONIC_READS, ask for that version, with ms(0) "
+                        + "as the time."})
     @DisplayName("With MONOTONIC_READS no response knows less than an earlier one")
     void monotonic(Trials<Session> trials) {
         check(trials, Guarantee.MONOTONIC_READS, (_, read) -> read.seen(), _ -> "An earlier response had known");
@@ -47,7 +52,12 @@ public final class SessionExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With READ_MY_WRITES the server knows all that this client has written", mutant = "OnceSeen"),
             @Rule(value = "That holds however long ago it was written", mutant = "WriteExpires"),
-            @Rule(value = "wrote(version) tells the number of the write", mutant = "CountsWrites")})
+            @Rule(value = "wrote(version) tells the number of the write", mutant = "CountsWrites")},
+            hints = {
+                "Compare your Need with the version in the last call of wrote(…).",
+                "READ_MY_WRITES always needs this client's last write. Having seen it on one server says nothing about the next server.",
+                "Store the argument of wrote(…) in written, and change it nowhere else. For READ_MY_WRITES, ask for that version, with "
+                        + "ms(0) as the time."})
     @DisplayName("With READ_MY_WRITES a response knows all that this client has written")
     void writes(Trials<Session> trials) {
         check(trials, Guarantee.READ_MY_WRITES, (_, read) -> read.wrote(), _ -> "This client had written");
@@ -57,7 +67,12 @@ public final class SessionExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "With BOUNDED_STALENESS a response is at most as old as it may be", mutant = "AgeAsTime"),
             @Rule(value = "An age of zero allows no staleness", mutant = "ZeroIsAnyAge"),
-            @Rule(value = "How old that is may change from read to read", mutant = "FirstAge")})
+            @Rule(value = "How old that is may change from read to read", mutant = "FirstAge")},
+            hints = {
+                "Compare the since of your Need with now and oldest for this read.",
+                "oldest is an age, but since is a point in time: the server must know everything that was written up to then.",
+                "For BOUNDED_STALENESS, ask for version 0 and the time that lies oldest before now. Compute it for each read, even if "
+                        + "oldest is zero."})
     @DisplayName("With BOUNDED_STALENESS a response is no older than allowed")
     void fresh(Trials<Session> trials) {
         check(trials, Guarantee.BOUNDED_STALENESS, (run, read) -> run.runs(read.asked().minus(read.oldest())),
@@ -66,7 +81,11 @@ public final class SessionExercise implements Exercise {
 
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "With STRONG the server knows everything that has been written so far", mutant = "KnowsAll"))
+            @Rule(value = "With STRONG the server knows everything that has been written so far", mutant = "KnowsAll"),
+            hints = {
+                "Look at your Need for STRONG. Could a server meet it and still lack a recent write?",
+                "STRONG covers other clients' writes too. The session cannot know their versions, but it can name a time.",
+                "For STRONG, return a Need whose since is now. Version 0 is enough."})
     @DisplayName("With STRONG a response knows everything that was written before the read")
     void strong(Trials<Session> trials) {
         check(trials, Guarantee.STRONG, (run, read) -> run.runs(read.asked()), _ -> "By then the first server had noted");
@@ -105,7 +124,12 @@ public final class SessionExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "The session asks for no more than the guarantee needs", mutant = "Greedy"),
             @Rule(value = "MONOTONIC_READS is only about reads, and READ_MY_WRITES only about writes", mutant = "OneNumber"),
-            @Rule(value = "With CONSISTENT_PREFIX and EVENTUAL any server will do", mutant = "NeverBack")})
+            @Rule(value = "With CONSISTENT_PREFIX and EVENTUAL any server will do", mutant = "NeverBack")},
+            hints = {
+                "Look at both parts of your Need, version and since. Which of them does the guarantee in the report require?",
+                "Each guarantee needs a version, a time or nothing. Asking for more rules out servers that could have answered.",
+                "Use only seen for MONOTONIC_READS, written for READ_MY_WRITES, now for STRONG, and now minus oldest for "
+                        + "BOUNDED_STALENESS. The other part is 0 or ms(0). Otherwise return Need.NOTHING."})
     @DisplayName("The session asks for no more than the guarantee needs")
     void modest(Trials<Session> trials) {
         trials.andOnce(LongSession::isModest).each(trial -> {

@@ -46,7 +46,12 @@ public final class BalanceExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Each shard is assigned to an existing group", mutant = "KeepsGone"),
             @Rule(value = "If there is no group, every entry is 0", mutant = "KeepsLast"),
-            @Rule(value = "The number of a group can be any positive int", mutant = "SmallNumbers")})
+            @Rule(value = "The number of a group can be any positive int", mutant = "SmallNumbers")},
+            hints = {
+                "Compare your result with groups. Does it have one entry per shard, and is each entry one of the groups?",
+                "A shard with no owner, or whose owner has left, needs an existing group. 0 is right only if there are no groups.",
+                "Return all zeros if groups is empty. Otherwise copy owner, and replace each entry that groups does not contain. Use "
+                        + "group numbers as map keys, not as indexes."})
     @DisplayName("Each shard is assigned to an existing group")
     void covers(Trials<Balance> trials) {
         ask(trials, (question, answer) -> {
@@ -66,7 +71,12 @@ public final class BalanceExercise implements Exercise {
             @Rule(value = "The shards are balanced even if no group has joined or left", mutant = "SameGroups"),
             @Rule(value = "Groups may have large numbers", mutant = "ComparesBoxes"),
             @Rule(value = "There can be any number of groups", mutant = "SixtyFourGroups"),
-            @Rule(value = "A group can have any number of shards", mutant = "HundredMoves")})
+            @Rule(value = "A group can have any number of shards", mutant = "HundredMoves")},
+            hints = {
+                "Count the shards of each group in your result, including the groups that have none.",
+                "The largest and the smallest count may differ by at most 1, even if no group has joined or left.",
+                "Keep a count for every group. Assign the ownerless shards, then move one at a time from the fullest group to the "
+                        + "emptiest until they are within 1. Compare Integers with equals(…)."})
     @DisplayName("The groups' numbers of shards differ by at most 1")
     void even(Trials<Balance> trials) {
         ask(trials, (question, answer) -> {
@@ -81,7 +91,13 @@ public final class BalanceExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 3, rules = {
             @Rule(value = "A shard stays where it is if its group exists and does not have too many", mutant = "DealsAgain"),
             @Rule(value = "The shards of a group that is gone are given away first", mutant = "TakesFirst"),
-            @Rule(value = "If the groups cannot have equal numbers, those that had most keep one more", mutant = "FirstGetMore")})
+            @Rule(value = "If the groups cannot have equal numbers, those that had most keep one more", mutant = "FirstGetMore")},
+            hints = {
+                "Compare your result with owner, shard by shard. Which move could you have left out?",
+                "A shard moves only if its group is gone or has too many. If the shares are unequal, the groups that had most keep the "
+                        + "extra shards.",
+                "Start from a copy of owner. First give each ownerless shard to the currently emptiest group. Only then move shards "
+                        + "from the fullest to the emptiest, while they differ by more than 1."})
     @DisplayName("As few shards as possible change hands")
     void few(Trials<Balance> trials) {
         ask(trials, (question, answer) -> {
@@ -97,7 +113,13 @@ public final class BalanceExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The order in which the groups are listed does not matter", mutant = "AsTheyCome"),
             @Rule(value = "A HashMap has no order to rely on", mutant = "HashOrder"),
-            @Rule(value = "What was asked before does not matter", mutant = "TakesTurns")})
+            @Rule(value = "What was asked before does not matter", mutant = "TakesTurns")},
+            hints = {
+                "When two groups have equally many shards, what decides which of them your code picks?",
+                "Every replica of the controller must get the same result. Iteration order, randomness and earlier calls must not "
+                        + "matter.",
+                "Break ties by group number, for example with a TreeMap of the counts, and take shards in index order. Keep nothing in "
+                        + "fields."})
     @DisplayName("The same arguments always give the same result")
     void same(Trials<Balance> trials) {
         trials.andOnce(trial -> compare(trial, Question.extreme(trial))).each(trial -> compare(trial, Question.drawn(trial)));

@@ -38,7 +38,13 @@ public final class ShardsExercise implements Exercise {
             @Rule(value = "Each client numbers its own requests", mutant = "ForgetsWhoAsks"),
             @Rule(value = "The answer is null if the group does not serve the shard now", mutant = "ServesAll"),
             @Rule(value = "A shard that no group had before starts empty, without a parcel", mutant = "WaitsForNoGroup"),
-            @Rule(value = "That may happen in any configuration, not only in the first", mutant = "StartsOnlyOnce")})
+            @Rule(value = "That may happen in any configuration, not only in the first", mutant = "StartsOnlyOnce")},
+            hints = {
+                "For the request in the report, does this group have the key's shard? What was that client's last request number?",
+                "A group answers null for a shard that it does not serve. Otherwise it executes a request only if its number is above "
+                        + "that client's last one.",
+                "In every configure(…), create an empty shard for each that you get from group 0. Keep each client's last number and "
+                        + "answer with the shard, and answer duplicates from there."})
     @DisplayName("A group serves its own shards, and carries out each request once")
     void serves(Trials<Shards> trials) {
         trials.each(Requests::judge);
@@ -47,7 +53,13 @@ public final class ShardsExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A group stops serving a shard when it learns of the new configuration", mutant = "ServesOn"),
-            @Rule(value = "A shard that another group had is served only once its parcel has arrived", mutant = "ServesAtOnce")})
+            @Rule(value = "A shard that another group had is served only once its parcel has arrived", mutant = "ServesAtOnce")},
+            hints = {
+                "Follow one shard as it moves. When does the old group stop answering for it, and when does the new one begin?",
+                "The old group stops when it learns of the new configuration. The new group starts only when that configuration's "
+                        + "parcel has arrived.",
+                "In configure(…), move a departing shard from here into a parcel, and put one that another group will send in coming. "
+                        + "Install only an awaited parcel of the current configuration, and serve only what is in here."})
     @DisplayName("No shard is served by two groups")
     void one(Trials<Shards> trials) {
         trials.ifNever("did your groups answer while shards moved").each(trial -> {
@@ -71,7 +83,12 @@ public final class ShardsExercise implements Exercise {
             @Rule(value = "A parcel of an earlier configuration is not the one that the group waits for", mutant = "TakesOld"),
             @Rule(value = "A request may be repeated any number of configurations later", mutant = "ClearsItsTable"),
             @Rule(value = "There can be any number of clients", mutant = "AThousandClients"),
-            @Rule(value = "The number of a request can be large", mutant = "ShortNumbers")})
+            @Rule(value = "The number of a request can be large", mutant = "ShortNumbers")},
+            hints = {
+                "Follow the shard from group to group. What was in its parcel, and did a parcel or a request arrive twice?",
+                "A shard travels with its data and each client's last number and answer. A parcel never changes, and is installed once.",
+                "Pack data and last, and copy both in receive(…). Install a parcel only if it has the current configuration and its "
+                        + "shard is in coming. Execute only request numbers above the client's last."})
     @DisplayName("Each request is carried out once, wherever its shard is")
     void once(Trials<Shards> trials) {
         trials.ifNever("did your groups answer while shards moved").andOnce(trial -> raise(Journey.of(trial).wrong())).each(trial -> {
@@ -98,7 +115,13 @@ public final class ShardsExercise implements Exercise {
             @Rule(value = "A parcel that is early is not confirmed", mutant = "ConfirmsEarly"),
             @Rule(value = "A parcel is confirmed each time it arrives", mutant = "ConfirmsOnce"),
             @Rule(value = "delivered(…) is about the configuration that it names", mutant = "ForgetsTooMuch"),
-            @Rule(value = "A group is ready for the next configuration only when its own shards have arrived", mutant = "Hasty")})
+            @Rule(value = "A group is ready for the next configuration only when its own shards have arrived", mutant = "Hasty")},
+            hints = {
+                "Find the shard that the client is waiting for. Who has it, and what do parcels(), receive(…) and isSettled() return?",
+                "A parcel is offered until it is confirmed. An early parcel must be refused, but a late or repeated one must be "
+                        + "confirmed again.",
+                "Return false from receive(…) only for a future configuration. delivered(…) drops only the parcel of that configuration "
+                        + "and shard. You are settled when coming and leaving are empty; shards from group 0 need no parcel."})
     @DisplayName("Every client gets its answers in the end")
     void arrives(Trials<Shards> trials) {
         trials.andOnce(trial -> raise(Journey.of(trial).stuck())).each(trial -> {

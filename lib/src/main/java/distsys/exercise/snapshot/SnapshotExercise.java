@@ -43,7 +43,12 @@ public final class SnapshotExercise implements Exercise {
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The snapshot contains the crowns in flight, too", mutant = "OnlyBalances"),
-            @Rule(value = "Each channel is recorded until its own marker arrives", mutant = "ClosesAll")})
+            @Rule(value = "Each channel is recorded until its own marker arrives", mutant = "ClosesAll")},
+            hints = {
+                "Look at the transfers near the markers. Is each counted exactly once: at its sender, at its receiver, or in flight?",
+                "Money is in flight if it arrives after the receiver has recorded its balance, and before the marker on that channel.",
+                "At the first begin() or marker, call keepBalance() and sendMarkers(), and open all channels. Each marker closes only "
+                        + "its own. In money(…), call keepUnderWay(…) for open channels only."})
     @DisplayName("All the money is in the snapshot")
     void total(Trials<Branch> trials) {
         trials.ifNever(RECORDED).each(trial -> {
@@ -65,7 +70,13 @@ public final class SnapshotExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Money that arrives after a branch's marker is not in the snapshot", mutant = "NeverCloses"),
             @Rule(value = "It is one snapshot, even if several branches are asked for it, or one is asked twice", mutant = "BeginsAgain"),
-            @Rule(value = "A channel is recorded for as long as its marker takes", mutant = "StopsListening")})
+            @Rule(value = "A channel is recorded for as long as its marker takes", mutant = "StopsListening")},
+            hints = {
+                "At the receiver, find when it recorded its balance and when the sender's marker arrived. Which money came in between?",
+                "A branch records its balance once, and sends its markers in the same step. Each channel is recorded from then until "
+                        + "its own marker.",
+                "Guard the start with kept, and fill open with others() only then. marker(from) starts if necessary, and then removes "
+                        + "the sender. money(…) records only if from is in open."})
     @DisplayName("For each channel, exactly what was in flight is recorded")
     void exact(Trials<Branch> trials) {
         trials.ifNever(RECORDED).andOnce(trial -> {
@@ -110,7 +121,13 @@ public final class SnapshotExercise implements Exercise {
             @Rule(value = "Every branch calls finish() once", mutant = "NeverReady"),
             @Rule(value = "It does so when a marker has arrived from every other branch", mutant = "ReadyEarly"),
             @Rule(value = "That also holds among more than 64 branches", mutant = "Bits"),
-            @Rule(value = "A request after the snapshot is complete belongs to it, too", mutant = "StartsOver")})
+            @Rule(value = "A request after the snapshot is complete belongs to it, too", mutant = "StartsOver")},
+            hints = {
+                "Count the markers that the branch in the report has received. After which of them, if any, did it call finish()?",
+                "A branch is done when every other branch's marker has arrived, counting the one that made it start. So every branch "
+                        + "must send markers.",
+                "In marker(from), start if you have not yet, remove the sender from open, and call finish() if open is now empty. Never "
+                        + "reset kept."})
     @DisplayName("Every branch calls finish() once, when its part is complete")
     void ends(Trials<Branch> trials) {
         trials.andOnce(trial -> {
@@ -134,7 +151,12 @@ public final class SnapshotExercise implements Exercise {
     }
 
     @Order(4)
-    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "One marker goes over each channel", mutant = "AnswersAll"))
+    @Property(kind = Kind.SAFETY, points = 2, rules = @Rule(value = "One marker goes over each channel", mutant = "AnswersAll"),
+            hints = {
+                "Count each branch's calls of sendMarkers(). What caused each one?",
+                "A branch sends its markers exactly once, when it records its balance. Later markers and requests belong to the same "
+                        + "snapshot.",
+                "Call sendMarkers() only in begin(), guarded by kept, which stays true from then on. Let marker(…) call begin()."})
     @DisplayName("One marker goes over each channel")
     void markers(Trials<Branch> trials) {
         trials.ifNever("did your branches send any markers").andOnce(trial -> Hard.small(trial, SnapshotExercise::fewMarkers))

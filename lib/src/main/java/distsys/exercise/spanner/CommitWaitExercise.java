@@ -46,7 +46,13 @@ public final class CommitWaitExercise implements Exercise {
             @Rule(value = "Two equal reads get two answers", mutant = "MergesReads"),
             @Rule(value = "Any number of reads may wait", mutant = "KeepsFewReads"),
             @Rule(value = "Times may be too large for an int", mutant = "WaitsInInts"),
-            @Rule(value = "A leader that waits has to ask for the next look()", mutant = "Sleeps")})
+            @Rule(value = "A leader that waits has to ask for the next look()", mutant = "Sleeps")},
+            hints = {
+                "Find the unanswered request. Was look() called after its wait was over, and what still held it back?",
+                "Time passing does not call look(): you must ask with lookAgain(…). Each waiting request must be kept until it is "
+                        + "answered.",
+                "In commit(…) and read(…), store the request and ask to look again when earliest() will have passed its time, a long. "
+                        + "In look(), serve all that are ready. Remove each released transaction from coming."})
     @DisplayName("Each transaction and each read is answered")
     void answers(Trials<GroupLeader> trials) {
         trials.each(trial -> {
@@ -69,7 +75,12 @@ public final class CommitWaitExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "A timestamp is not before the true time at which it is chosen", mutant = "Earliest"),
             @Rule(value = "Messages may be very fast, so they are no part of the commit wait", mutant = "CountsOnTheNetwork"),
-            @Rule(value = "No client hears of a transaction before its timestamp is certainly over", mutant = "WaitsHalf")})
+            @Rule(value = "No client hears of a transaction before its timestamp is certainly over", mutant = "WaitsHalf")},
+            hints = {
+                "Compare each timestamp with latest() when it was chosen, and with earliest() when the coordinator replied.",
+                "A timestamp must not be in the past when it is chosen, and must certainly be in the past when the client hears of it.",
+                "In commit(…), take the maximum of latest() and all promises. Call reply(…) from look(), only once earliest() is "
+                        + "greater than that timestamp."})
     @DisplayName("A transaction that begins after another one has ended gets a later timestamp")
     void inOrder(Trials<GroupLeader> trials) {
         trials.ifNever(ANSWERED).each(trial -> {
@@ -89,7 +100,14 @@ public final class CommitWaitExercise implements Exercise {
 
     @Order(3)
     @Property(kind = Kind.SAFETY, points = 2, rules =
-            @Rule(value = "No client sees what a transaction wrote before its timestamp is certainly over", mutant = "ReleasesEarly"))
+            @Rule(value = "No client sees what a transaction wrote before its timestamp is certainly over", mutant = "ReleasesEarly"),
+            hints = {
+                "Find the release(…) that let the client see the transaction. Had its timestamp certainly passed? How was the next one "
+                        + "chosen?",
+                "Readers learn of a transaction as soon as it is released, so the commit wait applies to release(…) as well as "
+                        + "reply(…).",
+                "Choose timestamps of at least latest(). The coordinator releases only once earliest() is greater than the timestamp; a "
+                        + "participant releases in committed(…)."})
     @DisplayName("A transaction that begins after a client has seen another one gets a later timestamp")
     void inOrderOfSight(Trials<GroupLeader> trials) {
         trials.ifNever("was a transaction seen before another began").each(trial -> {
@@ -122,7 +140,14 @@ public final class CommitWaitExercise implements Exercise {
             @Rule(value = "It does so however long the coordinator's reply takes", mutant = "PromisesExpire"),
             @Rule(value = "What prepare(…) returns is a promise, and the timestamp is not smaller", mutant = "BelowPromise"),
             @Rule(value = "That is so for the promises of all participants", mutant = "FirstPromise"),
-            @Rule(value = "A transaction has the same timestamp in all groups", mutant = "OwnStamp")})
+            @Rule(value = "A transaction has the same timestamp in all groups", mutant = "OwnStamp")},
+            hints = {
+                "Compare the transaction's timestamp with its promises and with the time of any read in the report. When did each group "
+                        + "release it?",
+                "A read at t is safe once nothing more can appear at or before t. A transaction has one timestamp everywhere, no "
+                        + "smaller than any promise.",
+                "Keep promises and timestamps in coming until release. Answer when earliest() and all of those are above read.at(). "
+                        + "Commit at the maximum of latest() and all promises, and release with that stamp everywhere."})
     @DisplayName("A read at a time finds all transactions whose timestamp is not later")
     void past(Trials<GroupLeader> trials) {
         trials.ifNever("did your leader answer a read").each(trial -> {
@@ -165,7 +190,14 @@ public final class CommitWaitExercise implements Exercise {
             @Rule(value = "A read that has to wait does not hold up other reads", mutant = "ReadsInTurn"),
             @Rule(value = "A promise is no later than latest(), or the commit wait is longer", mutant = "FarPromise"),
             @Rule(value = "A promise is latest(), or above all timestamps and promises used, or else reads wait for it",
-                    mutant = "WeakPromise")})
+                    mutant = "WeakPromise")},
+            hints = {
+                "Go to the time from which the report says that an answer was possible. What was your leader waiting for, and when did "
+                        + "look() run next?",
+                "Only the coordinator does a commit wait. A read waits only for its own time, and for transactions that could get a "
+                        + "timestamp up to it.",
+                "Promise latest(), and release immediately in committed(…). Give lookAgain(…) the distance from earliest() to the time "
+                        + "that you await. In look(), judge each read separately."})
     @DisplayName("No client waits longer than necessary")
     void quickly(Trials<GroupLeader> trials) {
         trials.ifNever(ANSWERED).each(trial -> {

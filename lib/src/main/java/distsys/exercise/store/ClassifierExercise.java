@@ -35,7 +35,13 @@ public final class ClassifierExercise implements Exercise {
                     mutant = "AlwaysCut"),
             @Rule(value = "A request that was sent at the very moment of the cut was sent during it", mutant = "AfterTheCut"),
             @Rule(value = "If no request was sent during the cut, none went unanswered", mutant = "NeedsARequest"),
-            @Rule(value = "The cut lasts from cut to healed", mutant = "KnowsTheCut")})
+            @Rule(value = "The cut lasts from cut to healed", mutant = "KnowsTheCut")},
+            hints = {
+                "List the requests that were sent during the cut. Does any of them lack a response, and what does letters(…) return?",
+                "One unanswered request that was sent during the cut makes a store PC. Otherwise it is PA, even if there were no "
+                        + "requests.",
+                "Look for a request whose took() is null and whose at() is at or after cut, and before healed. Use only local "
+                        + "variables, and return both halves, as in PC/EL."})
     @DisplayName("PA if every request that was sent during the cut was answered, else PC")
     void cut(Trials<Classifier> trials) {
         trials.andOnce(trial -> edges(trial, ClassifierExercise::firstHalf)).each(trial -> {
@@ -61,7 +67,13 @@ public final class ClassifierExercise implements Exercise {
             @Rule(value = "A response counts however long it took", mutant = "DropsSlow"),
             @Rule(value = "Only requests that were sent outside the cut count", mutant = "AllTimes"),
             @Rule(value = "A request without a response has no time to count", mutant = "DividesByAll"),
-            @Rule(value = "An average of exactly far is not less than far", mutant = "AtMost")})
+            @Rule(value = "An average of exactly far is not less than far", mutant = "AtMost")},
+            hints = {
+                "Work out the mean of the response times in the report. Which requests does your code add up, and what does it divide "
+                        + "by?",
+                "Only answered requests that were sent outside the cut count, all equally. EL needs a mean strictly below far.",
+                "Skip requests with a null took(), or sent from cut until just before healed. Sum the rest in nanoseconds, in a local "
+                        + "long. The result ends in /EL if the sum is below their count times far, else in /EC."})
     @DisplayName("EL if the responses to all other requests took less than a round trip to another region on average, else EC")
     void calm(Trials<Classifier> trials) {
         trials.andOnce(trial -> edges(trial, ClassifierExercise::secondHalf)).each(trial -> {

@@ -11,6 +11,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -42,7 +43,13 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "There may be any number of writes", mutant = "CountsInAByte"),
             @Rule(value = "There may be a single server", mutant = "NeedsAnother"),
             @Rule(value = "null means that there is no value, and 0 is a value", mutant = "ZeroIsNone"),
-            @Rule(value = "A value can be written again after it was removed", mutant = "RemovedForever")})
+            @Rule(value = "A value can be written again after it was removed", mutant = "RemovedForever")},
+            hints = {
+                "Follow the last write. Was it answered, which generation did it get, and where did it stop spreading?",
+                "A server answers immediately and gossips afterwards. A write must outrank all that its server has seen, without "
+                        + "relying on clocks.",
+                "Give each Write and Remove the next generation. Every second, send your Version to two random other servers, or as "
+                        + "many as there are, and set the timer again. Adopt a Version that is after yours."})
     @DisplayName("If each write has reached every server before the next one, all show the last one after 15 seconds")
     void turns(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -57,7 +64,12 @@ public final class OneValueExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "After two writes at the same moment, all servers show the same one of the two", mutant = "KeepsItsOwn"),
             @Rule(value = "The two may be any ints", mutant = "Subtracts"),
-            @Rule(value = "One of the two may be a removal", mutant = "ComparesOnlyValues")})
+            @Rule(value = "One of the two may be a removal", mutant = "ComparesOnlyValues")},
+            hints = {
+                "Call isAfter(…) on the two versions, both ways round. Does exactly one win, and does it reach every server?",
+                "Concurrent writes can have the same generation. All servers must break that tie in the same way.",
+                "Compare generations first, then values, without subtracting them. Give null a fixed place in that order, and keep "
+                        + "gossiping the winner."})
     @DisplayName("After two writes at the same moment, all servers show the same one of the two")
     void together(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -72,7 +84,14 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "When a partition has healed, all servers agree again", mutant = "CallsItsFriends"),
             @Rule(value = "They agree even if both sides have made the same number of writes", mutant = "RepairsByGeneration"),
             @Rule(value = "They agree however many writes one side has made", mutant = "DistrustsJumps"),
-            @Rule(value = "A partition may last for minutes", mutant = "FallsSilent")})
+            @Rule(value = "A partition may last for minutes", mutant = "FallsSilent")},
+            hints = {
+                "Look at the messages after the partition heals. Do versions cross between the two sides, and what does the receiver do "
+                        + "with them?",
+                "Messages sent across a partition are lost, so gossip must go on even when nothing is new. Any two versions need an "
+                        + "order.",
+                "On every Tick, forever, send your Version to two servers drawn afresh from the whole group. Adopt any higher "
+                        + "generation, and break ties by value."})
     @DisplayName("When a partition has healed, all servers agree on the last value of one side")
     void cut(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -87,7 +106,12 @@ public final class OneValueExercise implements Exercise {
             @Rule(value = "A removed value stays removed, even if a server was cut off when it was removed",
                     mutant = "ForgetsThatItIsGone"),
             @Rule(value = "It stays removed however long that server was cut off", mutant = "RemovalExpires"),
-            @Rule(value = "That may be for more than a quarter of an hour", mutant = "RemovalExpiresLate")})
+            @Rule(value = "That may be for more than a quarter of an hour", mutant = "RemovalExpiresLate")},
+            hints = {
+                "Compare what a server stores after Remove with the version on a server that missed it. Which wins when they meet?",
+                "A removal is a write too. It leaves a tombstone, which must outrank the old value however late that returns.",
+                "On Remove, store a Version with the next generation and a null value. Gossip and compare it like any other, and never "
+                        + "let it expire."})
     @DisplayName("A removed value stays removed, even if a server was cut off in the meantime")
     void removed(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -104,26 +128,36 @@ public final class OneValueExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "When nothing is new, a server sends at most 8 messages a second", mutant = "PassesOnForEver"),
             @Rule(value = "That holds beyond a hundred servers", mutant = "TellsAShare"),
-            @Rule(value = "That holds for any number of servers", mutant = "TellsAll")})
+            @Rule(value = "That holds for any number of servers", mutant = "TellsAll")},
+            hints = {
+                "Look at one second long after the last write. What causes each message, and how many timers are running?",
+                "A server gossips at a fixed rate to a fixed number of others, however large the group is.",
+                "Start one Tick in start(), and renew it every second. Send your Version only then, to two random servers. Do not "
+                        + "answer or forward a Version when it arrives."})
     @DisplayName("When nothing is new, a server sends at most " + BUDGET + " messages a second, however many servers there are")
     void quiet(Trials<Node<?>> trials) {
+        var sent = new LongSummaryStatistics();
         trials.ifNever("did your server send another one anything").andOnce(trial -> {
-            keepsBudget(Written.of(trial, World.MANY));
-            keepsBudget(Written.of(trial, World.HUNDRED));
+            keepsBudget(Written.of(trial, World.MANY), sent);
+            keepsBudget(Written.of(trial, World.HUNDRED), sent);
             Extremes.quiet(trial, BUDGET);
         }).each(trial -> {
             var run = Written.of(trial, World.REMOVED);
             if (run.isShared()) trial.acted();
-            keepsBudget(run);
-            keepsBudget(Written.of(trial, World.TOGETHER));
+            keepsBudget(run, sent);
+            keepsBudget(Written.of(trial, World.TOGETHER), sent);
         });
+        if (sent.getCount() > 0) {
+            trials.note("Messages a second from your busiest server: " + sent.getMax() + "; the limit is " + BUDGET + ".");
+        }
     }
 
-    private static void keepsBudget(Written run) {
+    private static void keepsBudget(Written run, LongSummaryStatistics sent) {
         run.ends();
         long[] rates = run.rates();
         for (int server = 0; server < run.size(); server++) {
             long rate = rates[server];
+            sent.accept(rate);
             if (rate <= BUDGET) continue;
             throw broken("Too much is sent.", "Nothing has been new for ten seconds, and n" + server + " of " + run.size()
                     + " servers still sends " + rate + " messages a second.").expected("at most " + BUDGET, rate).in(run.trace());

@@ -39,7 +39,12 @@ public final class BeliefExercise implements Exercise {
             @Rule(value = "It stays in that incarnation even if the node has left", mutant = "Revives"),
             @Rule(value = "The accusation names you as the node that says so", mutant = "Impersonal"),
             @Rule(value = "A node that hears that it is alive stays in its incarnation", mutant = "Touchy"),
-            @Rule(value = "A node that hears old news about itself stays in its incarnation", mutant = "Backwards")})
+            @Rule(value = "A node that hears old news about itself stays in its incarnation", mutant = "Backwards")},
+            hints = {
+                "Is the report about accuse(…) or answer(…)? Compare what that method was given with what it returned.",
+                "Silence justifies only a suspicion. Only the accused node raises its incarnation, and only to refute a claim.",
+                "accuse(…) returns SUSPECT in the known incarnation, by me. answer(…) keeps mine, unless heard is not ALIVE and its "
+                        + "incarnation is at least mine; then it goes one above heard."})
     @DisplayName("Only the accused node begins a new incarnation, and only when it is contradicted")
     void ownLife(Trials<BeliefRule> trials) {
         judge(trials, new Breach() {
@@ -63,7 +68,11 @@ public final class BeliefExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "Within one incarnation a suspicion or a death replaces ALIVE", mutant = "Trusting"),
-            @Rule(value = "Within one incarnation LEFT replaces DEAD", mutant = "Undertaker")})
+            @Rule(value = "Within one incarnation LEFT replaces DEAD", mutant = "Undertaker")},
+            hints = {
+                "What does overrides(…) return when the incarnations are equal and heard has the worse status?",
+                "Within one incarnation, the worse status wins. From best to worst, they are ALIVE, SUSPECT, DEAD and LEFT.",
+                "For equal incarnations, compare the statuses with compareTo(…), and return true if that of heard comes strictly later."})
     @DisplayName("Within an incarnation bad news wins, or no node would notice a crash")
     void badNews(Trials<BeliefRule> trials) {
         judge(trials, choice((heard, known) -> heard.incarnation() == known.incarnation() && isWorse(heard, known), true,
@@ -74,7 +83,11 @@ public final class BeliefExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A later incarnation wins, even with a better status", mutant = "Deaf"),
             @Rule(value = "A later incarnation wins, however large its number is", mutant = "Packed"),
-            @Rule(value = "A later incarnation wins even over a death", mutant = "FinalDeath")})
+            @Rule(value = "A later incarnation wins even over a death", mutant = "FinalDeath")},
+            hints = {
+                "What does overrides(…) return when heard has the higher incarnation? Does a status affect that?",
+                "A node refutes bad news by raising its incarnation. So a later incarnation beats every status, even DEAD and LEFT.",
+                "Compare the incarnations first. If they differ, the higher one wins; look at the statuses only if they are equal."})
     @DisplayName("A later incarnation wins, or no suspect could refute a suspicion")
     void objection(Trials<BeliefRule> trials) {
         judge(trials, choice((heard, known) -> heard.incarnation() > known.incarnation(), true, "A later incarnation was not believed."));
@@ -84,7 +97,12 @@ public final class BeliefExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "An earlier incarnation changes nothing, not even with a worse status", mutant = "Gravedigger"),
             @Rule(value = "Within one incarnation a better status changes nothing", mutant = "Gullible"),
-            @Rule(value = "Within one incarnation the same status changes nothing", mutant = "Gossip")})
+            @Rule(value = "Within one incarnation the same status changes nothing", mutant = "Gossip")},
+            hints = {
+                "Compare heard with known: first the incarnations, then the statuses. Does heard say anything new?",
+                "An earlier incarnation never wins. Within one incarnation, neither does an equal or better status.",
+                "Return true from overrides(…) in exactly two cases: a higher incarnation, or the same incarnation with a strictly "
+                        + "worse status."})
     @DisplayName("Old news changes nothing")
     void oldNews(Trials<BeliefRule> trials) {
         judge(trials, choice((heard, known) -> heard.incarnation() < known.incarnation()
@@ -95,7 +113,12 @@ public final class BeliefExercise implements Exercise {
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A node refutes a suspicion in an incarnation after the one in which it is suspected", mutant = "Polite"),
             @Rule(value = "A node that was restarted refutes news about its earlier lives, too", mutant = "Forgetful"),
-            @Rule(value = "A node that runs refutes its death as it refutes a suspicion", mutant = "Resigned")})
+            @Rule(value = "A node that runs refutes its death as it refutes a suspicion", mutant = "Resigned")},
+            hints = {
+                "Compare the result of answer(…) with the incarnation in heard. Would ALIVE in your incarnation override that belief?",
+                "A refutation needs a later incarnation than the claim. After a restart, mine may be far behind it.",
+                "If heard has any status but ALIVE, and its incarnation is at least mine, return one more than the incarnation in "
+                        + "heard."})
     @DisplayName("A node that hears of its own death has the last word")
     void lastWord(Trials<BeliefRule> trials) {
         judge(trials, new Breach() {

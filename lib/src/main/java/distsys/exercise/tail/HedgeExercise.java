@@ -46,7 +46,13 @@ public final class HedgeExercise implements Exercise {
             @Rule(value = "The first answer finishes the request, whichever server it comes from", mutant = "ForgetsTheFirst"),
             @Rule(value = "finish(request) is called once", mutant = "Both"),
             @Rule(value = "That is so however many requests lie between the two answers", mutant = "RemembersAThousand"),
-            @Rule(value = "A request stays open however long it takes", mutant = "GivesUp")})
+            @Rule(value = "A request stays open however long it takes", mutant = "GivesUp")},
+            hints = {
+                "Follow the request in the report. When was it sent, when did each Answer arrive, and when did you call finish(…)?",
+                "A request goes to its first server immediately. The first Answer from either server finishes it, and a second one is "
+                        + "ignored.",
+                "In ask(…), add the id to open and send to request.first(). On an Answer, remove the id from open, and call "
+                        + "finish(request) only if it was there."})
     @DisplayName("Each request goes to its first server immediately, and the first answer finishes it, once")
     void answers(Trials<FrontEnd> trials) {
         // These two runs are too dear for every property. An answer that forgets a request fails this one first.
@@ -90,7 +96,12 @@ public final class HedgeExercise implements Exercise {
     @Order(2)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A read that has not been answered after 10 ms also goes to request.second()", mutant = "TooLate"),
-            @Rule(value = "This holds for each of several reads that wait", mutant = "OneTimer")})
+            @Rule(value = "This holds for each of several reads that wait", mutant = "OneTimer")},
+            hints = {
+                "Look at the moment 10 ms after the read was made. Did a timer fire for it, and what did you send to whom?",
+                "Each read needs its own timer. Setting a timer with an equal message restarts the earlier one.",
+                "In ask(…), set a 10 ms timer with Late(request) for each read. When it reaches hear(…) and the read is still open, "
+                        + "send the request to request.second()."})
     @DisplayName("A read that has not been answered after 10 ms also goes to its second server")
     void hedges(Trials<FrontEnd> trials) {
         onEachRush(trials, HedgeExercise::hedged);
@@ -114,7 +125,12 @@ public final class HedgeExercise implements Exercise {
     @Order(3)
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "A request that has been answered is not sent again", mutant = "TimerGoesOn"),
-            @Rule(value = "A read is sent to its second server only after 10 ms", mutant = "AtOnce")})
+            @Rule(value = "A read is sent to its second server only after 10 ms", mutant = "AtOnce")},
+            hints = {
+                "List the times at which the request was sent, and compare them with the time of its first Answer.",
+                "Hedging is cheap because a read is sent only once more, and only if it is still unanswered after 10 ms.",
+                "In ask(…), send only to request.first(). Send the second copy when Late arrives after 10 ms, and do not renew that "
+                        + "timer. Cancel it at the first Answer."})
     @DisplayName("No request is sent again before 10 ms have passed, or after it has been answered")
     void spares(Trials<FrontEnd> trials) {
         onEachRush(trials.ifNever(ASKED), HedgeExercise::spared);
@@ -139,7 +155,11 @@ public final class HedgeExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A write is not sent to a second server", mutant = "HedgesWrites"),
-            @Rule(value = "This holds however long it takes", mutant = "HedgesWritesLater")})
+            @Rule(value = "This holds however long it takes", mutant = "HedgesWritesLater")},
+            hints = {
+                "Follow a request whose writes() is true. Which parts of your code send it, and to whom?",
+                "A write that is sent twice may be executed twice. It waits for its first server, however slow that is.",
+                "In ask(…), send every request once to request.first(), and set the Late timer only if request.writes() is false."})
     @DisplayName("A write goes to its first server, and to no other")
     void writes(Trials<FrontEnd> trials) {
         onEachRush(trials.ifNever("did your front end send a write to a server"), HedgeExercise::writtenOnce);
@@ -164,7 +184,12 @@ public final class HedgeExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 2, rules = {
             @Rule(value = "If two servers were asked, the other one is sent a Cancel when the first answer arrives",
                     mutant = "NeverCancels"),
-            @Rule(value = "No request is cancelled before it has an answer", mutant = "MovesOn")})
+            @Rule(value = "No request is cancelled before it has an answer", mutant = "MovesOn")},
+            hints = {
+                "Find the first Answer to a read that went to two servers. Who sent it, and who got a Cancel, and when?",
+                "Either server may win. The other one is sent a Cancel when the first Answer arrives, and no earlier.",
+                "Add the id to hedged when you send the second copy. At the first Answer to such a read, send Cancel(request) to "
+                        + "whichever of first() and second() did not send that Answer."})
     @DisplayName("When one of two servers has answered, the other one is sent a Cancel")
     void cancels(Trials<FrontEnd> trials) {
         onEachRush(trials.ifNever("did your front end ask two servers and get an answer"), HedgeExercise::cancelled);
