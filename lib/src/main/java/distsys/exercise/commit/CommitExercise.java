@@ -26,6 +26,7 @@ import distsys.trace.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -80,12 +81,13 @@ public final class CommitExercise implements Exercise {
     private static final String VOTED = "did a participant vote yes";
 
     @Override public Description view() {
-        // Regions, because a role on a card gives way to the node's state.
-        var regions = new TreeMap<>(Map.of("coordinator", List.of("n0"),
-                "participants", IntStream.rangeClosed(1, Transaction.CROWD).mapToObj(i -> NodeId.of(i).name()).toList()));
+        List<String> nodes = IntStream.rangeClosed(0, Transaction.CROWD).mapToObj(i -> NodeId.of(i).name()).toList();
+        // A card shows its role only until the node has finished, so the lasting labels are regions.
+        var regions = new TreeMap<>(Map.of("coordinator", nodes.subList(0, 1), "participants", nodes.subList(1, nodes.size())));
+        Map<String, String> roles = nodes.stream().collect(Collectors.toMap(node -> node, _ -> "undecided"));
         return new Description(null, "n0 is the coordinator. A client, if there is one, only makes a participant's part impossible.",
                 new Description.Cards(Template.of("{finished?committed:aborted}"), null, null, null), Description.NONE.messages(),
-                new Description.Places(List.of(), regions, List.of(), Map.of()), Description.NONE.focus(), List.of());
+                new Description.Places(List.of(), regions, List.of(), roles), Description.NONE.focus(), List.of());
     }
 
     @Order(1)

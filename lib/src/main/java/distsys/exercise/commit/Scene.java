@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** A short run for a stage, with faults at fixed times, aimed at the coordinator or at the last participant. */
 enum Scene {
     SMOOTH, IMPOSSIBLE_PART, LOST_VOTE, LATE_VOTE, LOST_DECISION, LOST_ANSWERS, COORDINATOR_RESTARTS, PARTICIPANT_RESTARTS,
-    /** The other votes arrive twice before the last one arrives. */
+    /** The yes votes arrive twice before the last participant's no. */
     REPEATED_VOTES,
     /** The coordinator is gone, and one participant has missed its decision. */
     OTHERS_KNOW,

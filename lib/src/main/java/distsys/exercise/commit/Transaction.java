@@ -123,7 +123,7 @@ final class Transaction {
         machines = trial.size() + 1;
         end = END;
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(machines, trial.nodes()));
-        if (scene == Scene.IMPOSSIBLE_PART) {
+        if (scene == Scene.IMPOSSIBLE_PART || scene == Scene.REPEATED_VOTES) {
             impossible.add(trial.size());
             nodes.add(() -> new Client(impossible));
         }

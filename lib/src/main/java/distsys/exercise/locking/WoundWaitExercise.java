@@ -25,6 +25,9 @@ import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Settings;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,6 +130,14 @@ public final class WoundWaitExercise implements Exercise {
 
     private static List<Watch> watches(Trace trace) {
         return trace.nodes().stream().limit(Customer.SHARDS).map(shard -> new Watch(trace, shard, Customer.SHARDS)).toList();
+    }
+
+    @Override public Description view() {
+        var labels = List.of(new Description.Rule(MessagePattern.of("Read"), Template.of("Read {key} {forUpdate?for update} | Read {key}")),
+                new Description.Rule(MessagePattern.of("Value"), Template.of("Value {key} = {value}")));
+        Description plain = Description.NONE;
+        return new Description(null, null, plain.cards(), new Description.Messages(labels, List.of(), List.of(), List.of(), null),
+                plain.places(), plain.focus(), List.of());
     }
 
     @Order(1)

@@ -92,7 +92,8 @@ final class CheckedRun implements Experiment {
     String picture() {
         if (finding.trace() == null || finding.trace().events().isEmpty() || SpaceTime.of(finding.trace()).isBlank()) return "";
         List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
-        View view = new View(finding.trace(), answer.exercise.view().headed(title, null, marks));
+        Description look = answer.exercise.view();
+        View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
         if (finding.told() == null || !hasHandlers(finding)) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);
