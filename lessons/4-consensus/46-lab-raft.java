@@ -316,8 +316,8 @@ oneWrite(3)
 // %% [markdown]
 // ## 3 · Your turn: Raft
 //
-// You write one class, in four parts. Each part has three to five **stages** of at most about 25 lines. The check tells you what the current
-// stage needs, tests it, and shows your servers at work. If you are stuck, ask it for a hint.
+// You write one class, in four parts. Each part has three to five **stages** of at most about 25 lines. The check tells you what the
+// current stage needs, tests it, and shows your servers at work. If you are stuck, ask it for a hint.
 //
 // | part | asks for | read | takes about |
 // |---|---|---|---|

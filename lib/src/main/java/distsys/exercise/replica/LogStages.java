@@ -81,7 +81,8 @@ final class LogStages {
     @DisplayName("A server with missing or conflicting entries gets the leader's log")
     void repairs(Trials<Node<?>> trials) {
         trials.untestedIf(Play.NO_LEADER).each(trial -> {
-            returnsTwoTermsLater(trial, trial.size() == 3 ? 2 : 0);
+            returnsTwoTermsLater(trial, 0);
+            returnsTwoTermsLater(trial, 2);
         });
     }
 

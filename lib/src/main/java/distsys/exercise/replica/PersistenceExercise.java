@@ -116,7 +116,8 @@ public final class PersistenceExercise implements Exercise {
     @Order(4)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "A restarted server sets its election timeout", mutant = "WaitsForOthers"),
-            @Rule(value = "It knows every term in which it has answered, even if it only answered heartbeats", mutant = "SavesTermLater")}, hints = {
+            @Rule(value = "It knows every term in which it has answered, even if it only answered heartbeats", mutant = "SavesTermLater")},
+            hints = {
             "Look at a server just after its restart. Which term, log and timers does it have?",
             "A server restarts as a follower with a running election timer, its whole log, and the latest term that it has answered in, "
                     + "even if it only answered heartbeats (rules 13 and 15).",

@@ -58,6 +58,7 @@ final class Play {
         this.trial = trial;
         this.size = size;
         this.settings = settings;
+        trial.showLast();                                                   // the earlier simulations only serve to plan it
     }
 
     /** Nothing goes wrong but what this play does. */
