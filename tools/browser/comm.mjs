@@ -3,6 +3,9 @@
 import { expect, expectAccessible, test } from './fixtures.mjs';
 import { choose, litLines, notebookCell, notebookOf, press, runCell, says, visitStep } from './touching.mjs';
 
+const count = (value) => `class Count implements distsys.algo.counter.MessageCount { public int perAddition() { return ${value}; } }
+grade("00-first-cell", Count.class)`;
+
 const CELLS = {
   touch: `class Fussy extends Node<String> {
     int heard;
@@ -16,6 +19,7 @@ cluster(2, Fussy::new).run().touch().check("heard once", r -> r.nodes().get(1).h
   heading: '### When you have guessed',
   reveal: 'reveal("How many?", "two")',
   room: 'distsys.incident.Incidents.incident("81-failing-requests", "Ada").dashboard()',
+  report: count(4),
 };
 
 export const notebook = notebookOf(Object.values(CELLS));
@@ -84,5 +88,18 @@ export async function useOutputs(page, savedProgress) {
     await press(card, 'restart meta-2');
     await expect(card).toContainText('It is 1:15.');
     await expect.poll(savedProgress).toContain('restart meta-2');
+  });
+
+  await test.step('a report submits, leads on, and restores the version that passed', async () => {
+    const card = (await run('report')).first();
+    await press(card, 'Submit');
+    await expect(card).toContainText('Submission check: passed');
+    await press(card, 'Next');
+    await expect(card.getByRole('link', { name: /^00-/ })).toBeVisible();
+    await run('report', count('(int) Math.random()'));
+    await expect(card).toContainText(/not deterministic.*Math\.random/);
+    await press(card, 'The last version that passed');
+    await press(card, 'Restore it in a new cell');
+    await expect(cell(page, 'report')).toContainText('return 4;');
   });
 }

@@ -1,19 +1,25 @@
 // Widgets that ask an engine, on a bare page. distsys.BrowserEngine has the outputs and answers for them; comm.mjs tests real kernels.
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, expectAccessible, pages, root, test } from '../fixtures.mjs';
-import { choose, clickMessage, press, says } from '../touching.mjs';
+import { choose, clickMessage, litLines, press, says } from '../touching.mjs';
 
-let engine, answers;
+let engine, answers, desk;
 
 test.beforeAll(() => {
   const [java, ...args] = JSON.parse(readFileSync(join(pages, 'engine.json'), 'utf8'));
-  engine = spawn(java, args, { stdio: ['pipe', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_DESK: '' } });
+  desk = mkdtempSync(join(tmpdir(), 'desk-'));
+  engine = spawn(java, [`-Ddistsys.desk=${desk}`, ...args],
+    { stdio: ['pipe', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_SOLUTIONS: join(root, 'solutions') } });
   answers = createInterface(engine.stdout)[Symbol.asyncIterator]();
 });
-test.afterAll(() => engine.kill());
+test.afterAll(() => {
+  engine.kill();
+  rmSync(desk, { recursive: true });
+});
 
 async function ask(line) {
   engine.stdin.write(`${line}\n`);
@@ -85,6 +91,46 @@ test('a failing grade opens as a run to touch', async ({ page }) => {
   await choose(card, / from /);
   await press(card, 'Lose it');
   await says(card, 'is lost');
+});
+
+test('a report leads through stages, hints and a solution', async ({ page }) => {
+  const id = '41-two-phase-commit', file = (name) => join(root, 'solutions', id, 'feedback', `${name}.java`);
+  const report = page.locator('.ds-report').first(), saved = () => JSON.parse(readFileSync(join(desk, 'progress.json'))).exercises[id];
+  const grade = async (name) => page.locator('main').evaluate(
+    (main, html) => main.replaceChildren(document.createRange().createContextualFragment(html)), JSON.parse(await ask(file(name))));
+
+  await test.step('a newly passed stage shows its run', async () => {
+    await expect(await show(page, file('stage-timeouts'))).toContainText('Your code at work');
+    await expect(report).toContainText('Stage 2: passed');
+    await expect(report.locator('[aria-current]')).toHaveText('3 · Restarts');
+  });
+
+  await test.step('hints come one at a time, and then the solution', async () => {
+    await grade('stage-no-faults');
+    await expect(report).toContainText('Stage 2: not yet');
+    const hints = await report.locator(':scope > [data-hint] summary').all();
+    for (const hint of hints) {
+      await expect(report.getByRole('button', { name: 'Show a solution' })).toBeHidden();
+      await hint.click();
+    }
+    await press(report, 'Show a solution');
+    await expect(report.locator('mark', { hasText: 'patience' }).first()).toBeVisible();
+    expect([Object.values(saved().asked), Object.keys(saved().solutions)]).toEqual([[hints.length], ['timeouts']]);
+    await expectAccessible(report, { strict: true });
+  });
+
+  await test.step('another failed check has its own run and code', async () => {
+    const row = report.locator('[data-run]').nth(1);
+    await row.locator('summary').first().click();
+    await press(row, 'Code');
+    await expect(litLines(row).first()).toBeVisible();
+  });
+
+  await test.step('success offers a comparison', async () => {
+    await grade('answer');
+    await press(report, 'Compare');
+    await expect(report.locator('pre')).toHaveCount(2);
+  });
 });
 
 test('in a cluster view, a reader loses a message, starts over, and crashes and restarts a node', async ({ page }) => {

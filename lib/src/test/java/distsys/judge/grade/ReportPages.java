@@ -7,14 +7,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The reports of tools/browser/widgets/report.spec.mjs, whose answers are defined as a cell would define them. */
+/** The reports of tools/browser/widgets/touch.spec.mjs, whose answers are defined as a cell would define them. */
 public final class ReportPages {
 
-    private static final String COMMIT = "41-two-phase-commit", IMPORTS = "import distsys.algo.commit.*; import distsys.algo.commit.Commit.*;\n";
+    private static final String COMMIT = "41-two-phase-commit", IMPORTS = "import distsys.algo.commit.*; ";
 
     private ReportPages() {}
 
-    /** @param version a file below the course's folder, with a class {@code MyCommit} */
+    /** @param version the path of a file with a class {@code MyCommit} */
     public static Report of(String version) {
         try {
             String source = Files.readString(Path.of(version));

@@ -12,7 +12,7 @@ record Asked(String name) {
 
     /** The first responder of an output, apart from the cluster view with which a report begins. */
     static Asked of(Shown output) {
-        var names = Pattern.compile("<distsys-live name=\"(?!view)([^\"]+)\"").matcher(output.html()).results();
+        var names = Pattern.compile("<distsys-live name=\"(?!view|report)([^\"]+)\"").matcher(output.html()).results();
         return new Asked(names.findFirst().orElseThrow().group(1));
     }
 

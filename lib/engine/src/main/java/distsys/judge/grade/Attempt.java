@@ -59,6 +59,10 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
         return new Attempt(answer, stage, stagesPassed, List.of(cause), cause, report, List.of(), nondeterminism, false);
     }
 
+    List<Row> reportRows() {
+        return others.isEmpty() ? rows : others;
+    }
+
     boolean isUnrepeatable() {
         return !isPassed() && !nondeterminism.isEmpty();
     }
@@ -91,7 +95,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     }
 
     String headline() {
-        if (isPassed()) return isSolved() ? "Your code passes every check." : praise(stage);
+        if (isPassed()) return isSolved() ? "All properties hold." : praise(stage);
         return report != null && !report.problem().isEmpty() ? report.problem() : shown.headline();
     }
 

@@ -70,8 +70,12 @@ final class CheckedRun implements Experiment {
     static CheckedRun passing(Answer answer, String property, String title) {
         Scope scope = answer.exercise.visible().ofStage(1);
         Finding f = new Judgement(Grader.method(answer.exercise, property), new Judgement.NotRun(Verdict.PASS), null).finding();
-        Tap tap = new CheckedRun(answer, scope, f.on(scope.run(0), null), title).judge(List.of());
-        return new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
+        try {
+            Tap tap = new CheckedRun(answer, scope, f.on(scope.run(0), null), title).judge(List.of());
+            return new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
+        } catch (RuntimeException | Steps.StepsExhausted e) {       // it may need all of its runs; the verdict stands without a picture
+            return new CheckedRun(answer, scope, f, title);
+        }
     }
 
     /** Whether a learner may be able to change the run. */

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 
 /**
@@ -167,9 +168,11 @@ public final class Grader {
         return methods(exercise).stream().map(m -> new Judgement(m, new Judgement.NotRun(verdict), null).finding()).toList();
     }
 
-    /** The properties that carry points. */
+    /** The properties of a report: all but the stages' own checks. */
     static List<Method> methods(Exercise exercise) {
-        return methods(exercise.properties()).stream().filter(m -> m.getAnnotation(Property.class).points() > 0).toList();
+        List<String> staged = Stages.of(exercise).stream().flatMap(stage -> Stream.of(stage.checks())).toList();
+        return methods(exercise.properties()).stream()
+                .filter(m -> m.getAnnotation(Property.class).points() > 0 || !staged.contains(m.getName())).toList();
     }
 
     private static List<Method> methods(List<Class<?>> holders) {

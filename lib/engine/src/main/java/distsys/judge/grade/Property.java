@@ -29,7 +29,7 @@ public @interface Property {
     /** What kind of promise it is. */
     Kind kind();
 
-    /** What it is worth. With 0, it runs only in the {@linkplain Stage stages} that name it. */
+    /** What it is worth. If it is 0 and a {@link Stage} names the property, it runs only in stages. */
     int points();
 
     /**

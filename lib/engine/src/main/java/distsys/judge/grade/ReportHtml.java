@@ -4,6 +4,7 @@ import distsys.see.RunStory;
 import distsys.see.SpaceTime;
 import distsys.see.text.Markup;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -68,7 +69,7 @@ final class ReportHtml {
         if (attempt.showsStages()) out.append(stages());
         if (attempt.isPassed()) {
             out.append(verdict(true, attempt.label(), attempt.headline(), attempt.detail(), ""))
-                    .append(text("div", "margin:8px 0", report.explanation()))
+                    .append(text("div", "margin:8px 0", attempt.isSubmission() ? "" : report.explanation()))
                     .append(tag("div" + data("solved", report.scope().name()), "", ""));
         } else if (celebrates) {
             out.append(verdict(true, "Stage " + attempt.stage() + ": passed", attempt.praise(attempt.stage() - 1), "", ""))
@@ -78,7 +79,7 @@ final class ReportHtml {
             out.append(task("")).append(verdict(false, attempt.label(), attempt.headline(), attempt.detail(), shown.expectation()))
                     .append(hints(shown));
         }
-        out.append(rows(attempt.rows()));
+        out.append(celebrates ? fold("", SMALL, "Its checks and hints", rows(attempt.rows())) : rows(attempt.rows()));
         if (!attempt.others().isEmpty()) {
             out.append(fold("", SMALL, "The whole check: " + report.score(), text("div", SMALL, report.ground()) + rows(attempt.others())));
         }
@@ -162,7 +163,8 @@ final class ReportHtml {
         boolean isAbove = attempt != null && row == attempt.shown() && !celebrates;
         String why = tag("div", "white-space:pre-wrap", text("b", "", row.headline()) + Markup.xml(" " + row.detail()))
                 + text("div", SMALL, row.expectation()) + text("div", SMALL, row.scope().isOfStage() ? "" : ReportText.shortest(f));
-        return fold(row.hasRun() ? data("run", row.id()) : "", "", line, tag("div", "margin:0 0 6px 15px", why + (isAbove ? "" : hints(row))));
+        return fold(row.hasRun() ? data("run", row.id()) : "", "", line,
+                tag("div", "margin:0 0 6px 15px", why + (isAbove ? "" : hints(row))));
     }
 
     /** Places for the saved versions that differ from this one. The source itself never goes into an output. */
@@ -170,9 +172,9 @@ final class ReportHtml {
         Answer answer = attempt.answer();
         Map<String, String> saved = answer.progress.stages(report.exercise());
         var out = new StringBuilder();
-        for (Stage stage : answer.stages) {
-            String source = saved.getOrDefault(stage.id(), "");
-            if (source.isEmpty() || source.equals(answer.source)) continue;
+        var known = new HashSet<>(List.of("", answer.source));
+        for (Stage stage : answer.stages.reversed()) {
+            if (!known.add(saved.getOrDefault(stage.id(), ""))) continue;
             out.append(tag("div" + data("version", stage.id()) + data("title", answer.lastStage() == 0 ? "" : stage.title()), "", ""));
         }
         return out.toString();

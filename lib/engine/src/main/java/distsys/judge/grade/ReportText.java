@@ -27,7 +27,7 @@ final class ReportText {
         if (attempt != null && attempt.showsStages()) out.append('\n').append(stages());
         if (!report.findings().isEmpty()) out.append('\n');
         boolean isUnrepeatable = attempt != null && attempt.isUnrepeatable();
-        for (Row row : attempt == null || isUnrepeatable ? Row.of(report) : attempt.others().isEmpty() ? attempt.rows() : attempt.others()) {
+        for (Row row : attempt == null || isUnrepeatable ? Row.of(report) : attempt.reportRows()) {
             Finding f = row.finding();
             boolean isTested = row.untested().isEmpty();
             out.append(isTested ? mark(f.verdict()) : "○      ").append("  ").append(f.earned()).append('/').append(f.points()).append("  ")
@@ -91,7 +91,7 @@ final class ReportText {
                 + report.findings().size() + " passed" + more + (report.explanation().isEmpty() ? "" : "\n" + report.explanation());
     }
 
-    static String mark(Verdict verdict) {
+    private static String mark(Verdict verdict) {
         return switch (verdict) {
             case PASS -> "✓ pass ";
             case FAIL -> "✗ fail ";

@@ -81,6 +81,8 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints) {
 
     /** In words, because "1 of 1" beside a cross reads like success. A stage stops at its first failure, so it has no count. */
     String runs() {
+        if (state() == State.FAILED && finding.headline().equals(Finding.NO_ANSWER)) return "not written yet";
+        if (finding.headline().equals(Finding.CODE_FAILED)) return "your code failed first";
         return switch (state()) {
             case UNTESTED -> "not tested yet";
             case PASSED -> finding.runs() == 1 ? "1 run" : "all " + finding.runs() + " runs";

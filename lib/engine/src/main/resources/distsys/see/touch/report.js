@@ -43,7 +43,7 @@ function drawSolution({solution, yours}) {
   if (!yours) return listings(listing("A solution", solution));
   const bare = line => line.replace(/\/\/.*|\s/g, ""), known = new Set(["", ...yours.split("\n").map(bare)]);
   const lines = solution.trimEnd().split("\n").flatMap(line => [known.has(bare(line)) ? line : make("mark", {}, line), "\n"]);
-  return listings(listing("Your code", yours), listing("A solution, with other lines highlighted", ...lines));
+  return listings(listing("Your code", yours), listing("A solution (lines that differ are highlighted)", ...lines));
 }
 
 /** What the notebook around the report can do, if there is one: tools/labextension/static/outputs.js fills it in. */
@@ -55,7 +55,10 @@ function notebook() {
 
 function drawVersion({source}) {
   const {insert} = notebook(), version = listing("The version that passed", source);
-  if (insert) version.append(make("div", {"class": "ds-opener"}, button("Restore it in a new cell", () => insert(source))));
+  if (insert) {
+    version.append(make("div", {"class": "ds-opener ds-row"}, button("Restore it in a new cell", () => insert(source)),
+      "Then run that cell, and delete the version that you don’t want."));
+  }
   return listings(version);
 }
 
