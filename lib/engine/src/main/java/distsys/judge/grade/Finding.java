@@ -38,6 +38,7 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
     static final String IDLE = "Nothing happened that could be judged:";
     /** A value of {@code got}. It is no component of its own, because the components are released API. */
     static final String BLOCKED = "another mistake";
+    static final String NOT_JUDGED = "Not judged, because another mistake came first: ";
 
     public Finding {
         marked = List.copyOf(marked);

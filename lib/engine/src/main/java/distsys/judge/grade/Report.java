@@ -137,7 +137,7 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
         if (f.verdict() == Verdict.PASS) return f.detail();
         if (f.verdict() == Verdict.FAULT || f.headline().equals(Finding.NO_ANSWER)) return "";
         if (f.headline().equals(Finding.CODE_FAILED)) return "Not judged, because your code failed first.";
-        if (f.got().equals(Finding.BLOCKED)) return "Not judged, because another mistake came first: " + f.headline();
+        if (f.got().equals(Finding.BLOCKED)) return Finding.NOT_JUDGED + f.headline();
         return findings.size() - passed() > 1 ? f.headline() : "";
     }
 

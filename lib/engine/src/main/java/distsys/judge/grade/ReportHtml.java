@@ -161,7 +161,8 @@ final class ReportHtml {
             return tag("div", "padding:4px 0 4px 15px", line + text("div", SMALL + "margin-left:20px", row.detail()));
         }
         boolean isAbove = attempt != null && row == attempt.shown() && !celebrates;
-        String why = tag("div", "white-space:pre-wrap", text("b", "", row.headline()) + Markup.xml(" " + row.detail()))
+        String headline = (f.got().equals(Finding.BLOCKED) ? Finding.NOT_JUDGED : "") + row.headline();
+        String why = tag("div", "white-space:pre-wrap", text("b", "", headline) + Markup.xml(" " + row.detail()))
                 + text("div", SMALL, row.expectation()) + text("div", SMALL, row.scope().isOfStage() ? "" : ReportText.shortest(f));
         return fold(row.hasRun() ? data("run", row.id()) : "", "", line,
                 tag("div", "margin:0 0 6px 15px", why + (isAbove ? "" : hints(row))));
