@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.algo.locking.Shard;
 import distsys.algo.locking.Txn;
 import distsys.judge.progress.Progress;
+import distsys.judge.submissions.Reference;
 import distsys.model.NodeId;
 import distsys.run.Prints;
 import distsys.see.view.View;
 import distsys.trace.Event;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +84,15 @@ class StageVerdictsTest {
         String story = new View(attempt.shown().finding().trace(), attempt.answer().exercise.view()).text();
         assertTrue(story.contains("A crash in the middle of a method"), story);
         assertFalse(story.contains("CrashInside"), story);
+    }
+
+    @Tag("slow")
+    @Test void aStubIsCalledByTheNameThatTheLearnerSees() throws Exception {
+        String id = "41-two-phase-commit", source = Files.readString(Path.of("..", "lessons", "stages", id, "timeouts.java"));
+        Class<?> type = Reference.replaced(Path.of("..", "solutions", id, id + ".ipynb"), id, source);
+        Attempt attempt = Answer.of(Exercises.named(id), type, Progress.nowhere()).check(2);
+        assertEquals("Stage 3: not yet", attempt.label());
+        assertTrue(attempt.detail().contains("in recover("), attempt.detail());
     }
 
     /** Takes back each yes vote, and so throws when a Commit arrives anyway. */
