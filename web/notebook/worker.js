@@ -6,7 +6,10 @@ import settings from './settings.js';
 
 const PACKS = new URL('packs/', import.meta.url);
 const UNREACHABLE = 'Part of the course could not be downloaded. Check your connection, then reload this page.';
+/** In milliseconds. A look at the stop button is a synchronous request, so the longer a cell has run, the less often it looks. */
+const LONGEST_STOP_DELAY = 400;
 
+let runBegan = 0, nextStopCheck = 0;
 let kernel, stopAddress = null, unreachable = false;
 const fetched = new Map();
 /** A sandbox cannot download anything, so it is given its packs, by name. */
@@ -56,7 +59,10 @@ const host = {
   // A busy worker receives no messages, and sharing memory with it needs HTTP headers that static hosts do not send. So the page
   // gives each request a blob URL, and revokes it to say "stop".
   isStopped() {
-    if (!stopAddress || request(stopAddress)) return false;
+    const now = performance.now();
+    if (!stopAddress || now < nextStopCheck) return false;
+    nextStopCheck = now + Math.min(LONGEST_STOP_DELAY, now - runBegan);
+    if (request(stopAddress)) return false;
     stopAddress = null;
     return true;
   },
@@ -95,6 +101,7 @@ const REQUESTS = {
   run({ what, source, files, stop }) {
     stopAddress = given ? null : stop;  // a sandbox is stopped by removing its frame
     unreachable = false;
+    runBegan = nextStopCheck = performance.now();
     for (const [path, content] of files) kernel.receive(path, content);
     kernel[what](source);
     stopAddress = null;

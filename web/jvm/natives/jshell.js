@@ -1,5 +1,5 @@
 // JShell's shortcuts. Compiling is half of the time that a cell takes in a tab, and JShell does much of it twice or for nothing.
-// None of them changes a class file or a message: tools/browser/tab/java-cells.txt compares both with the installed kernel's.
+// They must not change what a cell shows: tools/browser/tab/java-cells.txt compares that with the installed kernel's.
 import { call, callStatic, construct, world } from '../classes.js';
 import { string, textOf } from '../strings.js';
 import { around, implement } from './registry.js';
@@ -7,15 +7,34 @@ import { around, implement } from './registry.js';
 const SHELL = 'jdk/jshell/', CODE = 'com/sun/tools/javac/code/', UNITS = 'Ljava/util/Collection;';
 const elements = collection => call(collection, 'toArray()[Ljava/lang/Object;');
 const isA = (snippet, kind) => snippet?.$class.name === `${SHELL}${kind}Snippet`;
+const isOfSnippet = name => textOf(call(name, 'toString()Ljava/lang/String;')).startsWith('REPL.');
 
 function assumeValid(unit) {
   call(unit, `setDiagnostics(L${SHELL}DiagList;)V`, construct(`${SHELL}DiagList`, '()V'));
   call(unit, `setStatus(L${SHELL}TaskFactory$AnalyzeTask;)V`, null);  // only a method's status needs the task
 }
 
+const hasStatus = (snippet, status) => textOf(snippet.status.name) === status;
+const dependentsOf = (snippet, shell) => elements(call(shell.maps, `getDependents(L${SHELL}Snippet;)Ljava/util/List;`, snippet))
+  .filter(one => one.status.isActive);
+
+/** Without comments and white space. This may also hide an edit inside a string, which then only takes the slower path. */
+const essence = snippet => textOf(snippet.source).replace(/\/\/.*|\/\*[^]*?\*\/|\s/g, '');
+
+/**
+ * JShell compiles an edited declaration under its old class name, finds that it cannot be redefined, and compiles it again under a new
+ * one. We start with the new name, unless other snippets depend on it: they would be reset even if its bytecode had stayed the same.
+ */
+function replaceIfEdited(unit) {
+  const { si: now, siOld: old, state } = unit;
+  const isEdited = old && hasStatus(old, 'VALID') && essence(old) !== essence(now);
+  if (isEdited && dependentsOf(old, state).every(one => one === old)) call(unit, 'markForReplacement()V');
+}
+
 // JShell analyzes a snippet, and if that finds no error, compiles it, which analyzes it again. We compile first, and make up for the
-// analysis only if that fails. `hopeful` is the snippet whose analysis is next, and `postponed` is the analysis that was left out.
-let hopeful = null, postponed = null, evaluating = 0;
+// analysis only if that fails. `round` has the snippets whose analysis is next, and `postponed` is the analysis that was left out.
+let round = [], postponed = null, evaluating = 0, isSettled = false;
+const compilesFirst = unit => ['Var', 'Expression', 'Statement', 'TypeDecl'].some(kind => isA(unit?.si, kind));
 
 implement(`${SHELL}Eval`, {
   'eval(Ljava/lang/String;)': around(original => function (source) {
@@ -26,34 +45,53 @@ implement(`${SHELL}Eval`, {
       evaluating--;
     }
   }),
+  // JJava drops a snippet that has been overwritten, so JShell compiles its dependents once more, against the same successor.
+  // A class that mentions its own name is among them.
+  drop: around(original => function (snippet) {
+    isSettled = hasStatus(snippet, 'OVERWRITTEN') && dependentsOf(snippet, this.state).every(one => hasStatus(one, 'VALID'));
+    try {
+      return original.call(this, snippet);
+    } finally {
+      isSettled = false;
+    }
+  }),
   'compileAndLoad(Ljava/util/Set;)': around(original => function (units) {
+    if (isSettled) return callStatic('java/util/Set', 'of()Ljava/util/Set;');
     const [unit, ...others] = elements(units), alone = others.length ? null : unit;
     if (world.starting && isA(alone?.si, 'Import')) {  // the twenty that every kernel starts with are known to be valid
       call(unit, 'initialize()V');
       call(unit, `setWrap(${UNITS}${UNITS})V`, units, units);
       assumeValid(unit);
       call(unit, 'finish()V');
+      round = [];
       return units;
     }
-    hopeful = ['Var', 'Expression', 'Statement', 'TypeDecl'].some(kind => isA(alone?.si, kind)) ? alone : null;
+    if (compilesFirst(alone)) replaceIfEdited(alone);
     try {
       return original.call(this, units);
     } finally {
-      hopeful = postponed = null;
+      postponed = null;
+      round = [];
     }
   }),
 });
 
 implement(`${SHELL}TaskFactory`, {
   [`analyze(${UNITS}L${SHELL}TaskFactory$Worker;)`]: around(original => function (wraps, worker) {
+    const hopeful = round.length === 1 && compilesFirst(round[0]) ? round[0] : null;
+    round = [];
     postponed = hopeful && (() => original.call(this, wraps, worker));
     if (!hopeful) return original.call(this, wraps, worker);
     assumeValid(hopeful);
-    return hopeful = null;
+    return null;
   }),
 });
 
 implement(`${SHELL}Unit`, {
+  initialize: around(original => function () {
+    round.push(this);
+    original.call(this);
+  }),
   // True makes JShell try again with the snippets that are still defined.
   smashingErrorDiagnostics: around(original => function (task) {
     const analyze = postponed;
@@ -80,6 +118,20 @@ implement(`${SHELL}OuterWrapMap`, {
   }),
 });
 
+// For each import, javac tries "java.util" as a class before it tries it as a package. Each failure is an exception, and those are slow
+// in JavaScript. The packs never change, so outside the snippets' package, a name that was no class will never be one.
+const notClasses = new WeakSet();
+
+implement('com/sun/tools/javac/comp/Resolve', {
+  loadClass: around(original => function (scope, name, recovery) {
+    if (recovery !== this.noRecovery) return original.call(this, scope, name, recovery);
+    if (notClasses.has(name)) return this.typeNotFound;
+    const found = original.call(this, scope, name, recovery);
+    if (found === this.typeNotFound && !isOfSnippet(name)) notClasses.add(name);
+    return found;
+  }),
+});
+
 // After each task, JShell searches all of javac's thousands of classes for those of snippets, to remove them. Only annotation
 // processing, which JShell switches off, asks for all of them too.
 const ofSnippets = new WeakMap();
@@ -87,7 +139,7 @@ const ofSnippets = new WeakMap();
 implement(`${CODE}Symtab`, {
   doEnterClass: around(original => function (module, type) {
     original.call(this, module, type);
-    if (!textOf(call(type.flatname, 'toString()Ljava/lang/String;')).startsWith('REPL.')) return;
+    if (!isOfSnippet(type.flatname)) return;
     if (!ofSnippets.has(this)) ofSnippets.set(this, construct('java/util/ArrayList', '()V'));
     call(ofSnippets.get(this), 'add(Ljava/lang/Object;)Z', type);
   }),
