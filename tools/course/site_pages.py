@@ -36,6 +36,7 @@ SHORTEST_SUMMARY, LONGEST_SUMMARY = 60, 200  # characters
 LINK = re.compile(r'<a href="(?P<address>[^"]*)"[^>]*>(?P<words>.*?)</a>', re.S)
 IMAGE = re.compile(r'<(?P<tag>img|video|audio|source) src="(?P<address>(?!data:)[^"]*)"')
 LAZY_IMAGE = re.compile(r'(?P<before><img loading="lazy" [^>]*src=")data:image/svg\+xml;base64,(?P<data>[^"]*)')
+WORDS = re.compile(r"<th>word</th>\s*<th>meaning</th>\s*</tr>.*?</table>", re.S)
 
 
 @dataclass
@@ -75,6 +76,12 @@ def summary(html: str) -> str:
     """The beginning of the first paragraph that is more than a link or a label, for search engines and link previews."""
     paragraphs = (unescape(re.sub(r"<[^>]*>", "", found[1])) for found in re.finditer(r"<p>(.*?)</p>", html, re.S))
     return shorten(next((words for words in paragraphs if len(words) > SHORTEST_SUMMARY), ""), LONGEST_SUMMARY, placeholder=" …")
+
+
+def terms(html: str) -> str:
+    """What a lesson defines in its table of words."""
+    defined = re.findall(r"<tr>\s*<td>(.*?)</td>", "".join(WORDS.findall(html)))
+    return unescape(re.sub(r"<[^>]*>", "", ", ".join(defined)))
 
 
 def relative_address(start: Path, file: Path) -> str:
@@ -117,6 +124,7 @@ class Site:
             "page.html", page.place, title, summary(body), body=body, sections=[one for one in prose.headings if one.level == 2],
             searched=at is not None or file.parts[0] == "docs", number=number_of(file.stem) if at is not None else "",
             lesson=self.lessons.get(file), running=self.running(file), parts=self.parts(file), is_lent=self.is_lent(file),
+            terms=terms(body),
             previous=self.entry(file, order[at - 1]) if at else None,
             following=self.entry(file, order[at + 1]) if at is not None and order[at + 1:] else None)
         return page
