@@ -81,7 +81,7 @@ def pages(front: dict[str, Any] | None, url: str = "") -> Iterator[tuple[Path, b
     from . import site_pages
     site = site_pages.Site(COURSE, url, None if OURS else ROOT)
     yield from ((page.place, page.content) for page in site.own_pages(front))
-    todo = [Path("README.md"), *site.lessons]
+    todo = [Path("README.md"), Path("docs/node.md"), *site.lessons]  # each editor links to node.md
     seen = set(todo)
     while todo:
         page = site.page(todo.pop())

@@ -159,6 +159,11 @@ class Definitions(KernelCase):
         reply = self.client.complete("Steps.CELL_B", reply=True, timeout=60)
         self.assertEqual(reply["content"]["matches"], ["CELL_BUDGET"])
 
+    def test_completion_knows_inherited_methods(self) -> None:
+        code = "class Waits extends Node<String> { protected void start() { canc"
+        reply = self.client.complete(code, reply=True, timeout=60)["content"]
+        self.assertEqual((reply["matches"], code[reply["cursor_start"]:]), (["cancel("], "canc"))
+
     def test_completion_knows_earlier_cells(self) -> None:
         self.cell("int rarelyNamed = 1;")
         self.assertEqual(self.client.complete("rarelyN", reply=True, timeout=60)["content"]["matches"], ["rarelyNamed"])

@@ -55,6 +55,7 @@ export class Cell {
       this.editor = new Editor(this.source, {
         onEdit: source => this.edited(source), onRun: () => void this.run(),
         complete: (source, cursor) => this.runner.complete(this, source, cursor),
+        describe: (...question) => this.runner.describe(this, ...question),
       });
       this.place.querySelector('pre.code').replaceWith(this.editor.element);
       return this.editor;

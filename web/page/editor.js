@@ -7,6 +7,7 @@ import { setDiagnostics } from './editor/codemirror-lint.js';
 import { Annotation } from './editor/codemirror-state.js';
 import { EditorView, keymap, lineNumbers } from './editor/codemirror-view.js';
 import { tags } from './editor/lezer-highlight.js';
+import { lookup } from './lookup.js';
 
 /** The classes that Pygments gives the same tokens, so that a cell keeps its colors when it becomes an editor. */
 const COLORS = HighlightStyle.define([
@@ -35,8 +36,8 @@ export class Editor {
   /** Tab indents only once the reader has clicked or typed here. Someone who tabs through the page is not trapped. */
   isWriting = false;
 
-  /** `complete(source, cursor)` promises `{ start, matches }`, or null. */
-  constructor(source, { onEdit, onRun, complete }) {
+  /** `complete(source, cursor)` promises `{ start, matches }`, or null. For `describe`, see lookup.js. */
+  constructor(source, { onEdit, onRun, complete, describe }) {
     const run = () => Boolean(onRun() ?? true), writes = is => { this.isWriting = is; };
     const candidates = async context => {
       const found = (context.explicit || context.matchBefore(/[\w)\]]\.[a-zA-Z]*/)) && !/\/\//.test(context.matchBefore(/.*/).text)
@@ -47,13 +48,15 @@ export class Editor {
       doc: source,
       extensions: [
         lineNumbers(), history(), java(), syntaxHighlighting(COLORS), indentUnit.of('    '), indentOnInput(), bracketMatching(),
-        closeBrackets(), autocompletion({ override: [candidates], icons: false }), EditorView.lineWrapping,
+        closeBrackets(), autocompletion({ override: [candidates], icons: false }), EditorView.lineWrapping, lookup(describe),
         keymap.of([
           { key: 'Shift-Enter', run }, { key: 'Mod-Enter', run }, { key: 'Escape', run: () => writes(false) },
           { key: 'Tab', run: view => this.isWriting && (acceptCompletion(view) || indentMore(view)) },
           { key: 'Shift-Tab', run: view => this.isWriting && indentLess(view) }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap,
         ]),
-        EditorView.contentAttributes.of({ 'aria-label': 'Java code. Shift-Enter runs it; Escape, then Tab leaves it.', tabindex: 0 }),
+        EditorView.contentAttributes.of({
+          'aria-label': 'Java code. Shift-Enter runs it; F1 explains a name; Escape, then Tab leaves it.', tabindex: 0,
+        }),
         EditorView.editorAttributes.of({ class: 'code' }),
         EditorView.domEventObservers({ mousedown: () => writes(true), blur: () => writes(false) }),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {

@@ -221,6 +221,19 @@ export class Runner {
     }, this.plan(cell));
   }
 
+  /** Promises the Javadoc of the name at the cursor, or null. A mere hover waits for no other request, and respects `savesData`. */
+  async describe(cell, source, cursor, isExplicit) {
+    if (!isExplicit && (this.asked || savesData && !this.session)) return null;
+    return this.first(async () => {
+      let text = null;
+      if (!this.kernel.ledger.runs.has(cell)) await this.prepare(cell, above => !this.isRunWaiting && this.isAsInLesson(above));
+      if (this.isRunWaiting) return null;
+      const question = { source, cursor: [...source.slice(0, cursor)].length, whole: true };  // the kernel counts code points
+      await this.session.ask('inspect', question, (type, content) => { if (type === 'help') text = content['text/plain']; });
+      return text;
+    }, this.plan(cell));
+  }
+
   /**
    * Runs these cells, in this order, when the reader has asked for nothing. That loads and compiles the classes that an edit will need.
    * The reader's own code never runs unasked: it might hang or crash the tab at every visit.

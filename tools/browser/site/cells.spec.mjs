@@ -54,6 +54,24 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(race.getByText('Click a node')).toBeVisible();
   });
 
+  await test.step('an inherited method is explained under the pointer and by F1, and is completed', async () => {
+    const javadoc = classes.getByRole('tooltip');
+    await edit(classes, /$/, '\nabstract class Looks extends Node<String> { void up() {\nbroadcast(1);\n} }');
+    await expectKernel(page, 'idle');
+    await classes.locator('.cm-line', { hasText: /^broadcast/ }).hover({ position: { x: 30, y: 10 } });
+    await expect(javadoc).toContainText('Sends a message to every other node');
+    for (let left = 0; left < '} }'.length; left++) await page.keyboard.press('ArrowLeft');
+    await page.keyboard.type('canc');
+    await page.keyboard.press('Control+Space');
+    await classes.getByRole('option', { name: 'cancel(' }).click();
+    await page.keyboard.press('F1');
+    await expect(javadoc).toContainText('Cancels the timer');
+    await expect(classes.getByRole('link', { name: 'What a node can call' })).toHaveAttribute('href', /copy\/docs\/node.html$/);
+    await page.keyboard.press('Escape');
+    await expect(javadoc).toHaveCount(0);
+    await edit(classes, /\nabstract class Looks[^]*/, '');
+  });
+
   await test.step('an error is marked at its line, a loop can be stopped, and Reset restores the code', async () => {
     await editAndRun(sweep, '= 10;', '= 10;\nint broken = "ten";');
     await expect(statusOf(sweep)).toHaveText('Failed.');

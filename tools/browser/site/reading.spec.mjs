@@ -31,6 +31,15 @@ test('search finds a term, and leads to the lesson that teaches it', async ({ pa
   await expect(page).toHaveURL((url) => url.pathname === `/copy/${RAFT_PAGE}`);
 });
 
+test('the first result is the reference, or the lesson that defines the term', async ({ page }) => {
+  await page.goto('docs/node.html');
+  await page.locator('button.search').click();
+  for (const [words, address] of [['cancel timer', /docs\/node/], ['vector clock', /15-time/], ['API reference', /docs\/node/]]) {
+    await page.locator('pagefind-modal input').fill(words);
+    await expect(page.locator('pagefind-modal a[href]').first(), words).toHaveAttribute('href', address);
+  }
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 320, height: 700 } });
 

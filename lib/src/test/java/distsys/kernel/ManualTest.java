@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Cluster;
 import distsys.Run;
 import distsys.Sweep;
+import distsys.model.Disk;
+import distsys.model.DiskFiles;
+import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.Imports;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -32,11 +36,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("docs/cluster.md, what a cluster can do")
+@DisplayName("The reference in docs/cluster.md and docs/node.md")
 class ManualTest {
 
-    private static final Path PAGE = Path.of("../docs/cluster.md");
-    private static final Pattern ROW = Pattern.compile("\\| (cluster|run|seeds|node) \\| (.*) \\|");
+    private static final Path PAGE = Path.of("../docs/cluster.md"), NODE_PAGE = Path.of("../docs/node.md");
+    private static final Pattern ROW = Pattern.compile("\\| (cluster|run|seeds|(?=`))(.*) \\|");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     /** A notebook in which the page's calls could stand. */
     private static final String CHATTER = """
@@ -58,9 +62,9 @@ class ManualTest {
     /** Whole expressions only: of a name such as {@code start()}, or a file's, no cell is made. */
     private static List<String> calls(boolean inNode) throws IOException {
         var all = new ArrayList<String>();
-        for (String line : Files.readAllLines(PAGE)) {
+        for (String line : Files.readAllLines(inNode ? NODE_PAGE : PAGE)) {
             Matcher row = ROW.matcher(line);
-            if (!row.matches() || row.group(1).equals("node") != inNode) continue;
+            if (!row.matches() || row.group(1).isEmpty() != inNode) continue;
             for (Matcher code = CODE.matcher(row.group(2)); code.find(); ) {
                 String call = code.group(1);
                 if (call.endsWith(")") && !call.contains("…")) all.add(Manual.whole(row.group(1), call));
@@ -69,19 +73,30 @@ class ManualTest {
         return all;
     }
 
-    @Test @DisplayName("names every method that a learner can call on a cluster, a run, many seeds and in a node")
+    @Test @DisplayName("names every method that a learner can call on a cluster, a run and many seeds")
     void complete() throws IOException {
         String page = Files.readString(PAGE);
         var missing = new TreeSet<String>();
-        for (Class<?> type : List.of(Cluster.class, Run.class, Sweep.class, Node.class)) {
+        for (Class<?> type : List.of(Cluster.class, Run.class, Sweep.class)) {
             for (Method m : type.getDeclaredMethods()) {
-                boolean open = type == Node.class ? Modifier.isProtected(m.getModifiers()) : Modifier.isPublic(m.getModifiers());
-                if (!open || m.isSynthetic() || m.getName().equals("toString")) continue;
+                if (!Modifier.isPublic(m.getModifiers()) || m.isSynthetic() || m.getName().equals("toString")) continue;
                 boolean named = Pattern.compile("\\b" + m.getName() + "\\(").matcher(page).find();
                 if (!named) missing.add(type.getSimpleName() + "." + m.getName());
             }
         }
         assertEquals(Set.of(), missing);
+    }
+
+    @Test @DisplayName("names every method of a node, of its disk and of its random numbers")
+    void node() throws IOException {
+        String page = Files.readString(NODE_PAGE);
+        Map.of(Node.class, "", Disk.class, "disk().", DiskFiles.class, "disk().files().", Draws.class, "random().").forEach((type, on) -> {
+            for (Method m : type.getDeclaredMethods()) {
+                int flags = m.getModifiers();
+                boolean open = Modifier.isProtected(flags) || Modifier.isPublic(flags) && !Modifier.isStatic(flags);
+                if (open) assertTrue(page.contains("`" + on + m.getName() + "("), "docs/node.md lacks " + on + m.getName());
+            }
+        });
     }
 
     @Test @DisplayName("lists every fault with its parameters")

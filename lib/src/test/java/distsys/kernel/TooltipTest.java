@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Shift-Tab in a cell")
+@DisplayName("Shift-Tab and Tab in a cell")
 class TooltipTest {
 
     private static JShell jshell;
@@ -63,10 +63,52 @@ class TooltipTest {
 
     @Test @DisplayName("on what a node inherits says what it does, though its class is still being written")
     void inherited() {
-        assertEquals("void send(NodeId to, Object msg)\nSends msg to to.\n    send(from, new Hello(1))",
+        assertEquals("void send(NodeId to, Object msg)\nSends a message to one node.\n    send(from, new Hello(1))",
                 at("class Other extends Node<String> {\n    protected void receive(NodeId from, String msg) { sen|d(from, \"x\"); }\n}"));
         assertTrue(at("class Other extends Node<String> { protected void start() { after(ms(3), |")
                 .startsWith("void after(Duration delay, M msg)\nSets a timer"));
+    }
+
+    @Test @DisplayName("follows the base classes of the library, of earlier cells and of this cell")
+    void ancestors() {
+        assertEquals("int twice(int much)\nTwice as much.", at("class A extends Chatter { int f() { return this.twi|ce(1); } }"));
+        assertEquals("int votes\nSo far.",
+                at("int x; class B extends A { int f() { return vot|es; } } class A { /** So far. */ int votes; }"));
+        assertTrue(at("import distsys.algo.commit.*; class A extends Party { void f() { patience(|")
+                .matches("(?s)void patience\\(Duration \\w+\\)\n\\w.*"));
+        assertEquals("int size()", at("class A extends java.util.ArrayList<String> { int f() { return si|ze(); } }"));
+    }
+
+    @Test @DisplayName("on an override without a comment shows that of the overridden method")
+    void override() {
+        assertEquals("void receive(NodeId from, M msg)\nCalled for each message and each of the node's own timers.",
+                at("class A extends Chatter { protected void rece|ive(NodeId sender, String text) { } }"));
+    }
+
+    /** What is offered where the bar stands. */
+    private static List<String> offered(String code) {
+        int[] anchor = {-1};
+        var found = Completion.at(jshell, code.replace("|", ""), code.indexOf('|'), anchor);
+        if (!found.isEmpty()) assertEquals(code.replaceFirst("(?s)\\w*\\|.*", "").length(), anchor[0]);
+        return found.stream().map(one -> one.continuation()).distinct().toList();
+    }
+
+    @Test @DisplayName("completes inherited methods, protected ones included, and those below the cursor")
+    void completes() {
+        for (String code : List.of("class A extends Chatter { void f() { canc|", "var n = new Node<String>() { void f() { this.canc| } };",
+                "class A<T extends Number> extends Node<List<T>> { void f() { log(\"}}\"); // }}.\n if (true) { canc|")) {
+            assertEquals(List.of("cancel("), offered(code), code);
+        }
+        assertEquals(List.of("twice(", "twin()"), offered("class A extends Chatter { void f() { twi| } void twin() { } }"));
+        assertEquals(List.of("twice"), offered("class A extends Chatter { void f() { List.of(1).forEach(this::twi|"));
+        assertEquals(List.of("sync()"), offered("class A extends Chatter { void f() { disk().sy|"));
+    }
+
+    @Test @DisplayName("offers no member where it cannot be called")
+    void outOfScope() {
+        for (String rest : List.of("} } canc|", "\"\".canc|", "// canc|", "log(\"canc|", "contex|", "} } class B extends B { { canc|")) {
+            assertEquals(List.of(), offered("class A extends Chatter { void f() { " + rest), rest);
+        }
     }
 
     @Test @DisplayName("knows the calls of a chain whose node class is not defined yet")

@@ -13,8 +13,7 @@ final class Chain {
         var names = new LinkedList<String>();
         int end = text.length();
         while (true) {
-            int from = end;
-            while (from > 0 && Character.isJavaIdentifierPart(text.charAt(from - 1))) from--;
+            int from = nameStart(text, end);
             if (from == end) return List.of();
             names.addFirst(text.substring(from, end));
             end = blanks(text, from);
@@ -25,10 +24,21 @@ final class Chain {
         }
     }
 
+    /** Where the name that ends at {@code end} begins; {@code end} if there is none. */
+    static int nameStart(String text, int end) {
+        int from = end;
+        while (from > 0 && Character.isJavaIdentifierPart(text.charAt(from - 1))) from--;
+        return from;
+    }
+
+    /** Where the name of the call ends whose arguments the end of {@code text} is in; 0 if there is none. */
+    static int callee(String text) {
+        return blanks(text, opening(text, text.length()));
+    }
+
     /** The chain of the call whose arguments the end of {@code text} is in. */
     static List<String> around(String text) {
-        int open = opening(text, text.length());
-        return open == 0 ? List.of() : at(text.substring(0, blanks(text, open)));
+        return at(text.substring(0, callee(text)));
     }
 
     /** Just behind a call, the end of its name: whoever has written {@code run.spaceTime()} asks about that. Elsewhere {@code cursor}. */

@@ -8,6 +8,7 @@ import com.sun.source.doctree.LiteralTree;
 import com.sun.source.doctree.TextTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTreeScanner;
@@ -25,9 +26,12 @@ import javax.lang.model.element.Modifier;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import jdk.jshell.JShell;
 
 /** Reads Java text for what it declares and how that is documented. Nothing is compiled, so the text may be unfinished. */
 final class Descriptions extends TreePathScanner<Void, String> {
+
+    private static final String FILE = "$Cell";
 
     private final DocTrees documentation;
     private final List<Described> found = new ArrayList<>();
@@ -38,7 +42,7 @@ final class Descriptions extends TreePathScanner<Void, String> {
 
     /** Everything that {@code source} declares, in order. */
     static List<Described> of(String source) {
-        var file = new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
+        var file = new SimpleJavaFileObject(URI.create("string:///" + FILE + ".java"), JavaFileObject.Kind.SOURCE) {
             @Override public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                 return source;
             }
@@ -54,9 +58,18 @@ final class Descriptions extends TreePathScanner<Void, String> {
         }
     }
 
+    /** A class that an earlier cell has defined, followed by its members; empty if there is none. */
+    static List<Described> ofSnippet(JShell jshell, String type) {
+        String top = type.replaceFirst("\\..*", "");
+        return jshell.types().filter(t -> t.name().equals(top)).flatMap(t -> of(t.source()).stream())
+                .filter(d -> d.type().equals(type)).toList();
+    }
+
     @Override public Void visitClass(ClassTree tree, String outer) {
-        String name = tree.getSimpleName().toString(), type = outer.isEmpty() ? name : outer + "." + name;
-        if (!name.isEmpty()) add(type, "", null, head(tree));
+        // The parser puts a cell with variables or methods of its own into a class that is named after the file (JLS section 7.3).
+        String name = tree.getSimpleName().contentEquals(FILE) ? "" : tree.getSimpleName().toString();
+        String type = outer.isEmpty() ? name : outer + "." + name;
+        if (!name.isEmpty()) add(type, "", null, head(tree), tree.getModifiers());
         return super.visitClass(tree, name.isEmpty() ? outer : type);
     }
 
@@ -85,9 +98,15 @@ final class Descriptions extends TreePathScanner<Void, String> {
         List<String> names = tree.getParameters().stream().map(p -> p.getName().toString()).toList();
         String parameters = "(" + tree.getParameters().stream().map(Descriptions::variable).collect(Collectors.joining(", ")) + ")";
         boolean constructor = tree.getReturnType() == null;
-        if (constructor) add(type, "", names, type.substring(type.lastIndexOf('.') + 1) + parameters);
-        else add(type, tree.getName().toString(), names, tree.getReturnType() + " " + tree.getName() + parameters);
+        if (constructor) add(type, "", names, type.substring(type.lastIndexOf('.') + 1) + parameters, tree.getModifiers());
+        else add(type, tree.getName().toString(), names, tree.getReturnType() + " " + tree.getName() + parameters, tree.getModifiers());
         return null;                    // what is declared inside a method is known there only
+    }
+
+    @Override public Void visitVariable(VariableTree tree, String type) {
+        boolean isField = !type.isEmpty() && getCurrentPath().getParentPath().getLeaf() instanceof ClassTree;
+        if (isField) add(type, tree.getName().toString(), null, tree.getType() + " " + tree.getName(), tree.getModifiers());
+        return null;
     }
 
     private static String variable(VariableTree tree) {
@@ -100,11 +119,14 @@ final class Descriptions extends TreePathScanner<Void, String> {
         return trees.stream().map(Tree::toString).collect(Collectors.joining(", "));
     }
 
-    private void add(String type, String name, List<String> parameters, String signature) {
+    private void add(String type, String name, List<String> parameters, String signature, ModifiersTree modifiers) {
+        if (name.startsWith("<")) return; // the parser's "<error>", for a name that is still missing
         TreePath here = getCurrentPath();
         DocCommentTree comment = documentation.getDocCommentTree(here);
-        found.add(comment == null ? new Described(type, name, parameters, signature, "", List.of())
-                : new Described(type, name, parameters, signature, words(comment.getFirstSentence()), code(comment)));
+        boolean isPrivate = modifiers.getFlags().contains(Modifier.PRIVATE);
+        found.add(comment == null ? new Described(type, name, parameters, signature, isPrivate, "", "", List.of())
+                : new Described(type, name, parameters, signature, isPrivate, words(comment.getFirstSentence()),
+                        words(comment.getFullBody()), code(comment)));
     }
 
     /** Documentation as plain words: {@code {@link Run#save}} is Run.save, markup is left out. */

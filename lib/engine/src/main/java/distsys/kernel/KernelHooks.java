@@ -44,6 +44,7 @@ final class KernelHooks implements ClassFileTransformer {
     private static final MethodTypeDesc NOTHING = MethodTypeDesc.of(ConstantDescs.CD_void);
     private static final ClassDesc LIST = ClassDesc.of("java.util.List");
     private static final ClassDesc JSHELL = ClassDesc.of("jdk.jshell.JShell");
+    private static final ClassDesc ANALYSIS = ClassDesc.of("jdk.jshell.SourceCodeAnalysis");
     private static final ClassDesc THROWABLE = ClassDesc.of("java.lang.Throwable");
 
     /** By class, the methods that get a hook. */
@@ -100,7 +101,10 @@ final class KernelHooks implements ClassFileTransformer {
             case "wrapInRunException" -> instead("getStackTrace", ClassDesc.of(Frames.class.getName()), "tagged",
                     MethodTypeDesc.of(ClassDesc.of("java.lang.StackTraceElement").arrayType(), THROWABLE), placed);
             case "interrupt" -> first(builder -> builder.invokestatic(STEPS, "stop", NOTHING), placed);
-            case "complete", "isComplete" -> first(builder -> builder.invokestatic(EVALUATION, "await", NOTHING), placed);
+            case "complete" -> first(builder -> builder.invokestatic(EVALUATION, "await", NOTHING), () -> { })
+                    .andThen(instead("completionSuggestions", REQUESTS, "complete", MethodTypeDesc.of(LIST, ANALYSIS,
+                            ConstantDescs.CD_String, ConstantDescs.CD_int, ConstantDescs.CD_int.arrayType()), placed));
+            case "isComplete" -> first(builder -> builder.invokestatic(EVALUATION, "await", NOTHING), placed);
             case "addToClasspath" -> first(builder -> builder.aload(1).invokestatic(EVALUATION, "awaitUnlessBlank",
                     MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String)), placed);
             case "connect" -> first(builder -> builder.aload(0)

@@ -23,7 +23,7 @@ final class Manual {
     private static final String SOURCES = "/META-INF/sources/", PAGE = "/META-INF/docs/cluster.md";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     /** What the first column of a row in the page says, and whose methods stand there. */
-    private static final Map<String, String> OWNERS = Map.of("cluster", "Cluster", "run", "Run", "seeds", "Sweep", "node", "Node");
+    private static final Map<String, String> OWNERS = Map.of("cluster", "Cluster", "run", "Run", "seeds", "Sweep");
 
     private static final Map<String, List<Described>> READ = new HashMap<>();      // by file
     private static List<Example> examples;
@@ -61,8 +61,8 @@ final class Manual {
 
     /** A call of this method as a cell would say it; empty if none is known. */
     static String example(Described d) {
-        if (d.name().isEmpty()) return "";
-        Pattern call = Pattern.compile("(?<!\\w)" + d.name() + "\\(");
+        if (d.name().isEmpty() || d.isField()) return "";
+        Pattern call = Pattern.compile("(?<!\\w)" + Pattern.quote(d.name()) + "\\(");
         for (Example e : examples()) if (e.owner.equals(d.type()) && call.matcher(e.code).find()) return e.code;
         for (String code : d.code()) if (call.matcher(code).find()) return code;
         // The functions of cells stand in the examples of what they are given to: uniform(…) in that of latency.

@@ -3,6 +3,7 @@ package distsys.kernel;
 import java.util.List;
 import java.util.stream.Collectors;
 import jdk.jshell.JShell;
+import jdk.jshell.SourceCodeAnalysis;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
 import org.dflib.jjava.jupyter.channels.ShellReplyEnvironment;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
@@ -35,6 +36,12 @@ public final class Requests {
         connection.setHandler(MessageType.EXECUTE_REQUEST, new StopOnError(connection, connection.getHandler(MessageType.EXECUTE_REQUEST)));
         connection.setHandler(MessageType.INSPECT_REQUEST, Requests::inspect);
         Comms.listen(connection);
+    }
+
+    /** Tab. Replaces the kernel's call of {@link SourceCodeAnalysis#completionSuggestions}. */
+    public static List<SourceCodeAnalysis.Suggestion> complete(SourceCodeAnalysis analysis, String code, int cursor, int[] anchor) {
+        JShell jshell = Evaluation.jshell();
+        return jshell == null ? analysis.completionSuggestions(code, cursor, anchor) : Completion.at(jshell, code, cursor, anchor);
     }
 
     /** Shift-Tab. That nothing was found is an answer, too. */

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import jdk.jshell.JShell;
-import jdk.jshell.Snippet;
 import jdk.jshell.SourceCodeAnalysis.Documentation;
-import jdk.jshell.TypeDeclSnippet;
 
 /**
- * What Shift-Tab shows: signature, one sentence, an example. JShell finds out what stands at the cursor; of the JDK it knows the
- * documentation, too. What it does not find is looked for by name: a method that a node inherits, a call on a class not defined yet.
+ * What Shift-Tab and the site's hover text show: signature, one sentence, an example. A class's own and inherited methods come from
+ * {@link Members}. JShell resolves other names, and has the JDK's documentation. A call on a class not yet defined is found by name.
  */
 final class Tooltip {
 
@@ -32,8 +30,7 @@ final class Tooltip {
         this.jshell = jshell;
         this.code = code;
         this.whole = whole;
-        int at = Chain.called(code, cursor), from = at, to = at;
-        while (from > 0 && Character.isJavaIdentifierPart(code.charAt(from - 1))) from--;
+        int at = Chain.called(code, cursor), from = Chain.nameStart(code, at), to = at;
         while (to < code.length() && Character.isJavaIdentifierPart(code.charAt(to))) to++;
         boolean name = from < to && Character.isJavaIdentifierStart(code.charAt(from));
         word = name ? code.substring(from, to) : "";
@@ -43,7 +40,7 @@ final class Tooltip {
     /**
      * What is known about the name at {@code cursor}, or about the call whose arguments it is in; empty if nothing is.
      *
-     * @param whole all that the JDK's documentation says, not its first paragraph
+     * @param whole the whole comment, not just its beginning
      */
     static List<Entry> at(JShell jshell, String code, int cursor, boolean whole) {
         return new Tooltip(jshell, code, Math.clamp(cursor, 0, code.length()), whole).entries();
@@ -68,7 +65,13 @@ final class Tooltip {
     private List<Entry> entries() {
         boolean called = !word.isEmpty() && code.substring(end).stripLeading().startsWith("(");
         String before = code.substring(0, end);
-        List<Entry> found = called ? List.of() : asked(before);
+        int to = word.isEmpty() ? Chain.callee(before) : end, from = Chain.nameStart(code, to);
+        List<Described> members = new Members(jshell, code, from).named(code.substring(from, to));
+        List<Entry> methods = members.stream().filter(d -> !d.isField()).map(d -> entry(d, "")).toList();
+        // Without parentheses JShell comes first, because a local variable shadows a field.
+        List<Entry> found = called || word.isEmpty() && !methods.isEmpty() ? methods : asked(before);
+        if (found.isEmpty() && !called) found = members.stream().filter(Described::isField).map(d -> entry(d, "")).toList();
+        if (found.isEmpty()) found = methods;
         if (found.isEmpty() && !word.isEmpty()) found = asked(before + "(");
         if (found.isEmpty()) found = byName(word.isEmpty() ? Chain.around(before) : Chain.at(before));
         return found.size() > MOST ? found.subList(0, MOST) : found;
@@ -99,22 +102,18 @@ final class Tooltip {
         return known.isEmpty() ? all : known;
     }
 
-    private static Entry entry(Described d, String variable) {
+    private Entry entry(Described d, String variable) {
         String signature = variable.isEmpty() ? d.signature() : variable + ": " + d.signature();
-        return new Entry(signature, d.sentence(), false, Manual.example(d));
+        String words = whole && variable.isEmpty() ? d.comment() : d.sentence(), example = Manual.example(d);
+        return new Entry(signature, words.replace(" Example: " + example, ""), false, example);
     }
 
-    /** A class with its members: one of this cell, of another of the learner's, or of the library. */
+    /** A class with its methods: one of this cell, of another of the learner's, or of the library. */
     private List<Described> described(String type) {
-        List<Described> here = Descriptions.of(code).stream().filter(d -> d.type().equals(type)).toList();
-        if (!here.isEmpty()) return here;
-        String top = type.replaceFirst("\\..*", "");
-        for (Snippet s : jshell.snippets().toList()) {
-            if (s instanceof TypeDeclSnippet t && t.name().equals(top) && jshell.status(t).isActive()) {
-                return Descriptions.of(t.source()).stream().filter(d -> d.type().equals(type)).toList();
-            }
-        }
-        return Manual.type(type, packages());
+        List<Described> found = Descriptions.of(code).stream().filter(d -> d.type().equals(type)).toList();
+        if (found.isEmpty()) found = Descriptions.ofSnippet(jshell, type);
+        if (found.isEmpty()) found = Manual.type(type, packages());
+        return found.stream().filter(d -> !d.isField()).toList();
     }
 
     private Set<String> packages() {
@@ -154,11 +153,7 @@ final class Tooltip {
     private record Printed(String type, String name, List<String> parameters, String variable) {
 
         static Printed of(String signature) {
-            String plain = signature;
-            for (String before = ""; !before.equals(plain); ) {
-                before = plain;
-                plain = plain.replaceAll("<[^<>]*>", "");
-            }
+            String plain = Described.erased(signature);
             int open = plain.indexOf('('), colon = plain.indexOf(':');
             if (open < 0) return new Printed(plain.substring(colon + 1).strip(), "", null, colon < 0 ? "" : plain.substring(0, colon));
             String called = plain.substring(0, open), inside = plain.substring(open + 1, plain.indexOf(')', open));

@@ -61,31 +61,44 @@ public abstract class Node<M> {
         return context("anyPeer()").anyPeer();
     }
 
-    /** Sends {@code msg} to {@code to}. It may arrive late, out of order, twice or never: the run's settings say. */
+    /**
+     * Sends a message to one node. Depending on the run's settings, it may arrive late, out of order, twice or never.
+     * Example: {@code send(from, new Hello(1))}
+     */
     protected final void send(NodeId to, Object msg) {
         context("send(…)").send(to, Context.message(msg));
     }
 
-    /** Sends {@code msg} to every peer, one message each, by index. */
+    /**
+     * Sends a message to every other node, in the order of their indexes.
+     * Example: {@code broadcast(new Hello(1))}
+     */
     protected final void broadcast(Object msg) {
         var c = context("broadcast(…)");
         for (NodeId peer : c.peers()) c.send(peer, Context.message(msg));
     }
 
-    /** Sets a timer: {@code msg} arrives here after {@code delay}, as this node's clock counts. An equal one pending is re-armed. */
+    /**
+     * Sets a timer: this node receives {@code msg} after {@code delay}, by its own clock. Setting an equal timer again restarts it.
+     * Example: {@code after(ms(100), new Tick())}
+     */
     protected final void after(Duration delay, M msg) {
         context("after(…)").after(Context.delay(delay), Context.timer(msg));
     }
 
     /**
-     * {@code msg} arrives here once this node's machine has done so much work, which may have to wait for other work. To ask for it takes
-     * no time, and meanwhile the node goes on handling messages. Works that are pending at one time end in messages of different values.
+     * Starts work: this node receives {@code msg} when its machine has finished it, possibly after other work. Meanwhile the node goes on
+     * handling messages. Each piece of pending work needs a different message.
+     * Example: {@code after(Work.disk(64_000_000), new Tick())}
      */
     protected final void after(Work work, M msg) {
         context("after(…)").after(work, Context.timer(msg));
     }
 
-    /** Stops the pending timer that equals {@code msg}, if there is one. Work that would end in it is given up, begun or not. */
+    /**
+     * Cancels the timer that equals {@code msg}, if there is one. Work that would end in this message is abandoned.
+     * Example: {@code cancel(new Tick())}
+     */
     protected final void cancel(M msg) {
         context("cancel(…)").cancel(msg);
     }
@@ -113,12 +126,18 @@ public abstract class Node<M> {
         return context("genuine(…)").genuine(signed);
     }
 
-    /** This node's draws. */
+    /**
+     * This node's random numbers, which are the same in every run of a seed.
+     * Example: {@code random().nextInt(10)}
+     */
     protected final Draws random() {
         return context("random()").random();
     }
 
-    /** What survives this node's crashes. */
+    /**
+     * This node's disk: what is written and synced there survives a crash.
+     * Example: {@code disk().write("term", 3)}
+     */
     protected final Disk disk() {
         return context("disk()").disk();
     }

@@ -37,7 +37,7 @@ class KernelHooksTest {
     void callIsGone() {
         String message = assertThrows(IllegalStateException.class,
                 () -> transform(KernelHooks.KERNEL, KernelHooks.HOOKED.get(KernelHooks.KERNEL))).getMessage();
-        assertTrue(message.contains("has no place for doEval, formatError;"), message);
+        assertTrue(message.contains("has no place for complete, doEval, formatError;"), message);
     }
 
     /** Transforms a class whose methods have these names and do nothing. */
