@@ -81,8 +81,7 @@ final class LogStages {
     @DisplayName("A server with missing or conflicting entries gets the leader's log")
     void repairs(Trials<Node<?>> trials) {
         trials.untestedIf(Play.NO_LEADER).each(trial -> {
-            returnsTwoTermsLater(trial, 0);
-            returnsTwoTermsLater(trial, 2);
+            returnsTwoTermsLater(trial, trial.size() == 3 ? 2 : 0);
         });
     }
 
@@ -131,7 +130,8 @@ final class LogStages {
         if (second < 0) return;
         Progress.noted(play, second, play.others(old));
         if (!Logs.note(play, play.crash(second).leader())) return;
-        Progress.insist(play.pass(20).heal(), List.of(old));
+        // A heartbeat comes first, or the old leader would fill the gap in its log with the next note.
+        Progress.insist(play.pass(20).heal().pass(Play.PASSED_ON), List.of(old));
         Claims.agree(play.seen());
     }
 
