@@ -16,7 +16,7 @@ final class ReportHtml {
 
     private static final String MUTED = "color:#5f6673;", SMALL = MUTED + "font-size:13px;", GREEN = "#00795c", RED = "#b3270f",
             BLUE = "#0067a0", FOLD = "margin:0;padding:0;border:0;background:none;", SUMMARY = "cursor:pointer;padding:4px 0;";
-    /** An output has 200 KB, which includes the plain text and JSON's escapes. */
+    /** As a JSON string. An output has 200 KB, which includes the plain text. */
     private static final int MOST_BYTES = 185_000;
 
     private final Report report;
@@ -41,7 +41,8 @@ final class ReportHtml {
         CheckedRun run = celebrates ? attempt.workingRun(attempt.stage() - 1) : attempt.run(attempt.shown());
         String picture = run.picture(), rest = run.calls() + ReportPrints.html(report, run);
         for (String html : List.of(card + picture + timeAxis(run) + rest, card + picture + rest)) {
-            if (html.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES) return html;
+            long escapes = html.chars().filter(c -> c == '"' || c == '\\' || c == '\n').count();
+            if (html.getBytes(StandardCharsets.UTF_8).length + escapes <= MOST_BYTES) return html;
         }
         return card + text("div", SMALL, "The run is too large to save in a notebook. Open its row above to see it.") + rest;
     }
