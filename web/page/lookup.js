@@ -43,7 +43,8 @@ export function lookup(describe) {
   }
 
   async function explain(view) {
-    const { head } = view.state.selection.main, waiting = tooltip(head, ['Looking it up…']), nothing = 'Nothing is known about this name.';
+    const { head } = view.state.selection.main, waiting = tooltip(head, ['Looking it up…']);
+    const nothing = 'Nothing is known about this name.';
     view.dispatch({ effects: setAsked.of(waiting) });
     const text = await describe(view.state.doc.toString(), head, true);
     if (view.state.field(asked) !== waiting) return;
