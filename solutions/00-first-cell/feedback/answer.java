@@ -1,0 +1,5 @@
+class MyCount implements MessageCount {
+    public int perAddition() {
+        return 4;
+    }
+}

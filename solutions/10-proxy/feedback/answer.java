@@ -1,0 +1,13 @@
+class MyProxy extends Forwarder {
+    final Map<String, List<NodeId>> waiting = new TreeMap<>();              // by key; none, if nobody waits
+
+    @Override protected void asked(NodeId reader, String key) {
+        boolean isFirst = !waiting.containsKey(key);
+        waiting.computeIfAbsent(key, _ -> new ArrayList<>()).add(reader);
+        if (isFirst) fetch(key);
+    }
+
+    @Override protected void fetched(String key, String value) {
+        for (NodeId reader : waiting.remove(key)) answer(reader, key, value);
+    }
+}

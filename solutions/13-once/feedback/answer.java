@@ -1,0 +1,17 @@
+class MyStub implements Stub {
+    final Map<String, TreeMap<Integer, Object>> answers = new TreeMap<>();  // by client, by number
+    final Map<String, Integer> forgotten = new TreeMap<>();                 // by client: all up to this number
+
+    @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+        var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
+        int upTo = forgotten.merge(client, heard, Math::max);
+        mine.headMap(upTo, true).clear();
+        if (number <= upTo) return null;
+        if (!mine.containsKey(number)) mine.put(number, work.get());
+        return mine.get(number);
+    }
+
+    @Override public int remembered() {
+        return answers.values().stream().mapToInt(all -> all.size()).sum();
+    }
+}

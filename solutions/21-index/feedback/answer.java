@@ -1,0 +1,18 @@
+class Index implements Job<String> {
+    public List<Pair<String>> map(String name, String text) {
+        return Arrays.stream(text.split(" ")).map(word -> new Pair<>(word, name)).toList();
+    }
+
+    public List<String> reduce(String word, List<String> documents) {
+        var each = new TreeSet<>(documents);
+        return each.size() > 1 ? List.copyOf(each) : List.of();
+    }
+
+    public List<String> combine(String word, List<String> documents) {
+        return List.copyOf(new TreeSet<>(documents));                       // not reduce: another machine may have the second document
+    }
+
+    public int partition(String word, int parts) {
+        return word.charAt(0) % parts;
+    }
+}

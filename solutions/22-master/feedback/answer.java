@@ -1,0 +1,91 @@
+class MyMaster extends Node<Object> {
+    record Silent(NodeId worker) {}                                         // your timers are records of yours
+    record Late(NodeId worker) {}
+
+    NodeId user;
+    int maps, parts, files;
+    final TreeSet<NodeId> free = new TreeSet<>();                           // workers that have nothing to do
+    final Map<NodeId, Task> busy = new TreeMap<>();                         // by worker: what it does
+    final Set<NodeId> late = new TreeSet<>();                               // those of the busy whose task takes long
+    final Map<Integer, NodeId> mapped = new TreeMap<>();                    // by finished map task: who has what came of it
+    final Set<Integer> reduced = new TreeSet<>();                           // parts of which the result is there
+
+    @Override protected void receive(NodeId from, Object message) {
+        switch (message) {
+            case Submit(int maps, int parts) -> {
+                user = from;
+                this.maps = maps;
+                this.parts = parts;
+            }
+            case Started() -> {
+                lost(from);                                                 // it may have been here before
+                free.add(from);
+                after(seconds(20), new Silent(from));
+            }
+            case Alive() -> {
+                if (!busy.containsKey(from)) free.add(from);                // perhaps it was considered dead, and is back
+                after(seconds(20), new Silent(from));
+            }
+            case Silent(NodeId worker) -> lost(worker);
+            case Late(NodeId worker) -> late.add(worker);
+            case Failed(Task task) -> done(from);
+            case Done(MapTask task) -> {
+                done(from);
+                mapped.putIfAbsent(task.number(), from);
+            }
+            case Done(ReduceTask task) -> {
+                done(from);
+                if (reduced.add(task.part())) {                             // of two that did it the first one counts
+                    send(user, new Rename(task.file(), "out-" + task.part()));
+                    if (reduced.size() == parts) send(user, new Finished());
+                }
+            }
+            default -> { }
+        }
+        // A report shows that the worker is alive, even one that was considered dead.
+        if (message instanceof Done || message instanceof Failed) after(seconds(20), new Silent(from));
+        // Whatever has happened, a worker may be free now, or a task may be waiting.
+        while (reduced.size() < parts && !free.isEmpty() && next() instanceof Task task) {
+            NodeId worker = free.pollFirst();
+            busy.put(worker, task);
+            send(worker, task);
+            after(seconds(60), new Late(worker));
+        }
+    }
+
+    /** This worker no longer does what it did, and is free. */
+    void done(NodeId worker) {
+        busy.remove(worker);
+        late.remove(worker);
+        cancel(new Late(worker));
+        free.add(worker);
+    }
+
+    /** This worker is dead. */
+    void lost(NodeId worker) {
+        done(worker);
+        free.remove(worker);
+        mapped.values().removeIf(worker::equals);                           // that was on its disk
+    }
+
+    /** Something that a free worker can do now; null if there is nothing. */
+    Task next() {
+        var taken = new TreeSet<String>();
+        busy.forEach((worker, task) -> {
+            if (late.contains(worker)) return;                              // somebody else may try, too
+            taken.add(switch (task) {
+                case MapTask map -> "map " + map.number();
+                case ReduceTask reduce -> "reduce " + reduce.part();
+            });
+        });
+        for (int map = 0; map < maps; map++) {
+            if (!mapped.containsKey(map) && !taken.contains("map " + map)) return new MapTask(map, parts);
+        }
+        if (mapped.size() < maps) return null;
+        for (int part = 0; part < parts; part++) {
+            // Its own file, also if the same worker tries again.
+            if (!reduced.contains(part) && !taken.contains("reduce " + part)) return new ReduceTask(part, mapped, "file-" + files++);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,50 @@
+class MyCommit extends Party {
+    final Set<NodeId> yes = new TreeSet<>();    // a set: a repeated vote counts once
+
+    @Override protected void begin() {
+        tell(new Prepare());
+        patience(ms(100));
+    }
+
+    @Override protected void prepare() {
+        if (finished() == null && !possible()) finish(false);
+        if (finished() == null) {
+            disk().write("prepared", true);     // save the promise before making it
+            disk().sync();
+            patience(ms(50));
+        }
+        send(coordinator(), new Vote(finished() == null || finished()));
+    }
+
+    @Override protected void vote(NodeId from, boolean vote) {
+        if (finished() != null) return;         // a decision is final
+        if (vote) yes.add(from);
+        if (vote && yes.size() < participants().size()) return;
+        finish(vote);
+        tell(new Decision(vote));
+    }
+
+    @Override protected void decision(boolean commit) {
+        if (finished() == null) finish(commit);
+    }
+
+    @Override protected void question(NodeId from) {
+        if (finished() != null) send(from, new Decision(finished()));
+    }
+
+    @Override protected void late() {
+        if (coordinates()) {                    // undecided, so still free to abort
+            finish(false);
+            tell(new Decision(false));
+        } else {                                // it voted yes, so it can only ask
+            send(coordinator(), new Question());
+            patience(ms(50));                   // the question or answer may be lost
+        }
+    }
+
+    @Override protected void recover() {
+        if (finished() != null) return;
+        // The crash erased the timer, so act as if it had expired.
+        if (coordinates() || disk().read("prepared", false)) late();
+    }
+}

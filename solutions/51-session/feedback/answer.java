@@ -1,0 +1,21 @@
+class MySession implements Session {
+    int written, seen;
+
+    @Override public void wrote(int version) {
+        written = version;
+    }
+
+    @Override public void read(int version) {
+        seen = Math.max(seen, version);
+    }
+
+    @Override public Need need(Guarantee guarantee, java.time.Duration now, java.time.Duration oldest) {
+        return switch (guarantee) {
+            case STRONG -> new Need(0, now);
+            case BOUNDED_STALENESS -> new Need(0, now.minus(oldest));
+            case MONOTONIC_READS -> new Need(seen, ms(0));
+            case READ_MY_WRITES -> new Need(written, ms(0));
+            default -> Need.NOTHING;
+        };
+    }
+}

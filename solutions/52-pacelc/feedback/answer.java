@@ -1,0 +1,14 @@
+class MyClassifier implements Classifier {
+    @Override public String letters(List<Asked> all, java.time.Duration cut, java.time.Duration healed, java.time.Duration far) {
+        boolean available = true;
+        long sum = 0, answers = 0;
+        for (Asked a : all) {
+            boolean during = a.at().compareTo(cut) >= 0 && a.at().compareTo(healed) < 0;
+            if (during && a.took() == null) available = false;
+            if (during || a.took() == null) continue;
+            sum += a.took().toNanos();
+            answers++;
+        }
+        return (available ? "PA" : "PC") + (sum < answers * far.toNanos() ? "/EL" : "/EC");
+    }
+}

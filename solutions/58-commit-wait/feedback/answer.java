@@ -1,0 +1,44 @@
+class MyLeader extends GroupLeader {
+    final Map<String, Long> coming = new TreeMap<>();                       // will become visible here, with this timestamp or a later one
+    final Set<String> mine = new TreeSet<>();                               // those of them that this leader coordinates
+    final List<Read> reads = new ArrayList<>();                             // not answered yet
+
+    @Override protected long prepare(String transaction) {
+        coming.put(transaction, latest());
+        return coming.get(transaction);
+    }
+
+    @Override protected void commit(String transaction, List<Long> prepared) {
+        long stamp = latest();
+        for (long promise : prepared) stamp = Math.max(stamp, promise);
+        coming.put(transaction, stamp);
+        mine.add(transaction);
+        lookAgain(stamp - earliest());
+    }
+
+    @Override protected void committed(String transaction, long stamp) {
+        coming.remove(transaction);
+        release(transaction, stamp);
+    }
+
+    @Override protected void read(Read read) {
+        reads.add(read);
+        lookAgain(read.at() - earliest());
+    }
+
+    @Override protected void look() {
+        for (String transaction : List.copyOf(mine)) {
+            long stamp = coming.get(transaction);
+            if (earliest() <= stamp) continue;                              // the commit wait
+            mine.remove(transaction);
+            coming.remove(transaction);
+            release(transaction, stamp);
+            reply(transaction, stamp);
+        }
+        for (Read read : List.copyOf(reads)) {
+            if (earliest() <= read.at() || coming.values().stream().anyMatch(least -> least <= read.at())) continue;
+            reads.remove(read);
+            answer(read);
+        }
+    }
+}
