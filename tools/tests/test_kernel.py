@@ -238,7 +238,7 @@ class Drafts(KernelCase):
         helper, grade = "class Step {{ static long next(long t) {{ return t + 1{} }} }}", '\ngrade("15-lamport-clock", Mine.class)'
         self.cell(helper.format(";"))
         self.assertIn("10 of 10", self.cell(answer.format(";") + grade).value)
-        self.assertIn("';' expected", self.cell(answer.format("")).error)
+        self.assertIn("line 1: a semicolon is missing", self.cell(answer.format("")).error)
         self.assertIn("10 of 10", self.cell(answer.format(";") + grade).value, "a good version and its verdict in one cell")
         self.assertIn("';' expected", self.cell(helper.format("")).error)
         self.assertIn("Your last version of Step, which Mine uses, did not compile", self.cell(grade).value)

@@ -129,7 +129,7 @@ public final class KeeperExercise implements Exercise {
                 "A crash erases all fields and may erase any unsynced write. It can come between any two calls, so a value must be "
                         + "durable before you acknowledge it.",
                 "For a Broadcast: add the value, write a copy of the whole set under one key, sync, and only then send BroadcastOk, "
-                        + "also for a repeat. In start(), read that key back into the set."})
+                        + "even for a repeat. In start(), read that key back into the set."})
     @DisplayName("Acknowledged values survive every crash, and a crash neither repeats a value nor makes one up")
     void survives(Trials<Node<?>> trials) {
         trials.ifNever("did your node acknowledge a value and later answer a read").andOnce(Marathon::manyValues).each(trial -> {

@@ -94,7 +94,7 @@ public final class PolicyExercise implements Exercise {
             @Rule(value = "A single replica is a majority of one", mutant = "NeverAlone")},
             hints = {
                 "The report says how many replicas were reachable. What does your condition return for those numbers?",
-                "Any majority is enough, whoever is in it: 1 of 1, 2 of 3, 3 of 4. reachable already includes this replica.",
+                "Any majority is enough: 1 of 1, 2 of 3, 3 of 4. reachable already includes this replica.",
                 "Serve READ and WRITE whenever twice reachable.size() is greater than members.size(). Use no fixed sizes, and remember "
                         + "nothing between calls."})
     @DisplayName("A replica that reaches more than half of all members, itself included, serves every READ and WRITE")

@@ -116,7 +116,7 @@ public final class ChainRepairExercise implements Exercise {
                 "Clients never retry, so a repair must repeat what a crashed server swallowed. Servers learn of the new chain at "
                         + "different times, and both neighbours may change at once.",
                 "In repair, set chain first. Then, for each update in sent, reply if you are the tail, or else send it to successor(); "
-                        + "keep it until it is acknowledged. In onUpdate, apply every new seq, whoever sent it."})
+                        + "keep it until it is acknowledged. In onUpdate, apply every new seq, from any sender."})
     @DisplayName("Every request that a surviving server has taken on gets its reply")
     void replies(Trials<ChainServer> trials) {
         onEachRun(trials, (trial, run) -> {

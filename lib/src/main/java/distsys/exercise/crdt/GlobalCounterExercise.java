@@ -165,7 +165,7 @@ public final class GlobalCounterExercise implements Exercise {
             hints = {
                 "Compare a server's counter before its crash and after its restart. What had it acknowledged or spread, and what had it "
                         + "synced?",
-                "A total must be durable before anyone hears of it. A server that restarts from a lower total loses additions, and one "
+                "A total must be durable before it is announced. A server that restarts from a lower total loses additions, and one "
                         + "that was down has to catch up.",
                 "In learn, write the whole counter and sync before spread(…) and AddOk. Read it back in begin(). Return all of it from "
                         + "localState(…), and merge what merge(…) gets."})

@@ -50,7 +50,7 @@ public final class DiagnosisExercise implements Exercise {
             hints = {
                 "Is any answer in the report marked as wrong? Which of your branches returns first?",
                 "One wrong answer makes the failure Byzantine, whatever else happened. Nothing else does.",
-                "Go through all answers before you decide. Return \"byzantine\" first, exactly if right() is false for one of them."})
+                "Go through all answers before you decide. Return \"byzantine\" first, if right() is false for one of them."})
     @DisplayName("It says \"byzantine\" if and only if some answer is wrong")
     void byzantine(Trials<Diagnosis> trials) {
         judge(trials, "byzantine");

@@ -86,7 +86,7 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "A value that is written after a deletion is newer than the death certificate", mutant = "ForgetsDeath")},
             hints = {
                 "Compare the version of the last write with the one that it replaced. Is it newer, and did it spread?",
-                "Every write must get a newer version than the item that the node holds, whoever wrote that. Clocks cannot guarantee "
+                "Every write must get a newer version than the item that the node holds, from any writer. Clocks cannot guarantee "
                         + "this.",
                 "In write(…), always store an Item with the old number plus one (or 1) and your id(), even for null or an unchanged "
                         + "value. In take(…), keep the newer item."})
@@ -204,7 +204,7 @@ public final class AntiEntropyExercise implements Exercise {
             hints = {
                 "Follow one node for a few rounds. Whom does it call, and does the news cross in those calls?",
                 "News spreads in about log N rounds if each node exchanges it, both ways, with one random peer per round.",
-                "In call(), send one Digest to anyPeer(), chosen anew each time. Answer a digest with both your newer items and the keys "
+                "In call(), send one Digest to anyPeer(), drawn again each time. Answer a digest with both your newer items and the keys "
                         + "that you want."})
     @DisplayName("Forty nodes have the news after 12 rounds, and none of them calls all the others or is called by all")
     void mixes(Trials<Node<?>> trials) {

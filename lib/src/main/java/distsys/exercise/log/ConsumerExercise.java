@@ -41,7 +41,7 @@ public final class ConsumerExercise implements Exercise {
             @Rule(value = "The response to a poll may come much later", mutant = "Stale")},
             hints = {
                 "Follow this partition's polls and commits. Did its consumer stop, or skip the message?",
-                "Each partition needs a loop of poll, process and commit. It starts anew with every assignment, and a new owner waits "
+                "Each partition needs a loop of poll, process and commit. It restarts with every assignment, and a new owner waits "
                         + "for the release.",
                 "Poll from the given offset in assigned(…), and process the batch in polled(…). When done(…) has none left, commit "
                         + "message.next() and poll from there, or release if you were asked to."})

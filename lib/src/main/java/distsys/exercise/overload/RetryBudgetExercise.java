@@ -156,7 +156,7 @@ public final class RetryBudgetExercise implements Exercise {
                 "Take the arguments of admit(…) in the report. When would this query finish, and when is its deadline?",
                 "A query waits for all those ahead of it, and then needs its own service time. It is useful only if it finishes in "
                         + "time.",
-                "Admit a query exactly if ahead + 1 service times fit into timeLeft. An idle server needs no special case."})
+                "Admit a query if and only if ahead + 1 service times fit into timeLeft. An idle server needs no special case."})
     @DisplayName("The server refuses what it cannot finish in time, and admits what it easily can")
     void admits(Trials<OverloadPolicy> trials) {
         trials.each(trial -> {

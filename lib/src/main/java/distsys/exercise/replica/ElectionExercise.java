@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Order;
                 + "another. The servers are isolated in this stage, so leave the other stubs alone.",
         calls = {
                 "begin(): starts the election timer",
-                "resetElectionTimer(): sets an ElectionTimeout for 150 to 300 ms, drawn anew every time",
+                "resetElectionTimer(): sets an ElectionTimeout for 150 to 300 ms, drawn again every time",
                 "startElection(): rule 2. Become a candidate, increment the term, forget earlier votes, vote for yourself (votedFor and "
                         + "votes), reset the timer, and send the others RequestVote(currentTerm, 0, 0)",
                 "after(ms(n), new ElectionTimeout()): sets the timer, or restarts it",
@@ -125,7 +125,7 @@ public final class ElectionExercise implements Exercise {
             "A leader that steps down needs its election timer again. A heartbeat from an earlier term must not reset that timer, and a "
                     + "majority is enough to win (rules 1 to 5).",
             "Check that `adoptTerm` restarts a leader's timer before it changes the role, that `onAppendEntries` refuses an earlier "
-                    + "term before it resets the timer, that each timeout is drawn anew, and that a candidate with a majority, itself "
+                    + "term before it resets the timer, that each timeout is a new draw, and that a candidate with a majority, itself "
                     + "included, calls `leads`."})
     @DisplayName("When the leader crashes or is isolated, another one leads within 2 s, however often that happens")
     void again(Trials<Node<?>> trials) {

@@ -97,7 +97,7 @@ final class ElectionStages {
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
             "The old leader cannot hear the new one. Who else could tell it that its term is over, and does it listen?",
-            "A request from an earlier term is refused, and the refusal carries the later term. Whoever sees a later term becomes a "
+            "A request from an earlier term is refused, and the refusal carries the later term. A node that sees one becomes a "
                     + "follower, and followers send no heartbeats (rules 1 and 4).",
             "If `m.term() < currentTerm`, `onAppendEntries` replies with an `Appended` that carries `currentTerm`. `adoptTerm` sets the "
                     + "role to `FOLLOWER`, `sendHeartbeats` returns unless the role is `LEADER`, and `onAppended` is empty."})

@@ -93,7 +93,7 @@ public final class SnapshotsExercise implements Exercise {
             "A snapshot replaces exactly the entries up to its index, and is saved with its index, its term and the rest of the log. It "
                     + "never moves a service backwards (rules 16 to 18).",
             "Check that one write saves everything, and that `begin` restores and installs it. Take a leader's snapshot only beyond "
-                    + "`commitIndex`, keep later entries exactly if its last entry matches yours, set `commitIndex` to its index, and "
+                    + "`commitIndex`, keep later entries if and only if its last entry matches yours, set `commitIndex` to its index, and "
                     + "acknowledge only that index."})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
     void inOrder(Trials<Node<?>> trials) {

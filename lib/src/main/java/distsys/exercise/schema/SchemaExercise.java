@@ -47,7 +47,7 @@ public final class SchemaExercise implements Exercise {
                 "Follow the definition from the server that got the Define. Which servers store it, and which pass it on?",
                 "Every server passes on what is news to it. A newer definition of a known table is news too.",
                 "In hear(…), turn a Define into a Definition with the next version. Put each definition that is new or newer in tables "
-                        + "and call spread(…), whoever made it."})
+                        + "and call spread(…), whichever node made it."})
     @DisplayName("Gossip alone brings a definition to all servers, or all but one, within a few seconds")
     void reaches(Trials<SharedSchema> trials) {
         trials.each(trial -> {

@@ -78,7 +78,7 @@ public final class CommitWaitExercise implements Exercise {
             @Rule(value = "No client hears of a transaction before its timestamp is certainly over", mutant = "WaitsHalf")},
             hints = {
                 "Compare each timestamp with latest() when it was chosen, and with earliest() when the coordinator replied.",
-                "A timestamp must not be in the past when it is chosen, and must certainly be in the past when the client hears of it.",
+                "A timestamp must not be in the past when it is chosen, and must certainly be in the past when the client gets it.",
                 "In commit(…), take the maximum of latest() and all promises. Call reply(…) from look(), only once earliest() is "
                         + "greater than that timestamp."})
     @DisplayName("A transaction that begins after another one has ended gets a later timestamp")

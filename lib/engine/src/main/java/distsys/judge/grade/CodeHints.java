@@ -22,7 +22,7 @@ final class CodeHints {
                     "Initialize collections where you declare them. Handle a missing value with getOrDefault(…) or a test for null."),
             new Cause("OutOfBoundsException|NoSuchElementException",
                     "Your code asked for an element that isn't there. Print the size, and the index if any, before the line that threw.",
-                    "Indexes run from 0 to size() - 1, and an empty collection has no first or last element. Test for that before you read."),
+                    "Indexes run from 0 to size() - 1, and an empty collection has no first or last element. Test for that first."),
             new Cause("ConcurrentModificationException",
                     "A collection changed while your code was iterating over it. Look in the loop, and in the methods that it calls.",
                     "Loop over a copy, such as new ArrayList<>(items), or remove elements with removeIf(…)."),
