@@ -27,9 +27,14 @@ public final class Sheet {
 
     private final String scope;
 
-    private Sheet(String scope, String file) {
+    /** The looks of {@code scene.css} and of this file, whose rules replace those with the same selector. Keep it in a constant. */
+    public static Sheet scene(String file) {
+        return new Sheet("ds-sc-" + file.replace(".css", "").replace('/', '-'), "scene.css", file);
+    }
+
+    private Sheet(String scope, String... files) {
         this.scope = scope;
-        String css = resource(file);
+        String css = String.join("", Stream.of(files).map(Sheet::resource).toList());
         for (String rule : css.replaceAll("(?s)/\\*.*?\\*/", "").strip().split("}")) {
             int open = rule.indexOf('{');
             var declarations = new LinkedHashMap<String, String>();
@@ -91,7 +96,7 @@ public final class Sheet {
     }
 
     /** The class of a picture's root, with which all rules begin when they are written into it. */
-    String scope() {
+    public String scope() {
         return scope;
     }
 

@@ -35,12 +35,17 @@ public final class Sizes {
 
     /** @param drawings makes the drawing for a width */
     public Sizes(Sheet sheet, String title, String description, IntFunction<Fitted> drawings) {
+        this(sheet, title, description, MOST_BYTES, drawings);
+    }
+
+    /** @param mostBytes of all drawings together; the wide one is always kept */
+    public Sizes(Sheet sheet, String title, String description, int mostBytes, IntFunction<Fitted> drawings) {
         this.description = description;
         all.add(drawn(sheet, drawings.apply(WIDE), title, description));
         // The narrowest first: if only one more fits into the output, it serves both.
         for (int width : new int[] {NARROW, MIDDLE}) {
             int bytes = all.stream().mapToInt(d -> d.address().length()).sum();
-            if (bytes + all.getFirst().address().length() > MOST_BYTES) break;
+            if (bytes + all.getFirst().address().length() > mostBytes) break;
             Fitted fitted = drawings.apply(width);
             boolean isOfUse = fitted.width() < WIDE && (all.size() == 1 || fitted.width() > all.getLast().width());
             if (isOfUse) all.add(1, drawn(sheet, fitted, "", ""));
@@ -78,7 +83,7 @@ public final class Sizes {
                 .append(wide.width()).append("px\" src=\"").append(wide.address()).append("\">");
         // The width of the column decides, not that of the window: a notebook shares its window with much else.
         out.append("<style>.ds-sizes{container-type:inline-size}")
-                .append("@media (max-width:520px){.ds-chart,.ds-atlas{padding:12px!important}}");
+                .append("@media (max-width:520px){.ds-chart,.ds-atlas,.ds-scene{padding:12px!important}}");
         for (int i = 1; i < all.size(); i++) {
             Drawn d = all.get(i);
             out.append("@container (max-width:").append(least(all.get(i - 1).width())).append("px){.").append(id)

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Writes maps, lists, strings, numbers and booleans as JSON that packs well. */
-final class Json {
+public final class Json {
 
     /** Numbers things in the order in which they first occur. */
     static final class Index<T> {
@@ -31,7 +31,7 @@ final class Json {
                 .toList();
     }
 
-    static String of(Object value) {
+    public static String of(Object value) {
         var out = new StringBuilder();
         write(out, value);
         return out.toString();
