@@ -66,11 +66,16 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
     /** @param nodes whose classes declare messages that this run may not have sent */
     ClusterView(Trace trace, List<? extends Node<?>> nodes) {
         this.trace = trace;
+        vocabulary = new Vocabulary(trace, declared(nodes));
+    }
+
+    /** The names of the classes that these nodes declare. */
+    static Set<String> declared(List<? extends Node<?>> nodes) {
         Set<String> declared = new TreeSet<>();
         nodes.stream().filter(node -> node != null).map(Object::getClass).distinct()
                 .flatMap(type -> Stream.<Class<?>>iterate(type, above -> above != Node.class, Class::getSuperclass))
                 .forEach(type -> Stream.of(type.getDeclaredClasses()).map(Canon::name).forEach(declared::add));
-        vocabulary = new Vocabulary(trace, declared);
+        return declared;
     }
 
     /** @param calls those that lead from what has {@code view()} to the run */

@@ -7,6 +7,7 @@ import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.see.touch.Experiment;
 import distsys.see.touch.Touchable;
+import distsys.see.view.Vocabulary;
 import distsys.trace.Canon;
 import distsys.trace.Event;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A run's diagram in which a reader can lose, delay and duplicate messages, and crash, pause and isolate nodes. Each change runs the
@@ -29,7 +31,9 @@ public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implement
 
     private final Run<N> run;
     private final String java;
-    private SpaceTime picture;
+    private SpaceTime picture, labelled;
+    private UnaryOperator<String> words = UnaryOperator.identity();
+    private boolean hasLabels;
     private String title = "";
     private Duration from = Duration.ZERO, to = Duration.ZERO;
     private Set<String> hidden = Set.of();
@@ -44,6 +48,10 @@ public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implement
         this.run = run;
         this.picture = picture;
         this.java = java;
+    }
+
+    @Override protected void clearCaches() {
+        labelled = null;
     }
 
     /** What the reader should look for. It stays when the run is changed, so a question suits better than a finding. */
@@ -71,6 +79,33 @@ public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implement
             t.hidden = all;
             t.picture = picture.without(e -> all.contains(e.type()));
         });
+    }
+
+    /**
+     * Labels the arrows of these messages, as {@link ClusterView#label} does: {@code label("Reply", "reads {value}")}. The first label that
+     * matches is used, in changed runs too.
+     *
+     * @throws IllegalArgumentException if the type or a field is misspelled
+     */
+    public Touch<N> label(String messages, String template) {
+        return saying(new Vocabulary(run.trace(), ClusterView.declared(run.nodes())).label(messages, template));
+    }
+
+    /** Labels the messages that have no label yet. {@code label} is given the message's text, such as {@code Vote(step=0, value=1)}. */
+    public Touch<N> saying(UnaryOperator<String> label) {
+        return with(t -> {
+            t.hasLabels = true;
+            t.words = message -> {
+                String earlier = words.apply(message);
+                return earlier.equals(message) ? label.apply(message) : earlier;
+            };
+        });
+    }
+
+    /** Labels are applied last, because {@link #hide} needs the messages' types. */
+    private SpaceTime labelled() {
+        if (labelled == null) labelled = hasLabels ? picture.saying(words) : picture.withArguments();
+        return labelled;
     }
 
     /**
@@ -131,22 +166,22 @@ public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implement
     }
 
     @Override public String text() {
-        return picture.text();
+        return labelled().text();
     }
 
     @Override public String html() {
         if (picture.isBlank()) return picture.html();
         List<String> classes = run.nodes().stream().map(node -> node == null ? "" : node.getClass().getSimpleName()).toList();
         var look = new Touchable.Look(title, from.toNanos(), to.toNanos(), hidden, java, "");
-        return new Touchable(this::repeat, look).offer(text() + checks.keySet() + measures.keySet() + classes, picture.html());
+        return new Touchable(this::repeat, look, words).offer(text() + checks.keySet() + measures.keySet() + classes, labelled().html());
     }
 
     @Override public String svg() {
-        return picture.svg();
+        return labelled().svg();
     }
 
     @Override public byte[] png() {
-        return picture.png();
+        return labelled().png();
     }
 
     @Override public String toString() {

@@ -102,6 +102,16 @@ class TouchTest {
         return answer.get("trace").asText().lines().filter(line -> line.startsWith("# digest: ")).findFirst().orElseThrow().substring(10);
     }
 
+    @Test void labelsFollowAChangeAndKeepTheRealTypes() {
+        var plain = cluster(3, TwoPhase::new).run(ms(300)).touch();
+        var touch = plain.label("Decision", "all {commit?commit:abort}").label("Decision", "unused");
+        assertTrue(plain.svg().contains(">Decision(true)<") && touch.svg().contains(">all commit<"));
+        assertFalse(touch.hide("Decision").svg().contains("all commit"));
+        var changed = Asked.of(touch).after(Asked.change("lose", "Vote", 1, 0, null));
+        assertTrue(changed.path("labels").toString().contains("[\"Decision(commit=false)\",\"all abort\"]"), changed.toString());
+        assertThrows(IllegalArgumentException.class, () -> plain.label("Decision", "{comit}"));
+    }
+
     @Test @DisplayName("a lost decision breaks the check, and the answer says what differs")
     void lost() {
         Asked asked = Asked.of(sale().touch().check("atomic", r -> isAtomic(r.nodes())).measure("lost", Run::lost));

@@ -8,6 +8,7 @@ import distsys.see.SpaceTime;
 import distsys.see.html.Scripts;
 import distsys.see.touch.Branches.Branch;
 import distsys.see.touch.Experiment.Result;
+import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.util.LinkedHashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Answers for one run that a reader can change. A question lists all changes since the run as it was, so no answer depends on another. */
 public final class Touchable implements Responders.Responder {
@@ -37,8 +39,15 @@ public final class Touchable implements Responders.Responder {
     private final Experiment experiment;
     private final Look look;
     private final Branches branches;
+    private final UnaryOperator<String> words;
 
     public Touchable(Experiment experiment, Look look) {
+        this(experiment, look, UnaryOperator.identity());
+    }
+
+    /** @param words gives a message's label, or the message itself if it has none */
+    public Touchable(Experiment experiment, Look look, UnaryOperator<String> words) {
+        this.words = words;
         this.experiment = experiment;
         this.look = look;
         branches = new Branches(experiment, false);
@@ -97,6 +106,12 @@ public final class Touchable implements Responders.Responder {
                 .put("measures", both(before.measures(), now.measures()).size())
                 .put("isCutShort", now.isCutShort() || now.trace().total() > 2 * MOST_EVENTS)
                 .put("java", look.java() == null || changes.isEmpty() ? "" : look.java() + branch.java() + ".touch()");
+        // Labels travel beside the trace, because a change names its message by the real type.
+        ArrayNode labels = run.putArray("labels");
+        difference.both().events().stream().filter(Event::isMessage).map(Event::payload).distinct().forEach(message -> {
+            String label = words.apply(message);
+            if (!label.equals(message)) labels.addArray().add(message).add(label);
+        });
         ArrayNode claims = run.putArray("claims"), rows = run.putArray("rows");
         now.claims().forEach((name, holds) -> claims.addArray().add(name).add(holds));
         for (String name : both(before.measures(), now.measures())) row(rows, name, before.measures(), now.measures());

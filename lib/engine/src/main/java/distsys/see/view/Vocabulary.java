@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -116,6 +117,15 @@ public final class Vocabulary {
         List<Value> sent = sample(payloads.getOrDefault(type, List.of())).stream().map(Value::of).toList();
         for (Template.Path path : rule.words().paths()) follow(sent, path.names(), type);
         return rule;
+    }
+
+    /** A function that puts these messages into the template's words and leaves others unchanged. It is checked like a {@link #rule}. */
+    public UnaryOperator<String> label(String messages, String template) {
+        List<Description.Rule> rules = List.of(rule(new Description.Rule(MessagePattern.of(messages), Template.of(template))));
+        return payload -> {
+            String words = Playback.words(rules, payload);
+            return words.isEmpty() ? payload : Shorthand.cut(words);
+        };
     }
 
     /** The nodes or classes in this text, which are separated by spaces or commas. */

@@ -22,6 +22,9 @@ function Changed(answer) {
   }
   // A message that now arrives too late must be drawn as on its way, though its ghost has arrived.
   for (const {send, end} of messages.values()) story.end[send] = end;
+  // Each message has its name by now, so its label can replace its text.
+  const labels = new Map(answer.labels);
+  story.what.forEach((text, i) => { if (story.from[i] >= 0 && labels.has(text)) story.what[i] = labels.get(text); });
   return {...answer, story, messages};
 }
 
