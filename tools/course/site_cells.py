@@ -78,13 +78,33 @@ def for_the_page(markdown: str) -> str:
     return ON_THE_PAGE.sub(lambda found: found[1], markdown).replace(ANSWER_STARTS, "").replace(ANSWER_ENDS, "")
 
 
+def written_exercise(cell: Cell) -> str:
+    """The id of the written exercise that this cell asks; empty for other cells."""
+    return next((found[1] for tag in cell.get("metadata", {}).get("tags", []) if (found := WRITTEN.fullmatch(tag))), "")
+
+
+def openers(all_cells: Sequence[Cell]) -> dict[int, str]:
+    """By a cell's number, the link above it to an exercise's screen: at the learner's class, and at a check that is far from it."""
+    sources = [text(cell).strip() if cell["cell_type"] == "code" else "" for cell in all_cells]
+    found: dict[int, str] = {}
+    for check, graded in enumerate(map(GRADED.fullmatch, sources)):
+        if graded:
+            answer = max((at for at in range(check) if re.search(rf"\b(class|record) {graded[2]}\b", sources[at])), default=check)
+            link = (f'class="opener" lang="en" data-pagefind-ignore><a class="start" href="#exercise-{graded[1]}">Open the exercise</a> '
+                    "The task, your code, its run and hints, on one screen.")
+            found[check if answer in found else answer] = f'<p id="exercise-{graded[1]}" {link}</p>'
+            if check > answer + 1:
+                found.setdefault(check, f"<p {link}</p>")
+    return found
+
+
 def with_answer(piece: Cell, identity: str, prose: Prose) -> str:
     """A written question gets a box between itself and the model answer. It is the cell that copies.without_outputs adds."""
-    is_written = any(map(WRITTEN.fullmatch, piece.get("metadata", {}).get("tags", [])))
-    model = FOLD.search(text(piece)) if is_written and identity else None
+    exercise = written_exercise(piece)
+    model = FOLD.search(text(piece)) if exercise and identity else None
     if not model:
         return prose.html(for_the_page(text(piece)))
-    box = (f'<textarea data-cell="{identity}-answer" rows="5" aria-label="Your answer" disabled '
+    box = (f'<textarea data-cell="{identity}-answer" id="exercise-{exercise}" rows="5" aria-label="Your answer" disabled '
            'placeholder="Write your answer here. It is saved as you type."></textarea>')
     return prose.html(text(piece)[:model.start()]) + box + prose.html(model[0])
 
@@ -111,6 +131,7 @@ def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterat
     names: dict[str, str] = {}  # of questions, by the argument that identifies them
     words: dict[str, str] = {}  # of questions, by their names
     fold = range(0)
+    links = openers(all_cells) if notebook else {}
     for at, (number, piece) in enumerate(numbered):
         name, source = f"cell-{number}", text(piece) if piece["cell_type"] == "code" else ""
         predicts = PREDICT.search(source)
@@ -133,7 +154,7 @@ def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterat
         runs = notebook and not form and "live" not in piece["metadata"].get("tags", [])
         html, mark = (code(piece, f"{notebook}&run={identity}"), f' data-cell="{identity}"') if runs else (form or code(piece), "")
         # Search reads only the prose.
-        yield f'<div class="cell" id="{name}"{mark} data-pagefind-ignore>{guessed}{html}</div>'
+        yield f'{links.get(number, "")}<div class="cell" id="{name}"{mark} data-pagefind-ignore>{guessed}{html}</div>'
     yield "</details>" * bool(fold)
 
 

@@ -7,6 +7,7 @@ import os
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from html import escape, unescape
 from itertools import groupby
 from pathlib import Path
@@ -20,7 +21,7 @@ from . import contents, syllabus
 from .failure import Failure
 from .lessons import number_of
 from .paths import TOOLS
-from .site_cells import cells
+from .site_cells import cells, written_exercise
 from .site_text import Prose, listing
 from .tab import PLACE
 from .text_files import read_text
@@ -101,6 +102,17 @@ class Site:
         self.url = url
         self.lessons = {Path("notebooks", lesson.notebook): lesson for lesson in contents.lessons(root / "notebooks")}
 
+    @cached_property
+    def exercises(self) -> dict[str, Path]:
+        """The lesson of each exercise, including the written ones."""
+        return {exercise: file for file, lesson in self.lessons.items()
+                for exercise in (*lesson.exercises, *map(written_exercise, json.loads(read_text(self.source(file)))["cells"])) if exercise}
+
+    def in_lesson(self, start: Path, file: Path) -> str:
+        """If the file is an assignment, the address at which its exercise can be done; otherwise empty."""
+        lesson = self.exercises.get(file.stem) if file == Path("exercises", file.stem, f"{file.stem}.ipynb") else None
+        return f"{relative_address(start, lesson)}#exercise-{file.stem}" if lesson else ""
+
     def source(self, file: Path) -> Path:
         is_lent = any(map(file.is_relative_to, SHARED)) and not (self.root / file).exists()
         return self.lender / file if self.lender and is_lent else self.root / file
@@ -125,7 +137,7 @@ class Site:
             searched=at is not None or file.parts[0] == "docs", number=number_of(file.stem) if at is not None else "",
             lesson=self.lessons.get(file), running=self.running(file), parts=self.parts(file), is_lent=self.is_lent(file),
             terms=terms(body),
-            previous=self.entry(file, order[at - 1]) if at else None,
+            in_lesson=self.in_lesson(file, file), previous=self.entry(file, order[at - 1]) if at else None,
             following=self.entry(file, order[at + 1]) if at is not None and order[at + 1:] else None)
         return page
 
@@ -182,7 +194,7 @@ class Site:
             if not self.source(file).is_file() or not any(map(file.is_relative_to, PUBLIC)):
                 return None
             found.add(file)
-            return escape(relative_address(start, file) + (f"#{parts.fragment}" if parts.fragment else ""))
+            return escape(self.in_lesson(start, file) or relative_address(start, file) + (f"#{parts.fragment}" if parts.fragment else ""))
 
         def link(match: re.Match[str]) -> str:
             there = address(match["address"])

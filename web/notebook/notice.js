@@ -7,6 +7,14 @@ let list = null;
 
 const button = (label, onclick) => Object.assign(document.createElement('button'), { textContent: label, onclick, style: 'font: inherit' });
 
+/** Its height is in the CSS property --notices, so that an exercise's screen can keep its buttons above it. */
+function newList() {
+  const made = document.body.appendChild(Object.assign(document.createElement('div'), { style: STYLE }));
+  const publish = () => document.body.style.setProperty('--notices', `${made.offsetHeight}px`);
+  new ResizeObserver(() => requestAnimationFrame(publish)).observe(made);
+  return made;
+}
+
 export function withdraw(topic) {
   shown.get(topic)?.remove();
   shown.delete(topic);
@@ -21,7 +29,7 @@ export function notice(topic, sentence, { alarm = false, actions = {} } = {}) {
   line.style.cssText = `${LINE}; color: #fff; background: ${alarm ? '#a4161a' : '#1d3557'}`;
   line.append(Object.assign(document.createElement('span'), { textContent: sentence, style: 'flex: 1 1 20em' }),
     ...Object.entries({ ...actions, ...!alarm && { Close: () => withdraw(topic) } }).map(([label, action]) => button(label, action)));
-  list ??= document.body.appendChild(Object.assign(document.createElement('div'), { style: STYLE }));
+  list ??= newList();
   shown.set(topic, list.appendChild(line));
 }
 

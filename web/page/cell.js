@@ -9,8 +9,10 @@ export class Cell {
   editor = null;
   isRunning = false;
   shownFor = '';
-  /** The cell that grades the class that this one declares. It runs right after this one. */
+  /** The cell that grades the class that this one declares. In a lab, it is that of the current part. */
   check = null;
+  /** Told when the source changes, while an exercise's screen has the editor. */
+  onChange = null;
 
   /** `saved` is the notebook's cell, `place` its element, and `lesson` has the `runner`, `write(id, source)` and `markStale(except)`. */
   constructor(saved, place, lesson) {
@@ -37,7 +39,7 @@ export class Cell {
 
   /** Puts buttons in place of the link to the notebook. */
   addControls() {
-    this.button = button(this.label, () => this.isRunning ? this.stop() : this.run(), 'run-cell');
+    this.button = button(this.label, () => this.isRunning ? this.stop() : this.start(), 'run-cell');
     this.reset = Object.assign(button('Reset', () => this.resetIfConfirmed()), { hidden: true });
     this.share = button('Copy link', () => this.copyLink());
     this.place.querySelector('.run-cell')?.replaceWith(this.button, this.reset, this.status, this.share);
@@ -53,7 +55,7 @@ export class Cell {
   openEditor() {
     return this.opening ??= import('./editor.js').then(({ Editor }) => {
       this.editor = new Editor(this.source, {
-        onEdit: source => this.edited(source), onRun: () => void this.run(),
+        onEdit: source => this.edited(source), onRun: () => void this.start(),
         complete: (source, cursor) => this.runner.complete(this, source, cursor),
         describe: (...question) => this.runner.describe(this, ...question),
       });
@@ -65,6 +67,7 @@ export class Cell {
   setSource(source) {
     this.source = source;
     if (this.reset) this.reset.hidden = source === this.original;
+    this.onChange?.();
   }
 
   edited(source) {
@@ -108,6 +111,8 @@ export class Cell {
     if (this.lesson.running === this) this.runner.stop();
   }
 
+  start() { return this.check ? this.lesson.exercises.check(this) : this.run(); }
+
   /** A cell that is asked to run while another is running waits its turn. */
   async run() {
     if (this.isRunning) return;
@@ -127,7 +132,8 @@ export class Cell {
     if (this.status.textContent === 'Checking…') this.status.textContent = `Done. ${points ? `${points}; the` : 'The'} report is below.`;
   }
 
-  async execute() {
+  /** Promises the text of its error, or null. `say(text)` tells the reader how far it is. */
+  async execute(say = text => { this.status.textContent = text; }) {
     let isFirst = true;
     const { signature, source } = this, hear = (...message) => {
       if (isFirst) Object.assign(this.outputs, { inert: false }).replaceChildren();
@@ -135,7 +141,6 @@ export class Cell {
       isFirst = false;
       if (message.length) show(this.outputs, ...message);
     };
-    const say = text => { this.status.textContent = text; };
     const { cell, error } = await this.runner.run(this, { say, hear, isStopped: () => this.isStopped });
     if (cell && this.isStopped) return null;
     hear();

@@ -51,6 +51,13 @@ export class Drafts {
     this.onCells(this.cells);
   }
 
+  /** Adds a cell's present code to `otherVersions`. */
+  keepVersion(id) {
+    const copyOf = cell => setAside({ ...cell, id: `${id}-kept-${Date.now()}` }, text(cell));
+    this.cells = this.cells.flatMap(cell => cell.id === id ? [copyOf(cell), cell] : [cell]);
+    this.copy.changed();
+  }
+
   discard({ id }) {
     this.cells = this.cells.filter(cell => cell.id !== id);
     this.copy.changed();

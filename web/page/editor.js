@@ -10,7 +10,7 @@ import { tags } from './editor/lezer-highlight.js';
 import { lookup } from './lookup.js';
 
 /** The classes that Pygments gives the same tokens, so that a cell keeps its colors when it becomes an editor. */
-const COLORS = HighlightStyle.define([
+export const COLORS = HighlightStyle.define([
   { tag: [tags.keyword, tags.bool, tags.null, tags.standard(tags.typeName)], class: 'k' },
   { tag: [tags.string, tags.character], class: 's' }, { tag: tags.number, class: 'm' }, { tag: tags.comment, class: 'c' },
 ]);

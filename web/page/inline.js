@@ -3,13 +3,12 @@ import { moved } from '../assets/pictures.js';
 import { Cell } from './cell.js';
 import { order } from './combine.js';
 import { Drafts } from './drafts.js';
+import { ExerciseLinks } from './exercise-links.js';
 import { Runner, savesData } from './runner.js';
-import { parse } from './snippets.js';
 import { text } from './update.js';
 import { showVersions } from './versions.js';
 
 const PATH = document.querySelector('article').dataset.notebook;
-const GRADED = /^grade\("[\w-]+",\s*(\w+)\.class\)$/;
 /** Cells get their editors, and run ahead, from this far away. */
 const NEAR = { rootMargin: '100% 0px' }, FEWEST_AHEAD = 4;
 
@@ -20,6 +19,7 @@ let turns = Promise.resolve();
 const lesson = {
   running: null,
   write: (id, source) => drafts.write(id, source),
+  keepVersion: id => drafts.keepVersion(id),
   markStale: except => cells.forEach(cell => cell === except || cell.markStale()),
   inTurn(cell, work) {
     const result = turns.then(() => work(lesson.running = cell)).finally(() => { lesson.running = null; });
@@ -34,11 +34,9 @@ lesson.runner = new Runner(PATH, cells, cell => {
   for (const output of cell.outputs?.querySelectorAll('distsys-live') ?? []) join(output).catch(() => {});
 });
 
-for (const [index, cell] of shown.entries()) {
-  const graded = GRADED.exec(shown[index + 1]?.source.trim())?.[1];
-  if (graded && parse(cell.source).names.includes(graded)) cell.check = shown[index + 1];
-  cell.addControls();
-}
+lesson.exercises = new ExerciseLinks(shown);
+for (const { cell, check } of lesson.exercises.all) cell.check ??= check;
+for (const cell of shown) cell.addControls();
 
 const answers = new Map([...document.querySelectorAll('textarea[data-cell]')].map(area => [area.dataset.cell, area]));
 const prompt = id => text(notebook.cells.find(cell => cell.id === id));
@@ -67,6 +65,7 @@ function addedCell(saved) {
 
 await drafts.ready;
 for (const [id, area] of answers) Object.assign(area, { disabled: false, oninput: () => drafts.write(id, area.value || prompt(id)) });
+lesson.exercises.listen();
 
 /** Promises whether the output is live now. It is not if the kernel does not have its run yet. */
 export async function join(output) {
@@ -76,7 +75,7 @@ export async function join(output) {
 }
 
 export const wake = (output, say) => cellOf(output).wake(output, say);
-export const run = link => shown.find(cell => cell.id === new URL(link.href).searchParams.get('run')).run();
+export const run = link => shown.find(cell => cell.id === new URL(link.href).searchParams.get('run')).start();
 export const save = () => drafts.save();
 
 /** Gets the cells around the reader ready, the nearest first. Editors wait until the reader has `moved`. */
@@ -85,6 +84,7 @@ export function followReader() {
   const isAhead = ({ place }) => (place.closest('details:not([open])') ?? place).getBoundingClientRect().bottom > 0;
   const observer = new IntersectionObserver(entries => {
     for (const { target, isIntersecting } of entries) near[isIntersecting ? 'add' : 'delete'](cellOf(target));
+    if (lesson.exercises.current) return;  // the kernel is kept free for its checks
     if (!savesData) moved.then(() => near.forEach(cell => cell.isFolded || cell.openEditor().catch(() => {})));
     // While the reader is still in the opening prose, the next cells are worth having.
     const next = shown.filter(isAhead).filter((cell, index) => index < FEWEST_AHEAD || near.has(cell));

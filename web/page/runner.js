@@ -199,10 +199,10 @@ export class Runner {
 
   stop() { this.session?.interrupt(); }
 
-  /** A question of an output (docs/touch.md). An incident's dashboard keeps the shift in the learner's progress. */
+  /** A question of an output (docs/touch.md). Exercises and incidents' dashboards write to the learner's progress. */
   answer(question) {
     return this.first(async () => {
-      if (!JSON.parse(question).name?.startsWith('room-')) return this.session.answer(question);
+      if (!/^(room-|exercise)/.test(JSON.parse(question).name)) return this.session.answer(question);
       const { files, written, keep } = lendProgress();
       const answer = await this.session.answer(question, files, (type, content) => type === 'saved' && written.push(content));
       await keep();

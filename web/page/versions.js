@@ -1,4 +1,4 @@
-// After an import, or edits in two tabs, a cell may have a second version. It is shown above the one that is in use.
+// An import, edits in two tabs or a worked solution can leave a cell with a second version. It is shown above the one in use.
 import { counted, notice, withdraw } from './notice.js';
 import { element } from './outputs.js';
 
@@ -9,13 +9,14 @@ function newBox(id, drafts) {
   const version = () => drafts.otherVersions.find(one => one.id === id);
   const discard = () => confirm('Delete this version for good?') && drafts.discard(version());
   return element('div', { className: 'version', role: 'group', ariaLabel: 'Your other version', tabIndex: -1 },
-    element('p', {}, element('b', {}, 'You also wrote this version,'), ' in another tab or copy. The one below this box is in use.'),
+    element('p', {}, element('b', {}, 'You also wrote this version.'), ' The one below this box is in use.'),
     element('pre', { className: 'code' }),
     element('p', { className: 'controls' }, element('button', { onclick: () => drafts.switchTo(version()) }, 'Switch to this version'),
       element('button', { onclick: discard, className: 'quiet' }, 'Delete this version')));
 }
 
 function goToNext() {
+  dispatchEvent(new Event('distsys-lesson-wanted'));
   const all = [...boxes.values()], box = all.find(one => one.getBoundingClientRect().top > innerHeight / 2) ?? all[0];
   box.closest('details')?.setAttribute('open', '');
   box.scrollIntoView();

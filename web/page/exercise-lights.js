@@ -1,0 +1,76 @@
+// Highlights, in the learner's editor, the lines of the step that the debugger is at. docs/debugger.md describes the event `ds-lines`.
+import { StateEffect, StateField } from './editor/codemirror-state.js';
+import { Decoration, EditorView, WidgetType } from './editor/codemirror-view.js';
+import { element } from './outputs.js';
+
+const MOST_NOTES = 3, MOST_WRITES = 2;
+const chip = ({ kind, text }) => element('span', { className: `ex-chip ex-is-${kind}`, title: text }, text);
+
+class Notes extends WidgetType {
+  constructor(notes) {
+    super();
+    this.notes = notes;
+  }
+
+  toDOM() { return element('span', { ariaHidden: 'true' }, ...this.notes.map(chip)); }
+}
+
+const replace = StateEffect.define();
+const decorations = StateField.define({
+  create: () => Decoration.none,
+  update: (old, { docChanged, effects }) => docChanged ? Decoration.none : effects.find(one => one.is(replace))?.value ?? old,
+  provide: field => EditorView.decorations.from(field),
+});
+
+/** The node's last earlier writes of the fields and disk keys that this step's lines mention. Those that a crash erased come first. */
+function earlierWrites({ step, node, lines, fields }, files) {
+  const words = new Set(lines.flatMap(line => line.source.text.replace(/\/\/.*/, '').match(/"[^"]*"|[\w$]+/g) ?? []));
+  const visits = files.flatMap(file => file.lines).flatMap(line => line.passes)
+    .filter(pass => node && pass.step.node === node && pass.step.index < step).flatMap(pass => pass.visits);
+  const latest = new Map(visits.sort((a, b) => a.index - b.index).flatMap(visit =>
+    visit.notes.filter(note => note.kind === 'field' || note.kind === 'disk').map(note => [note.name, { ...note, visit }])));
+  return fields.flatMap(({ name, value, before }) => {
+    const write = latest.get(name), isLost = value === 'lost in a crash';
+    if (!write || !words.has(name.replace(/^disk\[(.*)]$/, '$1')) || lines.some(line => line.source === write.visit.line)) return [];
+    // A field with another value has been reset by a restart, or changed by code that is not recorded.
+    return isLost || before?.startsWith(write.value) ? [{ ...write, isLost }] : [];
+  }).sort((a, b) => b.isLost - a.isLost || b.visit.index - a.visit.index).slice(0, MOST_WRITES).map(({ name, value, visit, isLost }) =>
+    ({ source: visit.line, kind: 'earlier', notes: [{ kind: 'earlier', text: isLost ? 'lost in a crash' : `${name} = ${value}` }] }));
+}
+
+/** What to show for a moment: each mark has a `source` line of the recording, a `kind` and `notes`. */
+export function marksOf(moment) {
+  const files = [...new Set(moment.lines.map(line => line.source.file))];
+  const ran = moment.lines.map(({ source, notes, skipped, isCurrent, pass, passes }) => ({
+    source, skipped, isCurrent, kind: notes.some(note => note.kind === 'threw') ? 'threw' : 'ran',
+    notes: [...notes.slice(-MOST_NOTES), ...passes > 1 ? [{ kind: 'remark', text: `pass ${pass} of ${passes}` }] : []],
+  }));
+  const unused = files.flatMap(file => file.methods)
+    .filter(({ header, lines }) => moment.isComplete && header?.canRun && lines.every(line => !line.passes.length))
+    .map(({ header }) => ({ source: header, kind: 'unused', notes: [{ kind: 'remark', text: 'not called in these steps' }] }));
+  return [...ran, ...earlierWrites(moment, files), ...unused];
+}
+
+/** Replaces the editor's highlights. Returns the marks that are in its code, each with its `line`; others belong to other cells. */
+export function light(view, marks, scrolls) {
+  if (!view.state.field(decorations, false)) view.dispatch({ effects: StateEffect.appendConfig.of(decorations) });
+  const { doc } = view.state, text = doc.toString();
+  const placed = marks.flatMap(mark => {
+    const { file, at } = mark.source, found = text.indexOf(file.text.trim()), start = found - file.text.search(/\S/);
+    return found < 0 ? [] : [{ ...mark, start, line: doc.lineAt(Math.max(found, start + at)) }];
+  });
+  const ranges = placed.flatMap(({ line, start, kind, notes, skipped = [], isCurrent }) => [
+    Decoration.line({ class: `ex-${kind}${isCurrent ? ' ex-here' : ''}` }).range(line.from),
+    Decoration.widget({ widget: new Notes(notes), side: 1 }).range(line.to),
+    ...skipped.filter(([from, to]) => from < to).map(([from, to]) => Decoration.mark({ tagName: 's' }).range(start + from, start + to)),
+  ]);
+  const main = placed.find(one => one.isCurrent) ?? placed.find(one => one.kind === 'threw') ?? placed.findLast(one => one.kind === 'ran');
+  const scroll = scrolls && main ? [EditorView.scrollIntoView(main.line.from, { yMargin: view.scrollDOM.clientHeight / 3 })] : [];
+  view.dispatch({ effects: [replace.of(Decoration.set(ranges, true)), ...scroll] });
+  return placed.filter(one => one.kind !== 'unused');
+}
+
+/** Only the highlighted lines, for a phone. */
+export const excerptOf = placed => placed.toSorted((a, b) => a.line.number - b.line.number).map(({ line, kind, notes, isCurrent }) =>
+  element('div', { className: `ex-${kind}${isCurrent ? ' ex-here' : ''}` }, element('small', {}, line.number),
+    element('span', {}, line.text.trim(), ...notes.map(chip))));

@@ -1,0 +1,85 @@
+// An exercise's screen has the address #exercise-ID on its lesson's page. This opens and closes it, and loads its code when it is wanted.
+import { notice } from './notice.js';
+import { progress } from './record.js';
+import { parse } from './snippets.js';
+
+const GRADED = /^grade\("([\w-]+)",\s*(\w+)\.class\)$/;
+
+export const isSolved = saved => Number.isInteger(saved?.points) && saved.points === saved.of;
+
+export class ExerciseLinks {
+  /** The exercise whose screen is open, and the one that was open last. */
+  current = null;
+  recent = null;
+
+  constructor(cells) {
+    /** Each has its `id` and `hash`, its `className`, the `cell` that declares that class, and the cell that is its `check`. */
+    this.all = cells.flatMap((check, index) => {
+      const [, id, className] = GRADED.exec(check.original.trim()) ?? [];
+      const cell = id && cells.slice(0, index).findLast(one => parse(one.original).names.includes(className));
+      return cell ? [{ id, hash: `#exercise-${id}`, className, cell, check }] : [];
+    });
+  }
+
+  at(hash) { return this.all.find(one => one.hash === hash) ?? null; }
+
+  /** The exercises that share this cell's class. */
+  partsOf(cell) { return this.all.filter(one => one.cell === cell); }
+
+  listen() {
+    addEventListener('hashchange', () => this.follow());
+    addEventListener('distsys-lesson-wanted', () => this.current && this.dismiss());
+    addEventListener('click', event => {
+      const link = event.target.closest('a'), exercise = link?.pathname === location.pathname && this.at(link.hash);
+      if (!exercise || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      this.open(exercise);
+    });
+    return this.follow();
+  }
+
+  /** Makes the page agree with its address. */
+  async follow() {
+    const wanted = this.at(location.hash);
+    if (wanted === this.current) return;
+    this.current?.screen?.close();
+    this.current = wanted;
+    if (!wanted) return;
+    this.recent = wanted;
+    try {
+      const [{ Screen }] = await Promise.all([import('./exercise.js'), wanted.cell.openEditor()]), saved = await progress();
+      if (this.current === wanted) (wanted.screen ??= new Screen(wanted, this)).open(saved);
+    } catch (problem) {
+      console.warn(problem);
+      this.dismiss();
+      notice('exercise', 'The exercise’s screen could not be loaded. You can work in the lesson, or check your connection and reload.');
+    }
+  }
+
+  /** However many exercises the learner goes through, Back returns to the lesson. */
+  open(exercise) {
+    if (this.current) history.replaceState(history.state, '', exercise.hash);
+    else history.pushState({ isFromLesson: true }, '', exercise.hash);
+    return this.follow();
+  }
+
+  leave() {
+    if (history.state?.isFromLesson) history.back();
+    else this.dismiss();
+  }
+
+  dismiss() {
+    history.replaceState(null, '', location.pathname + location.search);
+    this.follow();
+  }
+
+  /** Checks the part that the learner is working on. Without a screen, as when offline, the report goes into the lesson. */
+  async check(cell) {
+    const parts = this.partsOf(cell), { exercises } = await progress();
+    const likely = [...parts.filter(one => one === this.recent), ...parts];
+    const exercise = this.current ?? likely.find(one => !isSolved(exercises?.[one.id])) ?? parts.at(-1);
+    cell.check = exercise.check;
+    await this.open(exercise);
+    return exercise.screen ? exercise.screen.check() : cell.run();
+  }
+}
