@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from . import contents, kernel, leaks, own_checks, packages, site_editor, site_front, tab, worked
+from . import contents, kernel, leaks, library, own_checks, packages, site_editor, site_front, tab, worked
 from .cli_parser import Parser
 from .failure import WRONG_USE, YES, Failure
 from .paths import COMMAND, COURSE, ENGINE, LOCKS, OURS, ROOT, SOLUTIONS, STATE, TOOLS, WEB
@@ -23,7 +23,7 @@ HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
 REQUIREMENTS = LOCKS / "site.txt"
 TEMPLATES = TOOLS / "templates" / "site"
-ASSETS = (*TEMPLATES.glob("site.*"), TEMPLATES / "offline.js", TEMPLATES / "pictures.js",
+ASSETS = (*TEMPLATES.glob("site.*"), TEMPLATES / "offline.js", TEMPLATES / "pictures.js", TEMPLATES / "exercise.css",
           *(ENGINE / "src/main/resources/distsys/see/fonts").iterdir())
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 
@@ -111,6 +111,7 @@ def write(folder: Path, url: str) -> int:
     must([PYTHON, "-m", "pagefind", "--site", folder], "site-search", "the site's search index could not be built", telling=("rror",))
     count = len(list(folder.rglob("*.html")))
     tab.write(PYTHON, folder)
+    (folder / tab.PLACE / "stages.json").write_text(json.dumps(library.exercises(library.JAR)), encoding="utf-8")
     return count
 
 

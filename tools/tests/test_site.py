@@ -50,6 +50,15 @@ class WholeSite(unittest.TestCase):
             html = self.pages[Path("notebooks", path).with_suffix(".html")]
             self.assertEqual(re.findall(r'<textarea data-cell="([^"]+)"', html), wanted, path)
 
+    def test_links_to_exercises_lead_into_their_lessons_and_so_do_the_assignments_addresses(self):
+        index = self.pages[Path("notebooks/index.html")]
+        self.assertNotIn('href="../exercises/', index)
+        for lesson in contents.lessons():
+            for exercise in lesson.exercises:
+                address = f'{lesson.notebook.removesuffix("ipynb")}html#exercise-{exercise}"'
+                self.assertIn(address, index)
+                self.assertIn(f'location.replace("../../notebooks/{address}', self.pages[Path("exercises", exercise, f"{exercise}.html")])
+
     def test_a_reworded_question_is_kept_under_its_first_words(self):
         html = self.pages[Path("notebooks/0-start-here/01-crash-setup-and-cap.html")]
         self.assertIn('data-first="Which rule sells the seat once and turns nobody away while the cable is cut?"', html)

@@ -7,10 +7,11 @@ import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
 import settings from './settings.js';
-import catalog from './stages.js';
 
-await new Promise((onload, onerror) =>
-  document.head.append(element('link', { rel: 'stylesheet', href: new URL('../assets/exercise.css', import.meta.url), onload, onerror })));
+const address = path => new URL(path, import.meta.url), json = async path => (await fetch(address(path))).json();
+/** What distsys.judge.grade.Stages prints, and the paths of the site's worked solutions. */
+const [catalog, solutions] = await Promise.all([json('stages.json'), json('solutions/index.json'), new Promise((onload, onerror) =>
+  document.head.append(element('link', { rel: 'stylesheet', href: address('../assets/exercise.css'), onload, onerror })))]);
 
 /** As in exercise.css: below this width, the columns are stacked. */
 const NARROW = matchMedia('(max-width: 60rem)');
@@ -58,7 +59,7 @@ export class Screen {
 
   /** `exercise` is one of `links.all`: see exercise-links.js. */
   constructor(exercise, links) {
-    const { title, stages, hasSolution } = catalog[exercise.id];
+    const { title, stages } = catalog[exercise.id], hasSolution = solutions.includes(`${exercise.id}/answer.java`);
     Object.assign(this, { exercise, links, title, stages, hasSolution, cell: exercise.cell, isStaged: stages.length > 1 });
     this.run = new RunPanel(this.cell.runner, () => this.showLines());
     this.heading = element('h1', { tabIndex: -1 }, title);
@@ -183,7 +184,7 @@ export class Screen {
   update() {
     const parts = this.links.partsOf(this.cell), { restorable } = this;
     refill(this.stageList, this.stages.map((stage, index) => {
-      const isBroken = this.result?.stages[index].state === 'failed';
+      const isBroken = this.result?.stages.some(one => one.id === stage.id && one.state === 'failed');
       return element('button', { onclick: () => this.choose(stage), ariaCurrent: stage === this.stage ? 'step' : null },
         this.isDone(stage) ? sign(isBroken ? 'failed' : 'passed') : sign('open', index + 1), ' ', stage.title);
     }));
@@ -243,9 +244,9 @@ export class Screen {
 
   async judge(action, stage) {
     const { cell } = this, say = text => { this.status.textContent = text; };
-    let error = null;
+    let error = cell.runner.isFresh(cell) ? null : await cell.execute(say);
     // The learner may type on while Java starts. What is kept as a passing version must be the code that was compiled.
-    while (!error && !cell.isStopped && !(cell.runner.isFresh(cell) && cell.isCurrent)) error = await cell.execute(say);
+    while (!error && !cell.isStopped && !cell.isCurrent) error = await cell.execute(say);
     this.checked = cell.signature;
     if (error || cell.isStopped) return { error };
     say(action === 'submit' ? 'Running the submission check…' : 'Checking…');
@@ -263,12 +264,11 @@ export class Screen {
   }
 
   showResult() {
-    const { rows, shown, passed, solved, scope, next, hasSolution } = this.result, following = this.stages.find(one => one.id === next);
-    this.hasSolution = hasSolution;
+    const { rows, shown, passed, solved, scope, next } = this.result, following = this.stages.find(one => one.id === next);
     this.showRow(rows.find(row => row.key === shown));
     if (solved) this.offerNext(scope === 'submission');
     else if (passed && following) this.onward.append(button(`Next stage: ${following.title}`, () => this.advance(following), 'primary'));
-    if (passed && !solved && hasSolution) this.onward.append(button('Compare', () => this.showSolution(this.checkedStage)));
+    if (passed && !solved && this.hasSolution) this.onward.append(button('Compare', () => this.showSolution(this.checkedStage)));
   }
 
   advance(stage) {

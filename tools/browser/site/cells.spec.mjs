@@ -3,7 +3,8 @@ import { expect, expectAccessible, isFull } from '../fixtures.mjs';
 import { clickMessage, litLines, press, says, visitStep } from '../touching.mjs';
 import { BLANK, test } from './changing-site.mjs';
 import {
-  FIRST_LESSON, cellOf, copyLink, edit, editAndRun, expectKernel, linkTo, runIn, runLink, startLesson, statusOf,
+  FIRST_LESSON, cellOf, copyLink, edit, editAndRun, expectKernel, leaveExercise, linkTo, runIn, runLink, startLesson, statusOf, verdictOf,
+  write,
 } from './lesson-page.mjs';
 import { expectSaved } from './stored-work.mjs';
 
@@ -98,10 +99,17 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
 
   const answerLink = await test.step('an exercise marks a misspelled variable, gives its verdict, and keeps its points', async () => {
     await editAndRun(exercise, /return 0;\s*Math.floorM/, 'return fuor;');
-    await expect(statusOf(exercise)).toHaveText('Failed.');
+    await expect(verdictOf(page)).toContainText('Java could not run this code.');
+    await expect(page.locator('.ex-messages')).toContainText('fuor');
+    await leaveExercise(page);
     await expect(exercise.locator('.cm-lintRange-error')).toHaveText('fuor');
     await editAndRun(exercise, 'fuor', '2 * 2');
-    await expect(statusOf(exercise)).toContainText('1 of 1 points');
+    await expect(verdictOf(page)).toContainText('1 of 1 point');
+    await press(page, 'Submit');
+    await expect(verdictOf(page)).toContainText(/submi/i);
+    await leaveExercise(page);
+    await press(check, 'Run');
+    await expect(statusOf(check)).toHaveText('Done.');
     await expect(page.getByText('✓ Solved. Your best result: 1 of 1.')).toBeVisible();
     await expect(page.locator('.lessons').getByLabel('1 of 2 exercises solved')).toBeVisible();
     return copyLink(exercise);

@@ -18,15 +18,25 @@ export const pageOf = (path) => `notebooks/${path.replace(/ipynb$/, 'html')}`;
 
 /** Replaces web/notebook/worker.js. It lists its cells in `ran`, displays a cell that is HTML, and gives any exercise one point. */
 function stubKernel() {
+  function award(exercise) {
+    const content = new TextEncoder().encode(JSON.stringify({ version: 1, exercises: { [exercise]: { points: 1, of: 1 } } }));
+    postMessage({ type: 'saved', content: { path: '/desk/progress.json', content } });
+  }
   self.ran = [];
   self.onmessage = ({ data: { content: { what, source } } }) => {
-    if (what === 'ask') postMessage({ type: 'error', content: { text: 'The stub kernel has no runs.' } });
+    const question = what === 'ask' ? JSON.parse(source) : {};
+    if (question.do === 'check') {
+      const result = { passed: true, solved: true, label: 'Solved', headline: 'The stub accepts anything.', stages: [], rows: [] };
+      award(question.exercise);
+      postMessage({ type: 'answer', content: { text: JSON.stringify(result) } });
+    } else if (what === 'ask') {
+      postMessage({ type: 'error', content: { text: 'The stub kernel has no runs.' } });
+    }
     if (what === 'execute') {
       self.ran.push(source);
       if (source.startsWith('<')) postMessage({ type: 'display', content: { 'text/html': source } });
       const exercise = /^grade\("([\w-]+)"/.exec(source)?.[1];
-      const content = new TextEncoder().encode(JSON.stringify({ version: 1, exercises: { [exercise]: { points: 1, of: 1 } } }));
-      if (exercise) postMessage({ type: 'saved', content: { path: '/desk/progress.json', content } });
+      if (exercise) award(exercise);
     }
     postMessage({ type: 'done' });
   };

@@ -41,6 +41,19 @@ export async function editAndRun(cell, before, after) {
   await cell.page().keyboard.press('Shift+Enter');
 }
 
+export const verdictOf = (page) => page.locator('.ex-screen:not(.ex-busy, .ex-stale) .ex-verdict');
+
+export async function leaveExercise(page) {
+  await page.getByRole('button', { name: '← Lesson' }).click();
+  await expect(page.locator('.ex-screen')).toHaveCount(0);
+}
+
+/** Replaces the code on an exercise's screen. */
+export async function write(page, source) {
+  await page.locator('.ex-code .cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
 export async function copyLink(cell) {
   await press(cell, 'Copy link');
   return cell.getByLabel('Link to this run').inputValue();

@@ -2,7 +2,9 @@
 import { expect } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
 import { BLANK, test } from './changing-site.mjs';
-import { FIRST_LESSON, FIRST_PAGE, cellOf, edit, editAndRun, expectKernel, startLesson, statusOf } from './lesson-page.mjs';
+import {
+  FIRST_LESSON, FIRST_PAGE, cellOf, edit, editAndRun, expectKernel, leaveExercise, startLesson, statusOf, verdictOf,
+} from './lesson-page.mjs';
 import { containing, expectSaved, poll, savedProgress } from './stored-work.mjs';
 
 const QUESTION = 'Two clients add one, ten times each. The smallest possible number?';
@@ -62,6 +64,8 @@ test('the front page leads back to the last section, with the code and the writt
   const answer = 'Both <b>read</b> first.', exercise = cellOf(page, 'class MyCount');
   await startLesson(page);
   await editAndRun(exercise, /throw .*/, 'return 2 * 2;');
+  await expect(verdictOf(page)).toContainText('Solved');
+  await leaveExercise(page);
   await expect(page.getByText('Your best result: 1 of 1.')).toBeVisible();
   await page.getByLabel('Your answer').fill(answer);
   await expectSaved(page, answer, FIRST_LESSON);
@@ -85,9 +89,9 @@ test('a browser that saves data gets Java only on request, and an exercise runs 
   await expectKernel(page, 'off');
   expect([...server.requested].filter((path) => /^run\/(packs\/|worker)/.test(path))).toEqual([]);
   await page.keyboard.press('Shift+Enter');
-  await expect(statusOf(exercise)).toContainText('report is below');
+  await expect(verdictOf(page)).toContainText('Solved');
   expect((await cellsRun(page)).filter((source) => !source.startsWith('import ')))
-    .toEqual([expect.stringMatching(/\/\/ mine$/), 'grade("00-lossless", Careful.class)']);
+    .toEqual([expect.stringMatching(/\/\/ mine$/)]);
 });
 
 test.describe('running ahead', () => {
