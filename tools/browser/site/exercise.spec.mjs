@@ -1,0 +1,117 @@
+// An exercise's screen, with a scripted grader. cells.spec.mjs has the real one, with runs and highlighted lines.
+import { expect, expectAccessible } from '../fixtures.mjs';
+import { press } from '../touching.mjs';
+import { original, test } from './changing-site.mjs';
+import { FIRST_LESSON, FIRST_PAGE, cellOf, expectKernel, leaveExercise, verdictOf, write } from './lesson-page.mjs';
+import { expectSaved } from './stored-work.mjs';
+
+const SCREEN = `${FIRST_PAGE}#exercise-00-lossless`, MARKUP = '<i>mine</i>';
+const editorOf = (page) => page.locator('.ex-code .cm-content');
+
+/** Replaces web/notebook/worker.js. Code with the word "right" passes its stage; other code fails twice, and is quoted. */
+function scriptedGrader() {
+  const answers = {
+    check({ exercise, stage, source }) {
+      const passed = source.includes('right'), progress = { version: 1, exercises: { [exercise]: { stages: { [stage]: { source } } } } };
+      const content = new TextEncoder().encode(JSON.stringify(progress));
+      if (passed) postMessage({ type: 'saved', content: { path: '/desk/progress.json', content } });
+      const rows = passed ? [] : ['safety', 'liveness'].map((key) =>
+        ({ key, sentence: key, state: 'failed', runs: '1 run', headline: `No ${key}`, hasRun: true, hints: [], allHints: 1 }));
+      return { passed, rows, label: passed ? 'Passed' : 'Not yet', headline: source, stages: [], shown: 'safety' };
+    },
+    run: ({ key }) => ({ html: `<p>The run of ${key}</p>` }),
+    hint: ({ key }) => ({ hints: [`Think about ${key}.`], allHints: 1 }),
+    solution: () => ({ solution: 'class Careful { int worked; }' }),
+  };
+  self.onmessage = ({ data: { content: { what, source } } }) => {
+    const question = what === 'ask' && JSON.parse(source);
+    if (question) postMessage({ type: 'answer', content: { text: JSON.stringify(answers[question.do](question)) } });
+    postMessage({ type: 'done' });
+  };
+}
+
+test('the screen loads on request, shows its task without Java, and follows the browser’s history', async ({ page, server }) => {
+  const screen = page.locator('.ex-screen'), opener = page.locator('#exercise-00-lossless a');
+  const { stages } = JSON.parse(original('run/stages.json'))['00-lossless'];
+  await page.goto(FIRST_PAGE);
+  await expectKernel(page, 'off');
+  expect(server.requested).not.toContain('run/exercise.js');
+  await opener.click();
+  await expect(screen).toContainText(stages[0].task.replaceAll('`', ''));
+  await expect(screen.getByRole('button', { name: 'Hint' })).toBeInViewport();
+  await expect(screen.getByText('Show a solution'), 'this site has none').toBeHidden();
+  await expectKernel(page, 'off');
+  await write(page, 'class Careful { int mine; }');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(screen.locator(':focus')).not.toHaveClass(/cm-content/);
+  await screen.getByRole('button', { name: 'Hint' }).press('Escape');
+  await expect(opener).toBeFocused();
+  await expect(cellOf(page, 'class Careful')).toContainText('int mine;');
+  await page.goForward();
+  await expectSaved(page, 'int mine;', FIRST_LESSON);
+  await page.reload();
+  await expect(editorOf(page)).toContainText('int mine;');
+  await page.goBack();
+  await expect(screen).toHaveCount(0);
+});
+
+test('an assignment’s address leads to its part of a lab, and the class’s button stays with that part', async ({ page }) => {
+  const part = page.locator('.ex-parts [aria-current]');
+  await page.goto('exercises/46-raft-log/46-raft-log.html', { waitUntil: 'commit' });
+  await expect(part).toHaveText('Part B');
+  await leaveExercise(page);
+  await expect(page.locator('#exercise-46-raft-log')).toBeInViewport();
+  await press(page, 'Run and check');
+  await expect(part).toHaveText('✓ Part B');
+  await page.getByRole('link', { name: 'Next exercise' }).click();
+  await expect(part).toHaveText('Part C');
+  await page.goBack();
+  await expect(page).toHaveURL(/notebooks\/4-consensus\/46-[\w-]+\.html$/);
+});
+
+test('each failure has its run and hints, and neither Restore nor a solution loses code', async ({ page, server }) => {
+  server.publish('run/worker.js', `(${scriptedGrader})();`);
+  server.publish('run/solutions/index.json', '["00-lossless/answer.java"]');
+  await page.goto(SCREEN);
+  await write(page, 'class Careful { int right; }');
+  await press(page, 'Check stage 1');
+  await expect(page.locator('.ex-stages').getByLabel('passed')).toHaveCount(1);
+
+  await write(page, `class Careful { } // ${MARKUP}`);
+  await press(page, 'Hint');
+  await expect(verdictOf(page), 'a hint first checks changed code').toContainText(MARKUP);
+  await expect(page.locator('.ex-hints')).toContainText('Think about safety.');
+  await press(page, /liveness/);
+  await expect(verdictOf(page)).toContainText('No liveness');
+  await expect(page.locator('.ex-view')).toHaveText('The run of liveness');
+  await expect(page.locator('.ex-hints')).toBeEmpty();
+  await press(page, 'Hint');
+  await expect(page.locator('.ex-hints')).toContainText('Think about liveness.');
+  await expectAccessible(page.locator('.ex-screen'));
+
+  await press(page, 'Restore stage 1');
+  await expect(editorOf(page)).toContainText('int right;');
+  await press(page, 'Undo');
+  await press(page, 'Show a solution');
+  await expect(page.locator('.cm-deletedChunk')).toContainText(MARKUP);
+  await expect(editorOf(page)).toContainText(MARKUP);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expectAccessible(page.locator('.ex-screen'));
+  await press(page, 'Use this solution');
+  await expectSaved(page, 'int worked;', FIRST_LESSON);
+  await page.reload();
+  await expect(editorOf(page)).toContainText('int worked;');
+  await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
+  await press(page, 'Show me');
+  await expect(page.locator('.version:focus')).toContainText(MARKUP);
+});
+
+test('if the screen cannot be loaded, the report appears in the lesson', async ({ page, server }) => {
+  server.publish('run/stages.json', '');
+  await page.goto(FIRST_PAGE);
+  await press(cellOf(page, 'class Careful'), 'Run and check');
+  await expect(cellOf(page, 'class Careful')).toContainText('report is below');
+  await expect(page.getByText('screen could not be loaded')).toBeVisible();
+});
