@@ -2,13 +2,13 @@
 import { element } from './outputs.js';
 
 /** The link for one of the `remaining` of docs/progress.md. */
-function linkTo({ kind, name, cell }, exercises) {
-  const place = document.querySelector(kind === 'guess' ? `[data-question="${CSS.escape(name)}"]` : `[data-cell="${CSS.escape(cell)}"]`);
+function linkTo({ kind, name }, exercises) {
+  const place = document.querySelector(`[data-question="${CSS.escape(name)}"]`);
   const href = place ? `#${place.closest('.cell').id}` : document.querySelector('a.notebook').href;
   if (kind === 'guess') return ['Make a guess: ', element('a', { href }, name)];
   const { stages, points, of } = exercises.find(one => one.exercise === name), passed = stages.filter(stage => stage.passed).length;
   const soFar = passed ? ` (${passed} of ${stages.length} stages passed)` : points ? ` (${points} of ${of} points so far)` : '';
-  return ['Solve the exercise ', element('a', { href }, name), soFar];
+  return ['Solve the exercise ', element('a', { href: `#exercise-${name}` }, name), soFar];
 }
 
 export function showRemaining(box, { state, remaining, exercises }) {

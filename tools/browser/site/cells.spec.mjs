@@ -1,7 +1,7 @@
 // The first lesson's page with the real JVM. Starting and warming it up is most of the cost, so the steps share one.
 import { expect, expectAccessible, isFull } from '../fixtures.mjs';
 import { clickMessage, litLines, press, says, visitStep } from '../touching.mjs';
-import { BLANK, test } from './changing-site.mjs';
+import { BLANK, lessonAt, test } from './changing-site.mjs';
 import {
   FIRST_LESSON, cellOf, copyLink, edit, editAndRun, expectKernel, leaveExercise, linkTo, runIn, runLink, startLesson, statusOf, verdictOf,
   write,
@@ -113,6 +113,25 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(page.getByText('✓ Solved. Your best result: 1 of 1.')).toBeVisible();
     await expect(page.locator('.lessons').getByLabel('1 of 2 exercises solved')).toBeVisible();
     return copyLink(exercise);
+  });
+
+  await test.step('an exercise’s failing run highlights its lines in the editor, until the next edit', async () => {
+    const { source } = lessonAt(FIRST_LESSON).cells.find((cell) => cell.source.startsWith('class Careful'));
+    const screen = page.locator('.ex-screen'), lit = screen.locator('.cm-line.ex-ran');
+    await page.locator('#exercise-00-lossless a').click();
+    await write(page, source.replace(/throw .*/, 'if (set) left--;').replace(/throw .*/, ''));
+    await press(screen, 'Hint');
+    await expect(verdictOf(page)).toContainText('Stage 1: not yet');
+    await expect(screen.locator('.ex-hints')).toContainText('Hint 1 of');
+    await expect(lit.filter({ hasText: 'void receive' })).toContainText('from = ');
+    await expectAccessible(screen);
+    await press(screen, 'Open the debugger');
+    await expect(litLines(screen).first()).toBeVisible();
+    await page.keyboard.press('Escape');
+    await screen.locator('.cm-content').press('Space');
+    await expect(screen).toContainText('Changed since the check');
+    await expect(lit).toHaveCount(0);
+    await leaveExercise(page);
   });
 
   await test.step('editors, results and ticks are accessible', () =>
