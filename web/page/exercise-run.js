@@ -60,10 +60,11 @@ export class RunPanel {
     }
   }
 
+  /** A run in which none of the learner's lines ran may have a button for the check's own calls instead. */
   openCode() {
-    const view = this.place.querySelector('.ds-view.ds-has-code');
-    if (!view) this.place.querySelector('.ds-opener > [aria-expanded=false]')?.click();
-    else if (view.player) view.player.showCode();
-    else view.addEventListener('ds-ready', () => view.player.showCode(), { once: true });
+    const view = this.place.querySelector('.ds-view');
+    if (view && !view.player) view.addEventListener('ds-ready', () => this.openCode(), { once: true });
+    else if (view?.fetchCode) view.player.showCode();
+    else this.place.querySelector('.ds-opener > [aria-expanded=false]')?.click();
   }
 }

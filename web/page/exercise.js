@@ -18,6 +18,8 @@ const NARROW = matchMedia('(max-width: 60rem)');
 const SIGNS = { passed: '✓', failed: '✗', untested: '–' };
 const LESSON = settings.lessons.find(one => one.name === document.querySelector('article').dataset.lesson);
 
+/** Without its lesson's number. */
+const titleOf = id => catalog[id].title.replace(/^\d\w* · (.)/, (_, first) => first.toUpperCase());
 const letter = index => String.fromCharCode('A'.charCodeAt(0) + index);
 const part = (tag, name, ...children) => element(tag, { className: `ex-${name}` }, ...children);
 const button = (label, onclick, kind = 'plain') => element('button', { onclick, className: `ex-${kind}` }, label);
@@ -59,7 +61,7 @@ export class Screen {
 
   /** `exercise` is one of `links.all`: see exercise-links.js. */
   constructor(exercise, links) {
-    const { title, stages } = catalog[exercise.id], hasSolution = solutions.includes(`${exercise.id}/answer.java`);
+    const title = titleOf(exercise.id), { stages } = catalog[exercise.id], hasSolution = solutions.includes(`${exercise.id}/answer.java`);
     Object.assign(this, { exercise, links, title, stages, hasSolution, cell: exercise.cell, isStaged: stages.length > 1 });
     this.run = new RunPanel(this.cell.runner, () => this.showLines());
     this.heading = element('h1', { tabIndex: -1 }, title);
@@ -189,7 +191,7 @@ export class Screen {
         this.isDone(stage) ? sign(isBroken ? 'failed' : 'passed') : sign('open', index + 1), ' ', stage.title);
     }));
     refill(this.partList, parts.length === 1 ? [] : parts.map(({ id, hash }, index) =>
-      element('a', { href: hash, title: catalog[id].title, ariaCurrent: id === this.exercise.id ? 'page' : null },
+      element('a', { href: hash, title: titleOf(id), ariaCurrent: id === this.exercise.id ? 'page' : null },
         isSolved(this.progress.exercises?.[id]) ? sign('passed') : '', ` Part ${letter(index)}`)));
     this.checkButton.textContent = this.isBusy ? 'Stop' : this.isStaged ? `Check stage ${this.numberOf(this.stage)}` : 'Check';
     this.restoreButton.hidden = this.replaced === null && (!restorable || restorable.source.trim() === this.cell.source.trim());
@@ -307,9 +309,9 @@ export class Screen {
     const ordered = ['failed', 'untested', 'passed'].flatMap(state => result.rows.filter(one => one.state === state));
     refill(this.rows, ordered.map(one => {
       const hasPassed = one.state === 'passed', opens = !hasPassed || result.passed && one.hasRun;
+      const measured = hasPassed && one.detail ? element('small', {}, one.detail) : '';
       return element(opens ? 'button' : 'div', opens ? { onclick: () => this.showRow(one), ariaCurrent: String(one === row) } : {},
-        sign(one.state), element('span', {}, ...withCode(one.sentence), hasPassed && one.detail ? element('small', {}, one.detail) : ''),
-        element('small', {}, one.runs));
+        sign(one.state), element('span', { title: one.sentence }, ...withCode(one.sentence), measured), element('small', {}, one.runs));
     }));
     this.showHints();
     if (row?.hasRun) this.run.show(row.state === 'failed' ? 'The failing run' : 'Your code at work', this.ask('run', { key: row.key }));
@@ -329,7 +331,8 @@ export class Screen {
     if (!moment || this.isStale) return this.key.replaceChildren();
     return this.key.replaceChildren(...[...new Set(marks.map(mark => mark.kind))].map(kind => part('span', kind, words[kind])),
       marks.some(mark => mark.skipped?.length) ? element('s', {}, 'skipped') : '',
-      marks.length ? '' : 'None of these lines ran in this step.', moment.isWrong ? part('b', 'failed', '✗ This step breaks the rule') : '');
+      marks.length ? '' : 'None of these lines ran in this step.',
+      moment.isWrong ? part('b', 'failed', '✗ This step breaks the rule') : '');
   }
 
   /** `more` follows the hints that have been uncovered. */

@@ -202,7 +202,7 @@ export class Runner {
   /** A question of an output (docs/touch.md). Exercises and incidents' dashboards write to the learner's progress. */
   answer(question) {
     return this.first(async () => {
-      if (!/^(room-|exercise)/.test(JSON.parse(question).name)) return this.session.answer(question);
+      if (!/^(room-|report-|exercise)/.test(JSON.parse(question).name)) return this.session.answer(question);
       const { files, written, keep } = lendProgress();
       const answer = await this.session.answer(question, files, (type, content) => type === 'saved' && written.push(content));
       await keep();
