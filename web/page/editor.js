@@ -1,5 +1,7 @@
 // A cell's editor: CodeMirror 6, https://codemirror.net/docs/ref/. tools/course/site_editor.py puts its packages into the site.
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from './editor/codemirror-autocomplete.js';
+import {
+  acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionStatus,
+} from './editor/codemirror-autocomplete.js';
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from './editor/codemirror-commands.js';
 import { java } from './editor/codemirror-lang-java.js';
 import { HighlightStyle, bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from './editor/codemirror-language.js';
@@ -50,7 +52,7 @@ export class Editor {
         lineNumbers(), history(), java(), syntaxHighlighting(COLORS), indentUnit.of('    '), indentOnInput(), bracketMatching(),
         closeBrackets(), autocompletion({ override: [candidates], icons: false }), EditorView.lineWrapping, lookup(describe),
         keymap.of([
-          { key: 'Shift-Enter', run }, { key: 'Mod-Enter', run }, { key: 'Escape', run: () => writes(false) },
+          { key: 'Shift-Enter', run }, { key: 'Mod-Enter', run },
           { key: 'Tab', run: view => this.isWriting && (acceptCompletion(view) || indentMore(view)) },
           { key: 'Shift-Tab', run: view => this.isWriting && indentLess(view) }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap,
         ]),
@@ -58,7 +60,11 @@ export class Editor {
           'aria-label': 'Java code. Shift-Enter runs it; F1 explains a name; Escape, then Tab leaves it.', tabindex: 0,
         }),
         EditorView.editorAttributes.of({ class: 'code' }),
-        EditorView.domEventObservers({ mousedown: () => writes(true), blur: () => writes(false) }),
+        EditorView.domEventObservers({
+          mousedown: () => writes(true), blur: () => writes(false),
+          // A key binding would miss an Escape that cancels a completion which is still pending, as one is right after any typing.
+          keydown: ({ key }, { state }) => key === 'Escape' && completionStatus(state) !== 'active' && writes(false),
+        }),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {
           if (!docChanged || transactions.some(one => one.annotation(restored))) return;
           writes(true);
