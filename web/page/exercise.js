@@ -19,7 +19,8 @@ const SIGNS = { passed: '✓', failed: '✗', untested: '–' };
 const LESSON = settings.lessons.find(one => one.name === document.querySelector('article').dataset.lesson);
 
 /** Without its lesson's number. */
-const titleOf = id => catalog[id].title.replace(/^\d\w* · (.)/, (_, first) => first.toUpperCase());
+const titleOf = id => catalog[id].title.replace(/^\d\w* · (.)/, (_, first) => first.toUpperCase())
+  .replace(/^\d\w* ([A-Z]) · /, 'Part $1: ');
 const letter = index => String.fromCharCode('A'.charCodeAt(0) + index);
 const part = (tag, name, ...children) => element(tag, { className: `ex-${name}` }, ...children);
 const button = (label, onclick, kind = 'plain') => element('button', { onclick, className: `ex-${kind}` }, label);
@@ -68,6 +69,7 @@ export class Screen {
     const statement = statementOf(exercise, links.all);
     const fullText = this.isStaged ? part('details', 'statement', element('summary', {}, 'The full statement'), ...statement)
       : part('div', 'statement', ...statement);
+    fullText.ontoggle = () => fullText.open && fullText.scrollIntoView();
     this.element = part('div', 'screen',
       part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading, this.partList),
       Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], fullText), { tabIndex: 0 }), this.hints,
@@ -325,8 +327,9 @@ export class Screen {
   }
 
   showKey(marks) {
-    const { moment } = this.run;
-    const words = { ran: `ran in this step${moment?.node ? `, on ${moment.node}` : ''}`, earlier: 'earlier write', threw: 'failed here' };
+    const { moment } = this.run, earlier = marks.find(mark => mark.kind === 'earlier');
+    const words = { ran: `ran in this step${moment?.node ? `, on ${moment.node}` : ''}`, threw: 'failed here',
+      earlier: `earlier write: line ${earlier?.line.number}` };
     this.excerpt.replaceChildren(...excerptOf(marks));
     if (!moment || this.isStale) return this.key.replaceChildren();
     return this.key.replaceChildren(...[...new Set(marks.map(mark => mark.kind))].map(kind => part('span', kind, words[kind])),

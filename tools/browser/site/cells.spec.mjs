@@ -124,6 +124,7 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(verdictOf(page)).toContainText('Stage 1: not yet');
     await expect(screen.locator('.ex-hints')).toContainText('Hint 1 of');
     await expect(lit.filter({ hasText: 'void receive' })).toContainText('from = ');
+    await expect(screen.getByRole('button', { name: 'Previous step' })).toBeInViewport({ ratio: 1 });
     await expectAccessible(screen);
     await press(screen, 'Open the debugger');
     await expect(litLines(screen).first()).toBeVisible();
