@@ -111,6 +111,21 @@ class Definitions(KernelCase):
         self.assertEqual(self.cell("new Typo().perAddition()").error, f"In Typo, {advice}")
         self.assertIn(advice, self.cell('grade("00-first-cell", Typo.class)').value)
 
+    def test_a_null_result_is_explained_by_the_javadoc_of_the_inherited_method(self) -> None:
+        self.cell("""class Hasty extends distsys.algo.commit.TwoPhase {
+            protected void begin() { if (!finished()) super.begin(); } }""")
+        report = self.cell('grade("41-two-phase-commit", Hasty.class).text()').value
+        self.assertIn("finished() is null while the part is open", report)
+        self.assertIn("in begin()", report)
+        self.assertNotIn("$JShell", report)
+
+    def test_math_random_is_the_headline_until_it_is_removed(self) -> None:
+        for number, is_named in [("(int) Math.random()", True), ("0", False)]:
+            self.cell("class Lucky implements distsys.algo.counter.MessageCount { public int perAddition() { return " + number + "; } }")
+            output = self.cell('grade("00-first-cell", Lucky.class)')
+            self.assertEqual("Math.random" in output.value + output.err, is_named, output.value)
+            self.assertEqual("No message was counted" in output.value, not is_named, output.value)
+
     def test_comparing_values_by_identity_is_noted_at_its_line(self) -> None:
         noted = self.cell("boolean same(Object a, Object b) {\n  return a == b;\n}\nsame(List.of(1), List.of(1))").err
         self.assertIn("same compares objects with == or != (line 2: return a == b;)", noted)

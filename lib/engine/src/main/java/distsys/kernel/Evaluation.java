@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import jdk.jshell.DeclarationSnippet;
@@ -48,6 +49,7 @@ public final class Evaluation {
     private static final MadeWith MADE = new MadeWith();
     private static final Discarded DISCARDED = new Discarded();
     private static final Update UPDATE = Update.ofThisLibrary();
+    private static final Map<String, String> COMMENTS = new ConcurrentHashMap<>(); // a check asks again for each failing run
     private static Explain explain;
     private static Method evaluate;
     private static JShell jshell;
@@ -100,6 +102,7 @@ public final class Evaluation {
         cell = source;
         inner = null;
         DEFINED.clear();
+        COMMENTS.clear();
         Watch.cellBegins();
         PrintStream out = System.out;
         PrintStream err = System.err;
@@ -207,6 +210,7 @@ public final class Evaluation {
         }
         explain = new Explain(jshell, SOURCES, MADE);
         Blame.lines(SOURCES::line);
+        Blame.comments(Evaluation::comment);
         jshell.onSnippetEvent(event -> heard(event));
         jshell.onSnippetEvent(event -> {
             if (event.causeSnippet() == null && event.snippet() instanceof TypeDeclSnippet type && event.status().isActive()) {
@@ -216,6 +220,14 @@ public final class Evaluation {
         jshell.onSnippetEvent(MADE::heard);
         jshell.onSnippetEvent(event -> DISCARDED.heard(jshell, event));
         Drafts.uses(MADE::used);
+    }
+
+    private static String comment(String type, String method) {
+        try {
+            return COMMENTS.computeIfAbsent(type + "." + method, _ -> Members.comment(jshell, type, method));
+        } catch (RuntimeException | LinkageError unavailable) { // a tab that is offline may lack the sources
+            return "";
+        }
     }
 
     /** Null while it needs something that is not defined. JShell gives it a new wrapper whenever a class that it uses changes. */

@@ -48,6 +48,14 @@ final class Members {
         }
     }
 
+    /** The Javadoc of a method that a class declares or inherits; empty if it has none or is overloaded. */
+    static String comment(JShell jshell, String type, String method) {
+        var members = new Members(jshell, "", 0);
+        members.inherit(type);
+        List<Described> found = members.named(method).stream().filter(d -> !d.isField()).toList();
+        return found.size() == 1 ? found.getFirst().comment() : "";
+    }
+
     /** In JShell's form: a method ends in a parenthesis, which is closed if it has no parameters. */
     SortedSet<String> completions() {
         var all = new TreeSet<String>();

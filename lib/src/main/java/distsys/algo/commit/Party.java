@@ -128,7 +128,7 @@ public abstract class Party extends Node<Object> {
         cancel(new Late());
     }
 
-    /** Whether the part was made permanent; null as long as it is open. */
+    /** Whether the part was made permanent; null while the part is open. */
     public final Boolean finished() {
         return finished;
     }

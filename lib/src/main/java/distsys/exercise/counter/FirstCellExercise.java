@@ -31,7 +31,9 @@ public final class FirstCellExercise implements Exercise {
     @Property(kind = Kind.BUDGET, points = 1, rules = {
             @Rule(value = "Both requests and responses count", mutant = "RequestsOnly"),
             @Rule(value = "Each message counts once", mutant = "BothEnds"),
-            @Rule(value = "The method returns the number", mutant = "Prints")})
+            @Rule(value = "The method returns the number", mutant = "Prints")}, hints = {
+            "Follow one addition from start to end. What does the client send, and what does the store send back?",
+            "An addition is a read and then a write. Each has a request and a response. Count each message once, and return the total."})
     @DisplayName("The method returns the number of messages that a run sends")
     void counted(Trials<MessageCount> trials) {
         trials.each(trial -> {

@@ -168,7 +168,8 @@ class GraderTest {
             Report report = Grader.visible(ID, answer);
             assertEquals(Verdict.FAIL, report.verdict(), report::text);
             assertTrue(report.failure().detail().contains(words), report::text);
-            assertTrue(report.allHints() > 0, report::text);
+            assertEquals(List.of(0, 0), List.of(report.hints().size(), report.allHints()));
+            assertTrue(report.hint().startsWith("Hint 1 of "), report::text);
         }
     }
 
@@ -261,7 +262,9 @@ class GraderTest {
     @Test @DisplayName("uncovers hints only on request, and knows them and the best points after a restart")
     void restarted(@TempDir Path desk) {
         Report first = Grader.visible(ID, NoPlusOne.class, Progress.at(desk));
-        assertEquals(List.of(), first.hints());
+        assertEquals(1, first.hints().size(), "a program gets the first hint without asking");
+        assertFalse(first.text().contains(first.hints().getLast()), first::text);
+        assertTrue(first.html().contains("data-hint=\"1\" style"), "its fold is closed");
         assertTrue(first.hint().startsWith("Hint 1 of "));
         assertTrue(first.hint().contains("\nHint 2 of "));
         assertEquals(2, Grader.visible(ID, NoPlusOne.class, Progress.at(desk)).hints().size());

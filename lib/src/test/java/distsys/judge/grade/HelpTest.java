@@ -168,10 +168,10 @@ class HelpTest {
 
     @Test void anOlderFileKeepsItsHintsAndCountsAsSolved(@TempDir Path desk) throws IOException {
         Files.writeString(desk.resolve("progress.json"), """
-                {"version": 1, "exercises": {"abs": {"hints": {"negates Same": ["79fcccae"]}, "points": 3, "of": 3}}}""");
+                {"version": 1, "exercises": {"abs": {"hints": {"negates Same": ["79fcccae", "1b"]}, "points": 3, "of": 3}}}""");
         Answer answer = Answer.of(new Abs(), Same.class, Progress.at(desk));
         assertEquals(1, answer.currentStage());
-        assertEquals(1, answer.grade().report().hints().size());
+        assertEquals(2, answer.grade().report().hints().size());
         assertEquals("3 of 3", Progress.at(desk).best("abs"));
     }
 }

@@ -93,6 +93,9 @@ class StageVerdictsTest {
         Attempt attempt = Answer.of(Exercises.named(id), type, Progress.nowhere()).check(2);
         assertEquals("Stage 3: not yet", attempt.label());
         assertTrue(attempt.detail().contains("in recover("), attempt.detail());
+        String picture = attempt.run(attempt.shown()).picture();
+        assertTrue(picture.contains("not written yet"));
+        assertFalse(picture.contains("in start(") || picture.contains("in receive("));
     }
 
     /** Takes back each yes vote, and so throws when a Commit arrives anyway. */

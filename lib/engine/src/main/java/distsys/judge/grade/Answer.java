@@ -85,7 +85,12 @@ final class Answer {
         List<Row> rows = Row.of(exercise, scope, report.findings(), judgements);
         Finding failure = report.failure();
         Row shown = rows.get(failure == null ? 0 : report.findings().indexOf(failure));
-        if (failure != null && scope.isVisible()) report = report.withHints(uncovered(shown), shown.hints().size());
+        boolean isViolation = failure != null && !judgements.isEmpty()
+                && judgements.get(report.findings().indexOf(failure)).result() instanceof Judgement.Violated;
+        if (isViolation && scope.isVisible()) {
+            // Programs rely on a violation's first hint. The display goes by what the learner has asked for instead.
+            report = report.withHints(shown.hints().stream().limit(Math.max(1, uncovered(shown).size())).toList(), shown.hints().size());
+        }
         int stage = report.problem().isEmpty() ? lastStage() : 0;
         return new Attempt(this, stage, failure == null ? stages.size() : 0, rows, shown, report, List.of(), Nondeterminism.seen(), false);
     }

@@ -16,6 +16,8 @@ final class CodeHints {
     }
 
     private static final List<Cause> CAUSES = List.of(
+            new Cause("^Your record has no diagnosis",
+                    "Nothing is graded before you have made a diagnosis. Make one in the lesson, then paste your new record here."),
             new Cause("NullPointerException",
                     "Something on the line that threw is null. Which value is it, and where should it have been set?",
                     "A field is null until you assign it, and a map's get(key) returns null for a missing key. Unboxing null throws, too.",

@@ -61,7 +61,7 @@ public final class Drafts {
         return where.isEmpty() ? "Your class uses a name that is not defined (yet): a typo, or a cell still to be run?" : ended(where);
     }
 
-    private static String ended(String sentence) {
+    static String ended(String sentence) {
         return sentence.endsWith("?") || sentence.endsWith(".") ? sentence : sentence + ".";
     }
 

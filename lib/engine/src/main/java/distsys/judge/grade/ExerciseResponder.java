@@ -92,7 +92,7 @@ public final class ExerciseResponder implements Responders.Responder {
         if (type == null) {
             String why = Drafts.why(name);
             throw new IllegalArgumentException(why.isEmpty() ? "There is no class " + name + " to check. Keep that name, and run its cell."
-                    : "Your last version of " + name + " " + why + ".");
+                    : "Your last version of " + name + " " + Drafts.ended(why));
         }
         String draft = Drafts.problem(type);
         if (!draft.isEmpty()) throw new IllegalArgumentException(draft);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 
-/** Rewords a failure in a cell's code for a report. The simulator's own sentence must stay as it is, because it is part of the digest. */
+/** Rewords a failure in a cell's code for a report. The simulator's own sentence must stay as it is, because it is part of the trace. */
 final class OwnCode {
 
     private static final List<String> HANDLERS = List.of("start", "receive");

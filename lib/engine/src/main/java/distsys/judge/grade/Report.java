@@ -17,8 +17,8 @@ import java.util.List;
  * @param explanation for after success
  * @param later       what the submission check adds; empty if this was it
  * @param problem     why nothing could be judged; empty if it could
- * @param hints       those that the learner has asked for, for the {@link #failure}
- * @param allHints    how many hints that property has
+ * @param hints       if the visible check's {@link #failure} is a violation, its first hint and any more that were asked for; else empty
+ * @param allHints    how many hints that violation has
  * @param printed     how many lines the learner's code printed meanwhile
  */
 public record Report(String exercise, String title, Scope scope, List<Finding> findings, String explanation, String later, String problem,

@@ -1,5 +1,6 @@
 package distsys.run.slips;
 
+import distsys.run.world.Blame;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,7 @@ public final class RunTimeSlips {
 
     /** The JVM names what was null only in its message: https://openjdk.org/jeps/358. */
     private static final Pattern NULL = Pattern.compile("because (the return value of )?\"([^\"(]+)(\\(.*\\))?\" is null");
+    private static final Pattern WHEN_NULL = Pattern.compile("(?:^|[;.] )[Nn]ull ((?:while|if|until|unless|as long as) .+?)(?:[;.] |\\.?$)");
 
     private RunTimeSlips() {}
 
@@ -36,6 +38,8 @@ public final class RunTimeSlips {
         if (path.endsWith("Map.get")) return "get returns null for a missing key: use getOrDefault(key, …), or test containsKey(key) first";
         if (cause.group(1) == null) return "Give " + name + " a value before this line, or test " + name + " != null first";
         String call = name + ("()".equals(cause.group(3)) ? "()" : "(…)");
-        return call + " is null while it has no value to return: test " + call + " == null first";
+        Matcher documented = WHEN_NULL.matcher(Blame.comment(path.replaceFirst("\\.[^.]*$", ""), name));
+        String when = documented.find() ? documented.group(1) : "while it has no value to return";
+        return call + " is null " + when + ": test " + call + " == null first";
     }
 }

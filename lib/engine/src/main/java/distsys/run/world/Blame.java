@@ -7,6 +7,7 @@ import distsys.platform.Platform;
 import distsys.run.Script;
 import distsys.trace.Canon;
 import distsys.trace.Times;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Says in one sentence what a handler did wrong: who, when, in answer to what, and what to do about it. */
@@ -15,7 +16,19 @@ public final class Blame {
     /** Says which line of a notebook's cell a frame of a stack trace is, and what stands there; empty where there is no notebook. */
     private static volatile Function<StackTraceElement, String> lines = frame -> "";
 
+    private static volatile BinaryOperator<String> comments = (type, method) -> "";
+
     private Blame() {}
+
+    /** The notebook knows its classes: {@code known} answers {@link #comment} from now on. */
+    public static void comments(BinaryOperator<String> known) {
+        comments = known;
+    }
+
+    /** The Javadoc of a method that this class declares or inherits; empty if it has none, or outside a notebook. */
+    public static String comment(String type, String method) {
+        return comments.apply(type, method);
+    }
 
     /** The notebook knows its cells: {@code places} gives "line 3: return 1 / n;" for a frame in one of them, and "" for others. */
     public static void lines(Function<StackTraceElement, String> places) {

@@ -35,6 +35,8 @@ public final class Palette {
         if (quiet != null) looks.put(quiet, 0);
         for (String value : all) if (isLeader(value)) looks.putIfAbsent(value, 1);
         for (String value : all) if (CANDIDATES.contains(value.toLowerCase(Locale.ROOT))) looks.putIfAbsent(value, 2);
+        // The first free look is green, which reads as success.
+        if (all.contains("aborted") && !looks.containsValue(2)) looks.putIfAbsent("aborted", 2);
         List<Integer> free = looks.containsValue(2) ? List.of(3, 4, 5) : List.of(3, 2, 4, 5);
         int taken = 0;
         for (String value : all) if (!looks.containsKey(value)) looks.put(value, free.get(taken++ % free.size()));

@@ -126,12 +126,15 @@ final class Code {
             boolean beginsStep = next < run.steps.size() && run.steps.get(next).event.seq() == e.seq();
             if (beginsStep) next++;
             rows.add(List.of(e.seq() - previous, beginsStep ? 1 : 0, texts.of(e.kind().word()), name(e.node()), name(e.from()),
-                    name(e.to()), value(e.kind() == Kind.LOG ? Words.said(e.payload()) : e.payload()),
-                    e.cause() == Event.NONE ? 0 : e.seq() - e.cause()));
+                    name(e.to()), value(payload(e)), e.cause() == Event.NONE ? 0 : e.seq() - e.cause()));
             previous = e.seq();
         }
         parts.put("events", Json.columns(rows));
         parts.put("sends", sends);
+    }
+
+    private static String payload(Event e) {
+        return e.kind() == Kind.FAIL ? Narrator.reason(e) : e.kind() == Kind.LOG ? Words.said(e.payload()) : e.payload();
     }
 
     /** Each field's value at the end of each step that changed it. Step 0 has the values with which the view begins. */

@@ -197,7 +197,7 @@ final class Narrator {
     }
 
     /** A failure's message without its leading node, time and handler, which the picture already shows. */
-    private static String reason(Event failure) {
+    static String reason(Event failure) {
         return Words.said(failure.payload()).replaceFirst("^.+? at [^,]+, in \\w+\\(.*?\\): ", "");
     }
 
