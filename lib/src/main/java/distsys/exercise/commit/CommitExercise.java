@@ -85,7 +85,7 @@ public final class CommitExercise implements Exercise {
         // A card shows its role only until the node has finished, so the lasting labels are regions.
         var regions = new TreeMap<>(Map.of("coordinator", nodes.subList(0, 1), "participants", nodes.subList(1, nodes.size())));
         Map<String, String> roles = nodes.stream().collect(Collectors.toMap(node -> node, _ -> "undecided"));
-        return new Description(null, "n0 is the coordinator. A client, if there is one, only makes a participant's part impossible.",
+        return new Description(null, "n0 is the coordinator. A client appears in some runs, to force a participant to vote no.",
                 new Description.Cards(Template.of("{finished?committed:aborted}"), null, null, null), Description.NONE.messages(),
                 new Description.Places(List.of(), regions, List.of(), roles), Description.NONE.focus(), List.of());
     }
