@@ -34,7 +34,8 @@ function tools() {
   /** Milliseconds until `last` is done. `change(source)` gives the new code. The old pages run a cell when they open its editor. */
   async function run(cell, change, last = cell) {
     const hasVerdict = () => document.querySelector('.ex-screen:not(.ex-busy, .ex-stale) .ex-verdict:not([data-state=new])');
-    const done = (one) => until(() => hasVerdict() || /^(Done|Failed)/.test(one.querySelector(':scope > .controls [role=status]')?.textContent));
+    const done = (one) => until(() => hasVerdict()
+      || /^(Done|Failed)/.test(one.querySelector(':scope > .controls [role=status]')?.textContent));
     if (document.querySelector('[data-cell]')) {
       cell.querySelector('pre.code')?.click();
       await until(() => cell.querySelector('.cm-editor'));
