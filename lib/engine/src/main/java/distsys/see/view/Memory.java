@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The fields of one node while a trace is read. A field's text may be long, so it is fetched and taken apart only if a card shows it. */
-final class Memory {
+public final class Memory {
 
     /** What follows the value of a key that is not durable yet (docs/traces.md). */
     private static final String UNSYNCED = " (not synced";
@@ -14,7 +14,7 @@ final class Memory {
     private final Map<String, Map<String, String>> firstWrites = new HashMap<>();
     private final Map<String, Value> values = new HashMap<>();
 
-    void write(Map<String, String> changed) {
+    public void write(Map<String, String> changed) {
         for (String field : changed.keySet()) {
             firstWrites.putIfAbsent(field, changed);
             lastWrites.put(field, changed);
@@ -23,12 +23,12 @@ final class Memory {
     }
 
     /** For a crash, whose event lists only the keys that have survived. */
-    void loseUnsynced() {
+    public void loseUnsynced() {
         lastWrites.keySet().removeIf(this::isUnsynced);
     }
 
     /** Null if it has no such field. */
-    Value get(String field) {
+    public Value get(String field) {
         Map<String, String> changed = lastWrites.get(field);
         return changed == null ? null : values.computeIfAbsent(field, _ -> value(changed.get(field)));
     }
@@ -38,7 +38,7 @@ final class Memory {
         return firstWrites.containsKey(field) ? value(firstWrites.get(field).get(field)) : null;
     }
 
-    boolean isUnsynced(String field) {
+    public boolean isUnsynced(String field) {
         return Template.isOnDisk(field) && lastWrites.containsKey(field) && lastWrites.get(field).get(field).contains(UNSYNCED);
     }
 

@@ -18,9 +18,9 @@ public final class Template {
      * @param names the field, then the way into its value
      * @param word  written in place of the value; {@code yes:no} has a second word for false; null to write the value
      */
-    record Path(List<String> names, String word) {
+    public record Path(List<String> names, String word) {
 
-        String field() {
+        public String field() {
             return names.getFirst();
         }
 
@@ -110,7 +110,7 @@ public final class Template {
     }
 
     /** A field as a template names it: {@code disk.vote} for {@code disk["vote"]}. */
-    static String spelled(String field) {
+    public static String spelled(String field) {
         return isOnDisk(field) ? "disk." + field.substring(DISK.length(), field.length() - 2) : field;
     }
 
@@ -131,7 +131,7 @@ public final class Template {
                 .collect(Collectors.joining(", ", "[", "]")));
     }
 
-    List<Path> paths() {
+    public List<Path> paths() {
         return alternatives.stream().flatMap(alternative -> alternative.paths().stream()).toList();
     }
 
@@ -144,7 +144,7 @@ public final class Template {
     }
 
     /** The words; {@code fields} gives null for a field that there is not. */
-    String fill(Function<String, Value> fields) {
+    public String fill(Function<String, Value> fields) {
         for (Alternative alternative : alternatives) {
             String filled = fill(alternative, fields);
             if (!filled.isEmpty()) return Shorthand.cut(filled);
@@ -153,7 +153,7 @@ public final class Template {
     }
 
     /** The same for a sentence about a message, which may be of any length. */
-    String sentence(Value message) {
+    public String sentence(Value message) {
         return alternatives.stream().map(alternative -> fill(alternative, name -> step(message, name))).filter(s -> !s.isEmpty())
                 .findFirst().orElse("");
     }
