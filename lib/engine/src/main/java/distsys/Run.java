@@ -14,6 +14,7 @@ import distsys.see.Beliefs;
 import distsys.see.Busy;
 import distsys.see.Chart;
 import distsys.see.Listing;
+import distsys.see.Queues;
 import distsys.see.RunStory;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
@@ -379,6 +380,24 @@ public final class Run<N extends Node<?>> implements Shown {
     public Busy busy() {
         List<Use> kept = outcome.uses();
         return Busy.of(trace(), kept, kept.size() < settings.keep() ? outcome.end() : kept.getLast().asked());
+    }
+
+    /**
+     * The work that waits for each machine, drawn as queues that can be played.
+     *
+     * @throws IllegalArgumentException if more than 32 machines had work
+     */
+    public Queues queues() {
+        return Queues.of(trace(), outcome.uses(), outcome.end());
+    }
+
+    /**
+     * The elements of a list or queue in the nodes' fields, drawn as requests that wait.
+     *
+     * @throws IllegalArgumentException if no node or more than 32 have such a field, or the trace exceeds 50 million characters
+     */
+    public Queues queues(String field) {
+        return Queues.of(trace(), field, outcome.end());
     }
 
     /**
