@@ -61,7 +61,7 @@ def undeserved(solved: NotebookNode, committed: NotebookNode) -> list[str]:
 def notes(notebook: NotebookNode) -> set[str]:
     """What the kernel has remarked on the code of the cells."""
     return {line for cell in notebook.cells for output in cell.get("outputs", [])
-            for line in output.get("text", "").splitlines() if line.startswith("note: ")}
+            for line in output.get("text", "").splitlines() if line.startswith(("note: ", "error: line "))}
 
 
 def size_of(output: NotebookNode) -> int:

@@ -107,7 +107,7 @@ class Definitions(KernelCase):
     def test_a_typo_in_a_class_is_noted_at_once_and_named_at_use(self) -> None:
         source = "class Typo implements distsys.algo.counter.MessageCount { int clock;\npublic int perAddition() { return clok; } }"
         advice = "line 2: clok is not defined: did you mean clock?"
-        self.assertEqual(self.cell(source).err.splitlines(), [f"note: {advice}", "    " + source.splitlines()[1], " " * 38 + "^^^^"])
+        self.assertEqual(self.cell(source).err.splitlines(), [f"error: {advice}", "    " + source.splitlines()[1], " " * 38 + "^^^^"])
         self.assertEqual(self.cell("new Typo().perAddition()").error, f"In Typo, {advice}")
         self.assertIn(advice, self.cell('grade("00-first-cell", Typo.class)').value)
 

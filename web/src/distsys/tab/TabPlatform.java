@@ -47,7 +47,7 @@ final class TabPlatform extends Platform {
 
     @Override public void note(PrintStream out, String kind, String subject, String sentence) {
         out.flush();
-        Page.send("stream", "name", out == System.out ? "stdout" : "stderr", "text", "note: " + sentence + "\n",
+        Page.send("stream", "name", out == System.out ? "stdout" : "stderr", "text", label(kind, sentence) + sentence + "\n",
                 "kind", kind, "subject", subject, "sentence", sentence);
     }
 

@@ -72,7 +72,12 @@ public class Platform {
 
     /** Shows one of the kernel's notes on a cell. Its kind and its subject, a name or an empty string, are meant for programs. */
     public void note(PrintStream out, String kind, String subject, String sentence) {
-        out.println("note: " + sentence);
+        out.println(label(kind, sentence) + sentence);
+    }
+
+    /** How a note begins. JShell accepts a line with an unknown name, but it cannot run, so to a learner that is an error. */
+    protected static String label(String kind, String sentence) {
+        return kind.equals("unresolved") && sentence.startsWith("line ") ? "error: " : "note: ";
     }
 
     /** Whether AWT can paint, so that pictures have a PNG. */

@@ -54,8 +54,8 @@ final class Conversation<S> {
             if (e.kind() == Kind.DELIVER) delivery = e;
             if (e.kind() != Kind.LOG && e.kind() != Kind.SEND) continue;
             boolean arrival = e.kind() == Kind.LOG && LogLine.of(e).text().startsWith("received");
-            var stamped = new Stamped<>(e, e.kind() == Kind.SEND ? "a sending" : arrival ? "an arrival"
-                    : "an event of its own", stamps.get(events.size()));
+            var stamped = new Stamped<>(e, e.kind() == Kind.SEND ? "a send event" : arrival ? "an arrival"
+                    : "a local event", stamps.get(events.size()));
             events.add(stamped);
             if (e.kind() == Kind.SEND) sendings.put(e.seq(), stamped);
             if (arrival) sendingOf.put(e.seq(), sendings.get(delivery.cause()));

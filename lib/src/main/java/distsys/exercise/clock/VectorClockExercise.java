@@ -69,7 +69,7 @@ public final class VectorClockExercise implements Exercise {
                     if (!truth.before(a.event(), b.event())) continue;
                     trial.saw("a cause");
                     if (judge.before(a.stamp(), b.stamp())) continue;
-                    throw broken(MISSED, tell(a) + "; that led to what follows: " + tell(b) + "."
+                    throw broken(MISSED, tell(a) + ". That led to this: " + tell(b) + "."
                             + earlier(trial))
                             .expected("before(" + a.stamp() + ", " + b.stamp() + ") true", false).upTo(talk.trace(), a.event(), b.event());
                 }
@@ -105,7 +105,7 @@ public final class VectorClockExercise implements Exercise {
                     if (truth.before(a.event(), b.event()) || !judge.before(copy(a.stamp()), b.stamp())) continue;
                     Violation found = a == b ? broken("before(a, a) is true.", tell(a) + "." + earlier(trial))
                             : truth.before(b.event(), a.event())
-                            ? broken("before(a, b) is true, but b led to a.", tell(b) + "; that led to what follows: " + tell(a) + "."
+                            ? broken("before(a, b) is true, but b led to a.", tell(b) + ". That led to this: " + tell(a) + "."
                             + earlier(trial))
                             : broken(INVENTED, tell(a) + ", and " + tell(b)
                             + ". Neither led to the other." + earlier(trial));

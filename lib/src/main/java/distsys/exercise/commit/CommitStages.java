@@ -39,10 +39,11 @@ final class CommitStages {
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
-            "The client has made one participant's part impossible. How does that participant vote, and what do the others hear?",
-            "A participant votes no if `possible()` is false. A single no decides the transaction: all nodes abort.",
-            "Send `new Vote(possible())`. In `vote`, return if `finished() != null`; on a no, call `finish(false)` and "
-                    + "`tell(new Decision(false))`. In `decision`, call `finish(commit)`."})
+            "The client has made one participant's part impossible. How does it vote, and does the coordinator wait for that vote?",
+            "A participant votes no if `possible()` is false. A single no decides the transaction: all nodes abort. So the "
+                    + "coordinator needs a yes from every participant to commit; a majority is not enough.",
+            "Check that `prepare` votes no unless `possible()`, and that `vote` commits only if `yes.size() == participants().size()`. "
+                    + "On the first no, it calls `finish(false)` and `tell(new Decision(false))`. `decision` calls `finish(commit)`."})
     @DisplayName("If one part is impossible, all nodes abort")
     void allAbort(Trials<Party> trials) {
         on(trials, CommitStages::calm, Scene.IMPOSSIBLE_PART);
@@ -62,7 +63,7 @@ final class CommitStages {
             "One participant misses the Decision. What does it do next, and does an answer reach it?",
             "A participant that has voted yes keeps asking until it learns the outcome, and a node that knows the outcome answers. "
                     + "Answers can be lost too, and each `patience` triggers `late()` only once.",
-            "Call `patience(ms(50))` in `prepare`. In a participant's `late`, send `new Question()` to `coordinator()` and call `patience` "
+            "`prepare` must call `patience`. In a participant's `late`, send `new Question()` to `coordinator()` and call `patience` "
                     + "again. In `question`, if `finished() != null`, send `new Decision(finished())` to `from`."})
     @DisplayName("A participant that misses the decision still finishes")
     void lostDecision(Trials<Party> trials) {

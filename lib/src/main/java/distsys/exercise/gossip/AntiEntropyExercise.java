@@ -71,7 +71,7 @@ public final class AntiEntropyExercise implements Exercise {
             }
             if (!met.undone().isEmpty()) {
                 throw broken("An old item has replaced a newer one.", "While n1's Items were on their way, a client wrote " + met.undone()
-                        + " at your node. The Items hold something older, and your node has taken it over.")
+                        + " at your node. The Items hold something older, and your node replaced the newer item with it.")
                         .expected("the newest of " + met.undone(), "what n1 sent").in(met.trace());
             }
         });
@@ -231,6 +231,7 @@ public final class AntiEntropyExercise implements Exercise {
             trials.note("Last run: " + crowd.know() + " nodes had the news. Most nodes called the same one in " + rushes.size()
                     + " of " + Crowd.ROUNDS + " rounds; the limit is " + Crowd.ROUNDS / 2 + ".");
             if (crowd.know() >= Crowd.NODES) return;
+            if (crowd.isEndless()) throw Town.cutShort(crowd.trace());
             throw broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
                     + crowd.know() + " of " + Crowd.NODES + " nodes have it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());
         });

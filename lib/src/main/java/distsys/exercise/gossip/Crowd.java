@@ -42,6 +42,10 @@ final class Crowd {
         return interview.trace();
     }
 
+    boolean isEndless() {
+        return interview.isEndless();
+    }
+
     /** How many nodes had the news in the end. The write was answered with it, too. */
     int know() {
         return (int) interview.answers().stream().filter(a -> a.said().equals(new Sync.Answer("v"))).count() - 1;

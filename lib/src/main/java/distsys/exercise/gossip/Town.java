@@ -2,6 +2,7 @@ package distsys.exercise.gossip;
 
 import distsys.algo.gossip.Sync;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -161,10 +162,21 @@ final class Town {
         return -1;
     }
 
-    /** When the last write of a story reached its node. */
+    /** The grader has hints for this headline. */
+    static Violation cutShort(Trace trace) {
+        return Violation.broken("The run had too many events to finish.", "Your nodes sent so many messages, or set so many timers, "
+                + "that the check stopped before the client could read the values.").beginning(trace, 200);
+    }
+
+    /**
+     * When the last write of a story reached its node.
+     *
+     * @throws Violation if the run was cut short, in which case no write is to blame
+     */
     Event written(Story story) {
+        if (outcome.ending() == Outcome.Ending.BUDGET) throw cutShort(trace());
         return trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Write") && e.node().index() == story.node()
-                && e.message().text("key").equals(story.key())).reduce((a, b) -> b).orElseThrow();
+                && e.message().text("key").equals(story.key())).reduce((a, b) -> b).orElseThrow(() -> cutShort(trace()));
     }
 
     /** When a client wrote for the last time. */

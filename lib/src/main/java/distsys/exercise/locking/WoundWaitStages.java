@@ -20,11 +20,12 @@ final class WoundWaitStages {
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
-            "Follow the first client's Read, Prepare and decision. Which replies does it need, and what should the next client read?",
+            "Follow the first client's Read, Prepare and decision. Does it get its replies? What does it leave behind for the next?",
             "A Read gets a Value, and a Prepare gets Prepared. The writes arrive with the Prepare, but take effect only on Commit. After "
-                    + "Commit or Abort, the attempt is in nobody's way.",
-            "Leave `start()` empty. Answer a `Read` with `disk().read(\"value \" + key, 0L)`. Put a `Prepare` in `prepared` and send "
-                    + "`Prepared`. On `Commit`, remove it and store each of its `writes()` under that name; on `Abort`, only remove it."})
+                    + "Commit or Abort, the attempt is in nobody's way: if you keep locks already, both must release them.",
+            "Check that a `Read` gets the stored value, such as `disk().read(\"value \" + key, 0L)`, that a `Prepare` goes into `prepared` "
+                    + "and gets `Prepared`, and that `Commit` stores its `writes()`. Both `Commit` and `Abort` remove the attempt from "
+                    + "`prepared`, and any locks that it has from `locks`. This stage needs nothing in `start()`."})
     @DisplayName("A read sees the writes of a committed attempt, but not those of an aborted one")
     void inTurn(Trials<Shard> trials) {
         play(trials, oldest().updates(5, "x").finishes(15).client().reads(35, "x").finishes(45),
@@ -33,11 +34,12 @@ final class WoundWaitStages {
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
-            "At the marked step, which attempts hold a lock on the key, and which are waiting for it?",
+            "At the marked step, which attempt holds a lock on the key, which one wants it, and which of them is older?",
             "A younger read waits exactly as long as a conflicting lock is held: until the holder's Commit or Abort. Shared locks do not "
-                    + "conflict with each other, nor do two locks of the same attempt.",
+                    + "conflict with each other, nor do two locks of the same attempt. A younger read never aborts the holder.",
             "Put every `Read` in `waiting`. On `Commit` and `Abort`, remove the attempt's locks. After every message, go through a copy of "
-                    + "`waiting`: if no lock `conflictsWith` a read, move it to `locks` and send the value to `read.txn().client()`."})
+                    + "`waiting`: if no lock `conflictsWith` a read, move it to `locks` and send the value to `read.txn().client()`. "
+                    + "If you wound already, do so only if `read.txn().isOlderThan(lock.txn())`."})
     @DisplayName("A read waits while an older attempt holds a conflicting lock, and no longer")
     void waits(Trials<Shard> trials) {
         play(trials, oldest().updates(5, "x").finishes(25).client().reads(15, "x").finishes(45),
@@ -61,7 +63,7 @@ final class WoundWaitStages {
     @Property(kind = Kind.GOAL, points = 0, hints = {
             "c0 is the oldest, and wants a key that a younger attempt holds. What should happen to the holder, and to all that it has?",
             "An older read wounds every younger, unprepared holder in its way. A victim loses all its locks and its waiting read, and its "
-                    + "client is told. The older read is granted in the same handler.",
+                    + "client is told. The older read is granted in the same handler. An older holder is never wounded.",
             "Before you try to grant a read, go through a copy of `locks`. For each conflicting lock of a younger, unprepared attempt, "
                     + "remove that attempt from `locks` and `waiting`, and send `new Aborted(victim)` to `victim.client()`."})
     @DisplayName("An older attempt wounds the younger ones in its way, so there is no deadlock")

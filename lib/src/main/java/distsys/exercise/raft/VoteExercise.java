@@ -88,10 +88,11 @@ public final class VoteExercise implements Exercise {
             @Rule(value = "The log whose last entry has the later term is more up to date, whatever the lengths", mutant = "LengthOnly"),
             @Rule(value = "If the last terms are equal, the longer log is more up to date", mutant = "TermOnly")},
             hints = {
-                "Compare asked.last() with last: first their terms, then their indexes.",
-                "The log with the later last term is more up to date. Length matters only if the last terms are equal.",
-                "Give the vote only if asked.last() has a higher term than last, or the same term and at least the same index. Check "
-                        + "this in a new term too."})
+                "Where does the vote in your Ballot come from: from comparing asked.last() with last, or from an earlier term?",
+                "The log with the later last term is more up to date. Length matters only if the last terms are equal. "
+                        + "A vote from an earlier term does not carry over.",
+                "Give the vote only if asked.last() has a higher term than last, or the same term and at least the same index. A new "
+                        + "term starts with votedFor null, and needs this test too."})
     @DisplayName("No candidate gets the vote of a server whose log is more up to date")
     void upToDate(Trials<VoteRule> trials) {
         judge(trials, v -> !v.isNew() || isUpToDate(v.asked().last(), v.last()) ? null

@@ -3,10 +3,15 @@ package distsys.judge.grade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.algo.gossip.Sync;
 import distsys.judge.grade.Mistakes.Mistake;
+import distsys.model.Node;
+import distsys.model.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Hints fit the failure on screen:")
@@ -64,6 +69,33 @@ class HintsTest {
         List<String> hints = ofFirst(failed(BROWSE, Finding.NO_ANSWER, ""));
         assertTrue(hints.getFirst().contains("not written yet"), hints::toString);
         assertEquals(GENERAL.subList(1, GENERAL.size()), hints.subList(1, hints.size()));
+    }
+
+    @Test @DisplayName("an unwritten method gets hints that name it, whichever check reached it")
+    void unwrittenInAStage() {
+        Finding finding = failed("announces", Finding.NO_ANSWER, "n2 at 217 ms, in adoptTerm(): this part is not written yet.", "", "");
+        List<String> hints = Hints.of(Exercises.named("46-raft-election"), List.of(finding), finding);
+        assertTrue(hints.getLast().contains("`adoptTerm`"), hints::toString);
+    }
+
+    static final class RepliesForever extends Node<Sync> {
+        @Override protected void start() {
+            for (int i = 0; i < 100; i++) send(anyPeer(), new Sync.Items(new TreeMap<>(), List.of()));
+        }
+
+        @Override protected void receive(NodeId from, Sync msg) {
+            if (msg instanceof Sync.Items) send(from, msg);
+        }
+    }
+
+    @Tag("slow")
+    @Test @DisplayName("nodes that reply forever get a verdict, and hints about that")
+    void flood() {
+        Exercise gossip = Exercises.named("30-anti-entropy");
+        Report report = Grader.grade(gossip, RepliesForever.class, gossip.visible().withRuns(2));
+        assertEquals(List.of(), report.findings().stream().filter(f -> f.verdict() == Verdict.FAULT).map(Finding::detail).toList());
+        assertTrue(report.findings().stream().flatMap(f -> Hints.of(gossip, report.findings(), f).stream())
+                .anyMatch(hint -> hint.contains("answer each other forever")), report::text);
     }
 
     @Test @DisplayName("code that throws gets hints about what it threw")

@@ -106,7 +106,7 @@ final class CheckedRun implements Experiment {
     /** The button for the calls that the check made outside the run; empty if there are none. */
     String calls() {
         if (!hasSource() || called() == Called.DURING) return "";
-        String failure = (finding.headline() + " " + finding.detail()).strip();
+        String failure = (finding.shownHeadline() + " " + finding.detail()).strip();
         return OfferedCalls.offer(identity(), called() == Called.ALSO_AFTER ? "Calls after the run" : "Code",
                 new Calls("The calls that the check made", failure, Replay.ofCalls(this::repeat)));
     }

@@ -20,7 +20,8 @@ final class CodeHints {
                     "Nothing is graded before you have made a diagnosis. Make one in the lesson, then paste your new record here."),
             new Cause("NullPointerException",
                     "Something on the line that threw is null. Which value is it, and where should it have been set?",
-                    "A field is null until you assign it, and a map's get(key) returns null for a missing key. Unboxing null throws, too.",
+                    "A field is null until you assign it, and a method may return null, as a map's get(key) does for a missing key. "
+                            + "Using a null Boolean as a condition, or a null Integer as a number, throws too.",
                     "Initialize collections where you declare them. Handle a missing value with getOrDefault(…) or a test for null."),
             new Cause("OutOfBoundsException|NoSuchElementException",
                     "Your code asked for an element that isn't there. Print the size, and the index if any, before the line that threw.",
@@ -32,8 +33,9 @@ final class CodeHints {
                     "A value is not of the type that your code expects. The message names both types.",
                     "Test with instanceof before you cast. A TreeSet or TreeMap needs a Comparator unless its keys are Comparable."),
             new Cause("cannot be changed",
-                    "Where does the collection come from? Those from List.of(…), copyOf(…) and toList() are immutable.",
-                    "Copy it with new ArrayList<>(list), new TreeSet<>(set) or new TreeMap<>(map), and change the copy."),
+                    "Where does the collection come from? Those from List.of(…), copyOf(…), nCopies(…) and toList() are immutable.",
+                    "Copy it with new ArrayList<>(list), new TreeSet<>(set) or new TreeMap<>(map), and change the copy. "
+                            + "If it came from a field, store the copy in that field."),
             new Cause("a loop in it|does far too much|more memory",
                     "Look at each loop that this call reaches. What ends it, and does every iteration get closer to that?",
                     "No message arrives and no simulated time passes while your method runs, so a loop cannot wait for either. "

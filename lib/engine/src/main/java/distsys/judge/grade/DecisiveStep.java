@@ -22,10 +22,10 @@ final class DecisiveStep {
         var marks = new ArrayList<Mark>();
         for (long event : f.marked()) {
             boolean isLast = marks.size() == f.marked().size() - 1;
-            marks.add(new Mark(e -> e.seq() == event, isLast ? f.headline() : "This is where it begins.", isLast));
+            marks.add(new Mark(e -> e.seq() == event, isLast ? f.shownHeadline() : "This is where it begins.", isLast));
         }
         if (marks.isEmpty() && f.trace().keptOfKind(Kind.FAIL).isEmpty()) {
-            lastStep(f).ifPresent(last -> marks.add(new Mark(last::equals, f.headline() + " This is " + last.node() + "’s last step.",
+            lastStep(f).ifPresent(last -> marks.add(new Mark(last::equals, f.shownHeadline() + " This is " + last.node() + "’s last step.",
                     true)));
         }
         return marks;

@@ -51,6 +51,11 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
                 coverage, digest, printed, run, outcomes);
     }
 
+    /** The headline for display. Programs compare {@link #NO_ANSWER}, but to a learner it reads as if a node had not replied. */
+    String shownHeadline() {
+        return headline.equals(NO_ANSWER) ? "Your code is unfinished:" : headline;
+    }
+
     /** How much there is to read. */
     long weight() {
         return trace == null ? 0 : trace.total();

@@ -2,6 +2,8 @@ package distsys.judge.grade;
 
 import distsys.judge.grade.Mistakes.Mistake;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Chooses the hints for a failed property. A wrong hint costs a learner more than a general one, so in doubt the general one wins. */
@@ -15,6 +17,14 @@ final class Hints {
             "The check could not run your class. The message at the top of the report says why.",
             "Keep the skeleton's class declaration and constructor, and run the cell until it compiles. Then check again.");
 
+    /** The headline for a run that used up its events. What the property is about never happened, so its hints would not fit. */
+    private static final String CUT_SHORT = "The run had too many events to finish.";
+    private static final List<String> FLOOD = List.of(
+            "Step through the run. Which message or timer keeps repeating, and which handler causes the next one?",
+            "An exchange must end. If every message gets a reply, even an empty one, two nodes answer each other forever.",
+            "Reply only if you have something to send or to ask for. Set a periodic timer once per round, with a delay above zero.");
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\(");
+
     private Hints() {}
 
     /**
@@ -26,8 +36,10 @@ final class Hints {
         if (finding.headline().isEmpty()) return NOT_RUN;
         if (finding.headline().equals(Finding.CODE_FAILED)) return CodeHints.of(finding.detail());
         if (finding.got().equals(Finding.BLOCKED)) return blocked(exercise, findings, finding);
+        if (finding.headline().equals(CUT_SHORT)) return FLOOD;
         List<String> general = ofProperty(exercise, finding);
         if (finding.headline().equals(Finding.NO_ANSWER)) {
+            general = aboutUnwritten(exercise, finding, general);
             // A property's first hint points into a run that violates it, and there is no such run yet.
             return join(List.of(finding.detail().startsWith(Finding.IDLE) ? IDLE : NOT_WRITTEN),
                     general.subList(general.size() > 1 ? 1 : 0, general.size()));
@@ -35,6 +47,17 @@ final class Hints {
         Mistake known = Mistakes.of(exercise).fitting(findings, finding);
         // Different bugs can behave alike, so the last hint is always one that holds for any answer.
         return known == null ? general : join(known.hints(), List.of(general.getLast()));
+    }
+
+    /** An unwritten method stops a stage's first check, whatever that is about. Another check may have the hints for this method. */
+    private static List<String> aboutUnwritten(Exercise exercise, Finding finding, List<String> own) {
+        Matcher call = CALL.matcher(finding.detail());
+        if (!call.find()) return own;
+        Pattern method = Pattern.compile("`" + call.group(1) + "[`(]");
+        Stream<List<String>> others = Stages.of(exercise).stream().map(stage -> List.of(stage.checks()))
+                .filter(checks -> checks.contains(finding.key())).flatMap(List::stream)
+                .map(key -> List.of(Grader.method(exercise, key).getAnnotation(Property.class).hints()));
+        return Stream.concat(Stream.of(own), others).filter(hints -> hints.stream().anyMatch(method.asPredicate())).findFirst().orElse(own);
     }
 
     /** The run on screen violates another property, so this property's hints would not fit it. */

@@ -74,10 +74,11 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
 
     static SpaceTime spaceTime(Finding failure) {
         if (failure == null || failure.trace() == null || failure.trace().events().isEmpty()) return null;
-        var picture = SpaceTime.of(failure.trace()).withArguments().title(failure.headline() + " " + failure.detail());
+        var picture = SpaceTime.of(failure.trace()).withArguments().title(failure.shownHeadline() + " " + failure.detail());
         List<Long> marked = failure.marked();
         for (int i = 0; i < marked.size(); i++) {
-            picture = i < marked.size() - 1 ? picture.mark(marked.get(i), "first") : picture.violation(marked.get(i), failure.headline());
+            picture = i < marked.size() - 1 ? picture.mark(marked.get(i), "first")
+                    : picture.violation(marked.get(i), failure.shownHeadline());
         }
         return picture;
     }

@@ -61,7 +61,7 @@ final class ReportHtml {
         Finding f = report.failure();
         String verdict = !report.problem().isEmpty() ? verdict(false, "Not yet", "", report.problem(), "")
                 : f == null ? verdict(true, "Solved", "", report.explanation(), "")
-                : verdict(false, "Not yet", f.headline(), f.detail(), ReportText.shortest(f));
+                : verdict(false, "Not yet", f.shownHeadline(), f.detail(), ReportText.shortest(f));
         return heading() + verdict + rows(Row.of(report));
     }
 

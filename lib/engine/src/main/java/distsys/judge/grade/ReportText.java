@@ -26,6 +26,7 @@ final class ReportText {
         if (report.failure() != null && report.problem().isEmpty()) out.append('\n').append(verdict()).append('\n');
         if (attempt != null && attempt.showsStages()) out.append('\n').append(stages());
         if (!report.findings().isEmpty()) out.append('\n');
+        if (attempt != null && !attempt.others().isEmpty()) out.append("The whole exercise, with all its stages:\n");
         boolean isUnrepeatable = attempt != null && attempt.isUnrepeatable();
         for (Row row : attempt == null || isUnrepeatable ? Row.of(report) : attempt.reportRows()) {
             Finding f = row.finding();
@@ -56,7 +57,7 @@ final class ReportText {
         for (int i = 0; i < stages.size(); i++) {
             Row.State state = attempt.stateOf(i);
             out.append(state.sign()).append(" Stage ").append(i + 1).append(": ").append(stages.get(i).title())
-                    .append(state == Row.State.UNTESTED ? " (not tested yet)\n" : "\n");
+                    .append(state == Row.State.UNTESTED ? " (comes later)\n" : "\n");
             if (state != Row.State.FAILED) continue;
             out.append(stages.get(i).task().indent(4));
             for (String call : stages.get(i).calls()) out.append(call.indent(6));

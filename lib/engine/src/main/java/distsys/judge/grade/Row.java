@@ -67,7 +67,7 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints) {
     }
 
     String headline() {
-        return untested.isEmpty() ? finding.headline() : "Not tested yet:";
+        return untested.isEmpty() ? finding.shownHeadline() : "Not tested yet:";
     }
 
     String detail() {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
@@ -143,6 +144,8 @@ record NameSlips(TypedSnippet code) {
         }
         String parentheses = parentheses(tree, known);
         if (parentheses != null) return parentheses;
+        String constant = call == null ? constant(tree, known) : null;
+        if (constant != null) return constant;
         List<String> variables = code.all(VariableTree.class).filter(variable -> code.start(variable) < code.start(tree))
                 .map(TypedSnippet::name).toList();
         if (variables.contains(name)) {
@@ -163,6 +166,21 @@ record NameSlips(TypedSnippet code) {
         }
         return names(ElementFilter.methodsIn(known)).filter(other -> call != null && other.length() > 3 && name.startsWith(other))
                 .findFirst().map(other -> name + " is not defined: did you mean " + other + "?").orElse(null);
+    }
+
+    /** An enum constant without its enum. If several enums have it, the type that it is assigned to or compared with decides. */
+    private String constant(Tree tree, List<Element> known) {
+        String name = name(tree);
+        Tree other = switch (code.parent(tree)) {
+            case AssignmentTree set -> set.getVariable();
+            case BinaryTree test -> test.getLeftOperand() == tree ? test.getRightOperand() : test.getLeftOperand();
+            default -> null;
+        };
+        return Stream.concat(Stream.ofNullable(code.types.asElement(code.type(other))), known.stream())
+                .filter(type -> type.getKind() == ElementKind.ENUM).flatMap(type -> type.getEnclosedElements().stream())
+                .filter(member -> member.getKind() == ElementKind.ENUM_CONSTANT && member.getSimpleName().contentEquals(name)).findFirst()
+                .map(member -> name + " is an enum constant: write " + member.getEnclosingElement().getSimpleName() + "." + name)
+                .orElse(null);
     }
 
     private String function(String name, List<? extends ExpressionTree> arguments) {

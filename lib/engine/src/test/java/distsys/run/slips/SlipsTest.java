@@ -19,7 +19,7 @@ class SlipsTest {
 
     private static final String NODE = """
             class Mine extends Node<Protocol.Msg> implements Protocol {
-                int left; Cas attempt; List<Integer> seen; Map<String, Integer> counts;
+                int left; Cas attempt; List<Integer> seen; Map<String, Integer> counts; enum Role { LEADER } Role role;
                 void patience(Duration time) {}
                 @Override protected void receive(NodeId from, Msg msg) {
                     %s
@@ -27,7 +27,7 @@ class SlipsTest {
                 }
             }""";
 
-    /** Line 5 of the node, and a part of the advice. The first 12 rows have one of each kind, and the rest run at full depth. */
+    /** Line 5 of the node, and a part of the advice. The first 14 rows have one of each kind, and the rest run at full depth. */
     private static final String SLIPS = """
             cancel(Alarm()); | write new Alarm()
             left = attempt.ticket; | write attempt.ticket()
@@ -35,6 +35,8 @@ class SlipsTest {
             Thread.sleep(100); | use after(ms(100), message)
             patience(50); | write ms(50)
             if (left > 0) { | add a }, probably before line 6
+            role = LEADER; | write Role.LEADER
+            log("" + List.of(LEADER)); | write Role.LEADER
             left = 1 | add ;
             after(100, new Alarm()); | write ms(100)
             log("a); | add a "
@@ -92,7 +94,7 @@ class SlipsTest {
             shell.eval("interface Protocol { sealed interface Msg {} record Alarm() implements Msg {}"
                     + " record Cas(int ticket, int value) implements Msg {} }");
             var wrong = new ArrayList<String>();
-            for (String row : SLIPS.lines().limit(Depth.of(12, Integer.MAX_VALUE)).toList()) {
+            for (String row : SLIPS.lines().limit(Depth.of(14, Integer.MAX_VALUE)).toList()) {
                 String[] parts = row.split(" \\| ");
                 String cell = NODE.formatted(parts[0]);
                 Slip slip = Slips.unbalanced(cell, 1).or(() -> Slips.in(shell, shell.eval(cell).getFirst().snippet()).stream().findFirst())
