@@ -278,9 +278,15 @@ ClusterView labelled(Run<?> run) {
             .label("Reply", "have v{version.counter}: {version.value} | have nothing").label("Query", "query")
             .label("Store", "store v{version.counter}: {version.value}").label("Ack", "ack");
 }
+String inWords(String message) {
+    return message.replaceAll("\\(.*value=(\\w+).*", " $1").replace("null", "nothing").replace("()", "");
+}
+distsys.Touch<?> clickable(Run<?> run) {
+    return run.touch().hide("Wake", "Query", "Reply", "Ack").between(ms(0), ms(55)).saying(text -> inWords(text));
+}
 distsys.see.SpaceTime withValues(Run<?> run) {
     return run.spaceTime().without(e -> Set.of("Wake", "Query", "Ack").contains(e.type())).withoutFields()
-            .saying(text -> text.replaceAll("\\(.*value=(\\w+).*", " $1").replace("null", "nothing").replace("()", ""));
+            .saying(text -> inWords(text));
 }
 
 // %%
@@ -312,8 +318,8 @@ labelled(normal).request("Read").title("What does Bob’s read leave behind for 
 //
 // ### Take the write-back away
 //
-// Can you produce the bug yourself? Ann writes at s1, and Bob then reads at s1 and at s3. Which two messages would you lose? (Loops are
-// messages from a coordinator to itself; queries and acks are not drawn.)
+// Can you produce the bug yourself? Ann writes at s1, and Bob then reads at s1 and at s3. Which two messages would you lose? Click a message
+// and choose **Lose it**. (Loops are messages from a coordinator to itself; the query phase and the acks are not drawn.)
 
 // %%
 class NoWriteBack extends Replica {
@@ -327,13 +333,7 @@ var puzzle = threeOf(NoWriteBack::new)
         .client("Ann", c -> write(c, 0, 31))
         .client("Bob", c -> { c.pause(ms(25)); read(c, 0); read(c, 2); })
         .run(ms(200));
-withValues(puzzle).between(ms(0), ms(55)).title("The start of the run, with values")
-
-// %% [markdown]
-// Test your answer on the same run, drawn without the replies: click a message and choose **Lose it**.
-
-// %%
-puzzle.touch().hide("Wake", "Query", "Reply", "Ack").between(ms(0), ms(55))
+clickable(puzzle)
         .title("Can two lost messages make Bob read the new value, then the old one?")
         .measure("Bob gets", run -> readsOf(run))
         .check("linearizable", run -> isLinearizable(run))

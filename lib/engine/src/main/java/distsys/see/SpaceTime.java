@@ -398,7 +398,8 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     DiagramContent content() {
         if (content == null) {
             Window drawn = drawn();
-            var detail = new Detail(numbered, withArguments, withFields || !fields.isEmpty() || reason != null);
+            boolean arguments = withArguments || !simple && drawn.needsArguments();
+            var detail = new Detail(numbered, arguments, withFields || !fields.isEmpty() || reason != null);
             content = new DiagramContent(trace, title, subtitle, window, drawn, selected, notes, cut, fields, reason, simple, detail,
                     warp(drawn));
         }

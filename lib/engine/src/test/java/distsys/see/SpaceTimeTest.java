@@ -157,7 +157,7 @@ class SpaceTimeTest {
                     """)).svg();
             assertEquals(2, elements(svg, "rect", "pause").size(), "one on the line, one in the legend");
             assertEquals("paused", elements(svg, "text", "pausename").getFirst().getTextContent());
-            assertEquals("DiskSlow", elements(svg, "text", "faultname").getFirst().getTextContent());
+            assertEquals("disk slow", elements(svg, "text", "faultname").getFirst().getTextContent());
         }
 
         @Test @DisplayName("points out the line of causes behind a field, and says it")

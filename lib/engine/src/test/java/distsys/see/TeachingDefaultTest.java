@@ -54,7 +54,7 @@ class TeachingDefaultTest {
         return cluster(2, Caller::new).latency(constant(ms(latency)));
     }
 
-    private static final SpaceTime QUICK = calls(1).run().spaceTime();
+    private static final SpaceTime QUICK = calls(1).run().spaceTime(), FIRST = calls(1).run(ms(200)).spaceTime();
 
     private static int narrowest(SpaceTime picture) {
         return picture.diagram().layout().arrows.stream().mapToInt(a -> a.route().x2() - a.route().x1()).min().orElseThrow();
@@ -91,10 +91,11 @@ class TeachingDefaultTest {
         assertTrue(QUICK.between(ms(0), ms(800)).byStep().svg().contains(NOTICE));
     }
 
-    @Test @DisplayName("names a message by its type, but keeps the author's own words whole")
+    @Test @DisplayName("shows arguments only where they tell messages apart, and keeps the author's own words whole")
     void names() throws Exception {
-        assertEquals(List.of("Call", "Done"), words(QUICK, "lb").stream().distinct().sorted().toList());
-        assertTrue(words(QUICK.withArguments(), "lb").contains("Call(2)"));
+        assertEquals(List.of("Call", "Done"), words(FIRST, "lb").stream().distinct().sorted().toList());
+        assertTrue(words(FIRST.withArguments(), "lb").contains("Call(1)"));
+        assertTrue(words(QUICK, "lb").contains("Call(2)"));
         assertTrue(words(QUICK.saying(text -> "ring(twice)"), "lb").contains("ring(twice)"));
     }
 
@@ -119,7 +120,8 @@ class TeachingDefaultTest {
 
     @Test @DisplayName("has a text of its own for each choice, by which a page tells its diagrams apart")
     void hashes() {
-        Stream.of(QUICK.numbered(), QUICK.withArguments(), QUICK.withFields(), QUICK.toScale())
+        assertNotEquals(FIRST.text(), FIRST.withArguments().text());
+        Stream.of(QUICK.numbered(), QUICK.withFields(), QUICK.toScale())
                 .forEach(picture -> assertNotEquals(QUICK.text(), picture.text()));
     }
 }

@@ -135,7 +135,7 @@ class TouchTest {
     @Test @DisplayName("the output is the ordinary diagram with no further script, and the same each time")
     void still() {
         String html = sale().touch().html();
-        assertEquals(sale().spaceTime().html(), html.replaceAll("</?distsys-live[^>]*>", ""));
+        assertEquals(sale().spaceTime().withArguments().html(), html.replaceAll("</?distsys-live[^>]*>", ""));
         assertEquals(html, sale().touch().html());
         assertTrue(new Asked("touch-of-yesterday").hello().get("unknown").asBoolean());
     }

@@ -62,7 +62,7 @@ class ViewTest {
     }
 
     @Test void withoutADescriptionStatesAreGuessed() {
-        says(VIEWS.get("raft-guessed"), "n1 timed out, became candidate and sent “RequestVote”", "n1 became leader.");
+        says(VIEWS.get("raft-guessed"), "1. n1 crashed.", "n2 timed out, became candidate and sent “RequestVote”", "n2 became leader.");
         says(VIEWS.get("explored"), "shop: finished = false, bankA: finished = true", "✗ bankA timed out", "violates “all or nothing”");
     }
 
@@ -257,7 +257,7 @@ class ViewTest {
         for (Event set : saved.ofKind(Kind.SET)) assertTrue(details.deadline(set).orElseThrow() >= set.time());
         var older = new Trace(TraceDetails.without(trace.settings()), trace.nodes(), trace.events(), trace.changes(), trace.digest(),
                 trace.total());
-        says(view(older), "n1 became leader.");
+        says(view(older), "n2 became leader.");
     }
 
     /** Whatever goes wrong in a run, and wherever the view begins, time only advances, and every message is shown once. */

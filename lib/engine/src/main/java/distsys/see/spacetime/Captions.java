@@ -129,7 +129,7 @@ public final class Captions {
             }
         }
         for (Event e : at.faults().stream().limit(MOST_DECISIVE).toList()) {
-            decisive("faultname", e.type(), at.fault(e), besideSign(at.fault(e)));
+            decisive("faultname", Words.fault(e.type()), at.fault(e), besideSign(at.fault(e)));
         }
         for (Box p : at.pauses()) {
             add(labels.tryPlace("pausename", List.of("paused"), List.of(new Spot(p.x() + 4, p.y() - 3, Corner.BOTTOM_LEFT),

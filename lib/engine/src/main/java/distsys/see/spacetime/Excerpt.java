@@ -1,6 +1,7 @@
 package distsys.see.spacetime;
 
 import distsys.model.NodeId;
+import distsys.see.text.Cut;
 import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
@@ -68,7 +69,12 @@ public record Excerpt(String word, List<Map<String, String>> before, String note
     }
 
     private static Trace part(Trace t, int from, int to) {
-        List<Event> events = t.events().subList(from, to);
+        var events = new ArrayList<Event>();
+        // A partition that began earlier and is still in force explains the losses in this part.
+        for (Cut cut : Cut.of(t)) {
+            if (t.position(cut.cut().seq()) < from && (cut.heal() == null || t.position(cut.heal().seq()) >= from)) events.add(cut.cut());
+        }
+        events.addAll(t.events().subList(from, to));
         var changes = new TreeMap<Long, Map<String, String>>();
         for (Event e : events) if (t.changes().containsKey(e.seq())) changes.put(e.seq(), t.changes().get(e.seq()));
         return new Trace(t.settings(), t.nodes(), events, changes, t.clocks(), t.digest(), t.total());

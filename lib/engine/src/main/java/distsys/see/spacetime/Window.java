@@ -22,6 +22,7 @@ public record Window(long from, long to, List<Event> events, String note) {
     /** More than this no one can tell apart on 960 pixels; of a longer run a part is drawn in which one can. */
     public static final int MAX_EVENTS = 400, PART = 80;
 
+    private static final int FEW_MESSAGES = 12, SHORT = 22;
     private static final Set<Kind> QUIET = Set.of(Kind.SET, Kind.FIRE, Kind.CANCEL, Kind.SYNC, Kind.HEAL, Kind.CALM);
 
     /** What happened between two instants; if that is too much, its beginning. */
@@ -59,6 +60,14 @@ public record Window(long from, long to, List<Event> events, String note) {
         if (quiet.isEmpty()) return this;
         return new Window(start, end, events.stream().filter(e -> e.time() >= start && e.time() <= end).toList(),
                 (note.isEmpty() ? "" : note + "; ") + "nothing happens " + quiet);
+    }
+
+    /** Whether it has only a few messages, and some short ones differ in nothing but their arguments. */
+    public boolean needsArguments() {
+        List<Event> sent = events.stream().filter(e -> e.kind() == Kind.SEND).toList();
+        if (sent.size() > FEW_MESSAGES) return false;
+        List<String> names = sent.stream().map(e -> Words.brief(e.payload())).filter(name -> name.length() <= SHORT).distinct().toList();
+        return names.stream().map(Event::typeOf).distinct().count() < names.size();
     }
 
     private static Window of(Trace trace, List<Event> shown, long start, long end) {

@@ -11,6 +11,7 @@ import distsys.trace.TraceDetails;
 import distsys.trace.Why;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -73,6 +74,32 @@ public final class Words {
         return payload.strip().replaceAll("\\s*[/|]\\s*", " from ");
     }
 
+    /** A flag's name and value as a state: {@code not ready}, {@code has not voted}, {@code has no token}, {@code leads: no}. */
+    public static String flag(String field, boolean value) {
+        String name = spaced(field).replaceFirst("^is ", "");
+        if (value) return name;
+        if (name.matches("has (\\w+ed|been|seen|sent|gone|done|won|lost|heard|read|written|taken|chosen|left|paid)\\b.*|(was|should) .*")) {
+            return name.replaceFirst(" ", " not ");
+        }
+        if (name.startsWith("has ")) return name.replaceFirst(" ", " no ");
+        if (name.startsWith("can ")) return name.replaceFirst(" ", "not ");
+        return name.matches("\\w+s\\b.*") ? name + ": no" : "not " + name;
+    }
+
+    /** A type of fault in plain words: {@code clock jump}. Mirrored by {@code live/reading.js}. */
+    public static String fault(String type) {
+        return type.equals("CrashInside") ? "may crash mid-step" : spaced(type);
+    }
+
+    private static String spaced(String camelCase) {
+        return camelCase.replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+    }
+
+    /** The arguments of a crash inside a handler are the simulator's bookkeeping; those of other faults say how bad they are. */
+    private static String faultInFull(Event e) {
+        return e.type().equals("CrashInside") ? fault(e.type()) : e.payload();
+    }
+
     /** What happened: {@code B receives Hello(3) from A}. */
     public static String deed(Event e) {
         String what = brief(e.payload());
@@ -93,8 +120,8 @@ public final class Words {
             case HEAL -> "the network heals" + (what.isEmpty() ? "" : ": " + sides(e.payload()).replace(" from ", " and "));
             case PAUSE -> node + " pauses";
             case RESUME -> node + " goes on";
-            case FAULT -> "fault" + (node.isEmpty() ? "" : " at " + node) + ": " + e.payload();
-            case CALM -> "over" + (node.isEmpty() ? "" : " at " + node) + ": " + e.payload();
+            case FAULT -> "fault" + (node.isEmpty() ? "" : " at " + node) + ": " + faultInFull(e);
+            case CALM -> "over" + (node.isEmpty() ? "" : " at " + node) + ": " + faultInFull(e);
             case FAIL -> node + " fails: " + e.payload();
         };
     }

@@ -26,7 +26,7 @@ public final class StateRows {
     private static final int ROWS = 12, TOLD = 8;
     private static final int ROW = 38, BAR = 22, LEFT = 110, RIGHT = Panes.RIGHT - 20, NARROWEST = 3;
     /** By the look that a {@link Palette} gives: grey for the usual state, blue for a leader, orange for a candidate. */
-    private static final List<String> LOOKS = List.of("k3", "k0", "k1", "k2");
+    private static final List<String> LOOKS = List.of("k3", "k0", "k1", "k2", "plum", "violet", "red");
 
     private final Trace trace;
     private final List<String> fields;
@@ -141,8 +141,7 @@ public final class StateRows {
     }
 
     private String look(String state) {
-        int look = palette.look(state);
-        return LOOKS.get(look < LOOKS.size() ? look : 2 * (look - LOOKS.size()) + 1);
+        return LOOKS.get(palette.look(state));
     }
 
     private int legend(Canvas canvas, int middle) {

@@ -65,6 +65,7 @@ final class Architecture {
                 boxes.ways.values().stream().map(way -> new Box(way.x(0.5), way.y(0.5) - 8, 1, 16))).flatMap(all -> all).toList());
         canvas.open("p", "", 0, top + 12 - whole.y(), Map.of());
         regions.forEach(region -> region.draw(canvas));
+        List<String> walls = walls(canvas, boxes, whole);
         boxes.boxes.forEach((node, box) -> box(canvas, node, box, boxes.isWide ? boxes.cards.get(node) : null));
         new Arrows(run, request, boxes).draw(canvas);
         faults(canvas, boxes);
@@ -78,8 +79,24 @@ final class Architecture {
             legend.item("lost", 10, () -> Piece.cross(canvas, 5, 0, 4));
         }
         if (!arrows.stream().allMatch(request::hasEnded)) legend.item("still in flight", 24, () -> canvas.line("pending", 0, 0, 24, 0));
+        walls.stream().map(request::wallName).distinct().forEach(name -> legend.item(name, 24, () -> canvas.line("wall", 0, 0, 24, 0)));
         Signs.ofCards(canvas, legend, faces.values());
         return lines(canvas, "axis", smallPrint(), Canvas.MARGIN + 4, legend.bottom() + 2, width - 12) + 4;
+    }
+
+    /** Draws the partitions that separate some of the boxes, and returns them. */
+    private List<String> walls(Canvas canvas, Boxes boxes, Box whole) {
+        List<String> cuts = request.partitions().stream().filter(cut -> faces.keySet().stream()
+                .anyMatch(from -> faces.keySet().stream().anyMatch(to -> Walls.separates(List.of(cut), from, to)))).toList();
+        if (cuts.isEmpty()) return cuts;
+        Box area = whole.grown(6, 8);
+        var seats = new LinkedHashMap<NodeId, Stage.Seat>();
+        boxes.boxes.forEach((node, box) -> seats.put(node,
+                new Stage.Seat(node, box.x() + box.width() / 2 - area.x(), box.y() + box.height() / 2 - area.y(), null, 0, 0)));
+        canvas.open("p", "", area.x(), area.y(), Map.of());
+        for (String cut : cuts) Walls.drawShort(canvas, new Stage(area.width(), area.height(), area.height(), 0, seats, List.of()), cut);
+        canvas.close();
+        return cuts;
     }
 
     /** A region is one patch if nothing else is in the way, and else one for each run of neighbours in a tier. */
@@ -106,8 +123,10 @@ final class Architecture {
         Face face = faces.get(node);
         canvas.open("p", Card.discTone(run, node, face), box.x(), box.y(), Map.of());
         canvas.rectangle("box", 0, 0, box.width(), box.height(), 7);
-        canvas.rectangle("disc", 3, 3, box.width() - 6, Boxes.BAND - 4, 5);
-        Piece.name(canvas, node.name(), box.width() / 2, Boxes.BAND / 2 + 1, box.width() - 8);
+        boolean isBare = card == null ? Card.word(run, node, face).isEmpty() : card.slots.isEmpty();
+        int band = isBare ? box.height() - 2 : Boxes.BAND;
+        canvas.rectangle("disc", 3, 3, box.width() - 6, band - 4, 5);
+        Piece.name(canvas, node.name(), box.width() / 2, band / 2 + 1, box.width() - 8);
         if (card == null) {
             canvas.text("tag", box.width() / 2, Boxes.BAND + 13, SHEET.fit("tag", Card.word(run, node, face), box.width() - 4));
         }
@@ -142,7 +161,8 @@ final class Architecture {
             y = lines(canvas, "key", sentences.get(i), x + 30, y, width / columns - 44) + 7;
             bottom = Math.max(bottom, y);
         }
-        return request.alarm().isEmpty() ? bottom : lines(canvas, "alarm", request.alarm(), Canvas.MARGIN + 4, bottom, width - 12) + 4;
+        String look = request.last == run.violation() ? "alarm" : "word";
+        return request.alarm().isEmpty() ? bottom : lines(canvas, look, request.alarm(), Canvas.MARGIN + 4, bottom, width - 12) + 4;
     }
 
     private static int lines(Canvas canvas, String look, String text, int x, int top, int width) {

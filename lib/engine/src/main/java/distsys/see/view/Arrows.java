@@ -95,9 +95,17 @@ final class Arrows {
         canvas.close();
     }
 
+    /** A digit right after the arrow's number would read as a part of it. */
+    private static String label(Flight flight) {
+        if (!flight.label.matches("-?\\d.*")) return flight.label;
+        return flight.label.equals(flight.send.payload()) ? "value " + flight.label : Narrator.quoted(flight.label);
+    }
+
     /** A label lies along its arrow, unless that is steep. */
     private Tag place(Flight flight, Curve way) {
-        for (String label : List.of(SHEET.fit("words", flight.label, LONGEST_LABEL), SHEET.fit("words", flight.label, 84), "")) {
+        String words = label(flight), late = words + " (overtaken)";
+        boolean saysLate = request.overtaker(flight) != null && SHEET.width("words", late) <= LONGEST_LABEL;
+        for (String label : List.of(saysLate ? late : SHEET.fit("words", words, LONGEST_LABEL), SHEET.fit("words", words, 84), "")) {
             for (double place : PLACES) {
                 int degrees = Math.floorMod(way.degrees(place) + 90, 180) - 90, half = new Tag(0, 0, 0, label).width() / 2;
                 boolean isSteep = Math.abs(degrees) > 55;

@@ -3,7 +3,9 @@ package distsys.see.view;
 import distsys.model.NodeId;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
+import distsys.see.text.Palette;
 import distsys.see.text.Value;
+import distsys.see.text.Words;
 import distsys.see.view.Description.LogStrip;
 import distsys.see.view.Description.Row;
 import distsys.trace.Event;
@@ -232,16 +234,27 @@ final class CardPlan {
         return new Face(status, word(memory), beside, lines, entries(memory));
     }
 
+    /** The field's name if this word is data that the node holds, such as {@code tea}; empty if it says what the node is. */
+    String holder(Memory memory, String word) {
+        Value value = colour != null ? colour.value(memory::get) : state == null ? null : memory.get(state);
+        if (word.isEmpty() || Palette.isLeader(word) || !Shorthand.of(value).equalsIgnoreCase(word)) return "";
+        String field = colourField();
+        return Fields.among(Set.of(field), Fields.PARTS) == null ? field : "";
+    }
+
+    private String colourField() {
+        return Template.spelled(colour != null ? colour.paths().getFirst().names().getLast() : state).replace("disk.", "");
+    }
+
     private String word(Memory memory) {
         Value value = colour != null ? colour.value(memory::get) : state == null ? null : memory.get(state);
         if (Shorthand.isEmpty(value)) return colour == null ? "" : colour.fill(memory::get);
-        String field = Template.spelled(colour != null ? colour.paths().getFirst().names().getLast() : state).replace("disk.", "");
+        String field = colourField();
         String kind = colour == null ? Fields.kind(value.text()) : colour.fill(memory::get);
         if (kind.equals("true") || kind.equals("false")) {
-            String flag = field.replaceFirst("^is(?=[A-Z])", "").replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
             // A flag that can be null has three values, and "not finished" would be the wrong word for false.
             boolean isOutcome = colour == null && samples(state).stream().anyMatch(Shorthand::isEmpty);
-            return isOutcome ? flag + " = " + kind : kind.equals("true") ? flag : "not " + flag;
+            return isOutcome ? Words.flag(field, true) + " = " + kind : Words.flag(field, kind.equals("true"));
         }
         if (CONSTANT.matcher(kind).matches()) return kind.toLowerCase(Locale.ROOT).replace('_', ' ');
         return Shorthand.cut(value.number() >= 0 && kind.equals(value.text()) ? field + " " + kind : kind);

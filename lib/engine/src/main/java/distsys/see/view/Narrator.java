@@ -129,7 +129,7 @@ final class Narrator {
             case "CrashInside" -> begins ? "A crash in the middle of a method became possible" + where : "No crash happened" + where;
             case "Lag" -> begins ? "The network began to delay some messages" : "The network stopped delaying new messages";
             case "Weather" -> begins ? "The network became unreliable" : "The network recovered";
-            default -> "The fault " + quoted(Shorthand.cut(e.type())) + (begins ? " began" : " ended") + where;
+            default -> "The fault " + quoted(Shorthand.cut(Words.fault(e.type()))) + (begins ? " began" : " ended") + where;
         };
     }
 
@@ -169,12 +169,13 @@ final class Narrator {
     static String became(Step step) {
         if (!changesWord(step) || step.isFault() || !isSimpleWord(step.after.word())) return "";
         String word = step.after.word();
+        if (!step.holder.isEmpty()) return "set " + step.holder + " to " + quoted(word);
         return (VERBS.contains(word) ? "" : word.endsWith("ing") ? "began " : word.endsWith("side") ? "went " : "became ") + word;
     }
 
-    /** Whether "became …" reads well with it. */
+    /** Whether "became …" reads well with it; it does not with a verb such as "leads". */
     private static boolean isSimpleWord(String word) {
-        return word.chars().allMatch(Character::isLowerCase);
+        return word.chars().allMatch(Character::isLowerCase) && !word.matches(".*[^su]s");
     }
 
     /** What made a node act; empty if that goes without saying. */

@@ -54,6 +54,8 @@ final class Playback {
     private final TraceDetails details;
     private final Map<NodeId, Memory> memories = new HashMap<>();
     private final Map<NodeId, Face> faces = new HashMap<>();
+    /** The state in which each node starts, even if that is before the view begins. */
+    private final Map<NodeId, String> initial = new LinkedHashMap<>();
     private final Map<NodeId, Map<String, Timer>> pending = new HashMap<>();
     /** By the number of a send or of a timer's setting. */
     private final Map<Long, Step> origins = new HashMap<>();
@@ -140,8 +142,10 @@ final class Playback {
         if (e.kind() == Kind.CRASH && memories.containsKey(e.node())) memories.get(e.node()).loseUnsynced();
         if (changed != null) memories.computeIfAbsent(e.node(), _ -> new Memory()).write(changed);
         faces.put(e.node(), old.with(status));
+        if (status != Status.ABSENT && !initial.containsKey(e.node())) initial.put(e.node(), refreshed(e.node()).word());
         if (step.index == 0) return;
         Face now = refreshed(e.node());
+        if (!now.word().equals(old.word())) step.holder = plans.get(e.node()).holder(memories.get(e.node()), now.word());
         if (step.before == null) step.before = old;
         step.after = now.equals(step.before) ? null : now;
     }
@@ -224,16 +228,11 @@ final class Playback {
 
     /** Most nodes begin in the state that gets no colour. */
     private Palette palette() {
-        var initial = new LinkedHashMap<NodeId, String>();
         var all = new LinkedHashSet<String>();
-        first.forEach((node, face) -> {
-            if (face.status() != Status.ABSENT) initial.put(node, face.word());
-            all.add(face.word());
-        });
+        first.values().forEach(face -> all.add(face.word()));
         var coloured = new LinkedHashSet<NodeId>();
         for (Step step : steps) {
             if (step.after == null) continue;
-            initial.putIfAbsent(step.node(), step.after.word());
             if (!step.after.word().isEmpty()) coloured.add(step.node());
             all.add(step.after.word());
         }

@@ -14,7 +14,8 @@ import java.util.function.Function;
 
 /**
  * What the architecture diagram shows: the messages of one request, numbered, and the faults among them. Messages that do the same job
- * share a number. Unless the author names the request, it is what led to a violation, or a client's first request, or the run's beginning.
+ * share a number. Unless the author names the request, it is what led to a violation or a mark, or what followed the first fault,
+ * or a client's first request, or the run's beginning.
  */
 final class Request {
 
@@ -22,6 +23,7 @@ final class Request {
     static final int MOST_NUMBERS = 12, MOST_NODES = 9, MOST_ARROWS = 22;
     /** How many steps before a violation are looked at. */
     private static final int LOOK_BACK = 2_000;
+    private static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE);
 
     /** One number: a fault, or like messages. */
     static final class Number {
@@ -87,6 +89,42 @@ final class Request {
         if (!earlier.isEmpty()) omissions.addFirst("A partition already " + String.join("; another ", earlier) + ".");
     }
 
+    /** The partitions that are in force when the diagram begins or ends. */
+    Set<String> partitions() {
+        var all = new LinkedHashSet<>(last.partitions);
+        if (!numbers.isEmpty()) all.addAll(numbers.getFirst().step.partitions);
+        return all;
+    }
+
+    /** What the legend calls a partition: {@code partition from step 3}. */
+    String wallName(String partition) {
+        var name = new StringBuilder(partition.contains("/>") ? "one-way partition" : "partition");
+        for (Number number : numbers) {
+            if (!number.isFault()) continue;
+            boolean was = run.steps.get(number.step.index - 1).partitions.contains(partition);
+            if (was == number.step.partitions.contains(partition)) continue;
+            name.append(was ? " until step " : " from step ").append(numbers.indexOf(number) + 1);
+        }
+        return name.toString();
+    }
+
+    /**
+     * A message that followed from this one's sending and yet reached the receiver first; null if there is none. Numbers give only the
+     * order of sending, so a diagram of a violation points this out.
+     */
+    Flight overtaker(Flight slow) {
+        if (last != run.violation() || !hasEnded(slow) || slow.loss != null) return null;
+        return numbers.stream().skip(numberOf(slow)).flatMap(number -> number.flights.stream())
+                .filter(fast -> fast.to().equals(slow.to()) && fast.start.index >= slow.start.index && arrivesBy(fast, slow.end))
+                .filter(fast -> fast.from().equals(slow.from())
+                        || slow.start.sent.stream().anyMatch(copy -> copy.to().equals(fast.from()) && arrivesBy(copy, fast.start)))
+                .findFirst().orElse(null);
+    }
+
+    private static boolean arrivesBy(Flight flight, Step step) {
+        return flight.end != null && flight.loss == null && flight.end.index <= step.index;
+    }
+
     private Flight named(Description.Focus focus) {
         var sent = new ArrayList<Flight>();
         for (Flight flight : run.flights) {
@@ -103,16 +141,20 @@ final class Request {
         return run.flights.stream().filter(Flight::matters).findFirst().filter(flight -> run.members.isClient(flight.from())).orElse(null);
     }
 
-    /** From the beginning, unless no node would change its state in the diagram: then from the first step at which one does. */
+    /** From the beginning, unless the diagram would end before the first mark, the first outage or the first change of state. */
     private Step guessed(MessagePattern until) {
         Flight first = firstOfClient();
         Step end = forward(first == null ? run.steps.getFirst() : first.start, first, until);
-        Step change = run.steps.stream().filter(step -> step.kind() != Kind.START && step.event != null && Narrator.isBig(step))
-                .findFirst().orElse(end);
+        if (until != null) return end;
+        Step marked = run.steps.stream().filter(step -> step.mark != null).findFirst().orElse(null);
+        Step outage = run.steps.stream().filter(step -> OUTAGES.contains(step.kind())).findFirst().orElse(null);
+        Step change = marked != null ? marked : outage != null && outage.index > end.index ? outage : first != null ? end
+                : run.steps.stream().filter(step -> step.kind() != Kind.START && Narrator.isBig(step)).findFirst().orElse(end);
         boolean isSilent = run.flights.stream().noneMatch(flight -> flight.matters() && flight.start.index >= change.index);
-        if (first != null || until != null || change.index <= end.index || isSilent) return end;
+        if (change.index <= end.index || isSilent && marked == null) return end;
         numbers.clear();
         numberOf.clear();
+        if (marked != null) return backward(marked);
         omissions.add("The animation has the earlier steps.");
         return forward(change, null, null);
     }
@@ -225,6 +267,8 @@ final class Request {
         if (flights.stream().anyMatch(flight -> hasEnded(flight) && flight.loss != null && run.hasArrived(flight))) {
             out.append(" A duplicate arrived.");
         }
+        Narrator.grouped(flights.stream().filter(flight -> overtaker(flight) != null).toList(), flight -> numberOf(overtaker(flight)))
+                .forEach((fast, slow) -> out.append(' ').append(subject(slow, flights)).append(" overtaken by message " + fast + "."));
         return out.toString();
     }
 
@@ -265,9 +309,9 @@ final class Request {
         return out.toString();
     }
 
-    /** What went wrong at the last step; empty if nothing did. */
+    /** What went wrong at the last step, or what is marked there; otherwise empty. */
     String alarm() {
-        if (last != run.violation()) return "";
+        if (last != run.violation()) return last.mark == null ? "" : last.sentence + " " + last.mark.label();
         String quote = last.quote.isEmpty() ? "" : " It logged " + Narrator.quoted(last.quote) + ".";
         return "✗ " + last.sentence + quote + (last.mark == null ? "" : " " + last.mark.label());
     }

@@ -159,7 +159,9 @@ final class Seating {
     }
 
     private Card card(NodeId node, int width) {
-        return new Card(run, node, needs.get(node), width, hasFaults || needs.get(node).word() + needs.get(node).badge() > 0
+        Card.Needs own = needs.get(node);
+        // A node's disc shows a crash too, so faults alone are no reason for a card.
+        return new Card(run, node, own, width, hasFaults && (own.rows() > 0 || own.entries() >= 0) || own.word() + own.badge() > 0
                 || !run.members.role(node).isEmpty());
     }
 

@@ -70,6 +70,7 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
                 name(canvas, seat);
                 continue;
             }
+            if (seat.card().slots.isEmpty()) continue;
             Box box = seat.cardBox();
             if (box.y() >= floor) {
                 canvas.text("area", box.x() + 4, box.y() - 4, Piece.SHEET.fit("area", seat.node().name(), box.width()));

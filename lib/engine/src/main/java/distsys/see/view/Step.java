@@ -21,6 +21,8 @@ final class Step {
     Step cause;
     /** What the node showed before and after it; null if nothing changed. */
     Face before, after;
+    /** The field that holds the word on the card, if that word is data and not a state; otherwise empty. */
+    String holder = "";
     /** The payloads of the partitions that are in force after it. */
     List<String> partitions = List.of();
     /** What the node wrote with {@code log}, or an empty string. */

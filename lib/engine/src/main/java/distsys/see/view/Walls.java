@@ -35,13 +35,26 @@ final class Walls {
     static void draw(Canvas canvas, Stage stage, String partition) {
         List<List<String>> sides = sides(partition);
         List<Stage.Seat> seats = stage.seats().values().stream().filter(seat -> side(sides, seat.node()) >= 0).toList();
+        edges(canvas, stage, sides, seats);
+    }
+
+    /** The same, but where possible the wall stops short of nodes that are on neither side, whose arrows it does not block. */
+    static void drawShort(Canvas canvas, Stage stage, String partition) {
+        if (!edges(canvas, stage, sides(partition), List.copyOf(stage.seats().values()))) draw(canvas, stage, partition);
+    }
+
+    /** Returns whether it drew any. */
+    private static boolean edges(Canvas canvas, Stage stage, List<List<String>> sides, List<Stage.Seat> seats) {
+        boolean any = false;
         for (Stage.Seat a : seats) {
-            for (Stage.Seat b : seats) if (side(sides, a.node()) < side(sides, b.node())) edge(canvas, stage, seats, a, b);
+            int own = side(sides, a.node());
+            for (Stage.Seat b : seats) if (own >= 0 && own < side(sides, b.node())) any |= edge(canvas, stage, seats, a, b);
         }
+        return any;
     }
 
     /** The part of the line halfway between two nodes that is on the stage and no nearer to any third. */
-    private static void edge(Canvas canvas, Stage stage, List<Stage.Seat> seats, Stage.Seat a, Stage.Seat b) {
+    private static boolean edge(Canvas canvas, Stage stage, List<Stage.Seat> seats, Stage.Seat a, Stage.Seat b) {
         double x = (a.x() + b.x()) / 2.0, y = (a.y() + b.y()) / 2.0, dx = a.y() - b.y(), dy = b.x() - a.x();
         double[] range = {-stage.width(), stage.width()};
         limit(range, dx, stage.width() - x);
@@ -52,9 +65,10 @@ final class Walls {
             double ex = c.x() - a.x(), ey = c.y() - a.y();
             if (c != a && c != b) limit(range, dx * ex + dy * ey, ((c.x() + a.x()) / 2.0 - x) * ex + ((c.y() + a.y()) / 2.0 - y) * ey);
         }
-        if (range[0] >= range[1]) return;
+        if (range[0] >= range[1]) return false;
         canvas.line("wall", Curve.round(x + range[0] * dx), Curve.round(y + range[0] * dy), Curve.round(x + range[1] * dx),
                 Curve.round(y + range[1] * dy));
+        return true;
     }
 
     /** Narrows the range to those {@code t} with {@code t * factor <= bound}. */

@@ -159,7 +159,7 @@ function Picture(svg, story, {notes, cut, title, selected, knots = [], path = []
     for (const o of story.troubles.filter(o => o.node >= 0 && span(o))) {
       const [x1, x2] = span(o), y = Y(o.node);
       if (o.kind === "pause") pauses.push([x1, y - 9, Math.max(x1 + 3, x2), y + 9]);
-      if (o.kind === "fault" && inView(o.from)) signs.push({text: story.type(o.from), look: "faultname", point: [x1, y]});
+      if (o.kind === "fault" && inView(o.from)) signs.push({text: faultName(story.type(o.from)), look: "faultname", point: [x1, y]});
     }
     // A sign stands above its event, unless it would hide an arrow's head there and no arrow is below.
     for (const s of signs) {

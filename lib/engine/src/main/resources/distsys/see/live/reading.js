@@ -102,6 +102,9 @@ const sides = payload => payload.includes("/>") ? payload.trim().replace(/\s*\/>
 /** The same for a label, as Words.partition writes it. */
 const parted = payload => payload.includes("/>") ? sides(payload) : payload.trim().replace(/\s+/g, ", ").replace(/(, )?[/|](, )?/g, " | ");
 
+const faultName = type => type === "CrashInside" ? "may crash mid-step" : type.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
+const faultInFull = payload => payload.startsWith("CrashInside(") ? faultName("CrashInside") : payload;
+
 /** Words from a learner that run from right to left, or turn others round, keep to themselves. */
 const alone = s => /[\u0590-\u08FF\u200F\u202A-\u202E\u2066-\u2069\uFB1D-\uFDFF\uFE70-\uFEFC]/.test(s) ? "\u2068" + s + "\u2069" : s;
 
@@ -140,8 +143,8 @@ function Story(t, lost, lines) {
       case "heal": return "the network heals" + (what ? ": " + sides(t.what[i]).replaceAll(" from ", " and ") : "");
       case "pause": return node + " pauses";
       case "resume": return node + " goes on";
-      case "fault": return "fault" + (node ? " at " + node : "") + ": " + alone(t.what[i]);
-      case "calm": return "over" + (node ? " at " + node : "") + ": " + alone(t.what[i]);
+      case "fault": return "fault" + (node ? " at " + node : "") + ": " + alone(faultInFull(t.what[i]));
+      case "calm": return "over" + (node ? " at " + node : "") + ": " + alone(faultInFull(t.what[i]));
       default: return node + " fails: " + alone(t.what[i]);
     }
   }
@@ -198,7 +201,8 @@ function Story(t, lost, lines) {
       case "heal":
         for (const [key, o] of [...open]) if (o.kind === "cut" && (!what.trim() || o.what === what)) finish(key, i);
         break;
-      case "fault": begin("fault" + n + what, {kind: "fault", node: n, what, from: i, until: what.startsWith("ClockJump(") || what.startsWith("BitRot(") ? i : count}); break;
+      case "fault": begin("fault" + n + what, {kind: "fault", node: n, what: faultInFull(what), from: i,
+        until: what.startsWith("ClockJump(") || what.startsWith("BitRot(") ? i : count}); break;
       case "calm": finish("fault" + n + what, i); break;
     }
   }
