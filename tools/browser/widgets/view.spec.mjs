@@ -18,7 +18,7 @@ async function stepTo(page, key, words) {
 }
 
 async function expectDiagram(page) {
-  await expect(page.getByAltText('n1 became leader')).toBeVisible();
+  await expect(page.getByAltText('n2 became leader')).toBeVisible();
   await expect(stage(page)).toBeHidden();
 }
 
