@@ -90,14 +90,13 @@ for (int routers : List.of(10, 9, 8)) {
 //
 // A server is like a supermarket checkout. Even on a quiet day, three customers sometimes turn up together, and two have to wait. The queue
 // shrinks again only because the cashier works faster than customers arrive. The smaller that margin, the longer each queue lasts.
+//
+// Here is one of the ten routers. A request joins the queue on the left, waits until all earlier ones are finished, and is then served.
+// Press **Play** to watch the queue come and go.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: one server. Collapsed cells only draw and measure; you need not read them.
-sketch("Response time = waiting + service", "arrivals", "queue", "processor", "departures").subtitle("one request's path through a server")
-        .role("queue processor", "inside the server").holds("queue", "oldest first").holds("processor", "one at a time")
-        .arrow("arrivals", "queue", "arrives", "A request arrives and joins the end of the queue.")
-        .arrow("queue", "processor", "its turn", "It waits until all earlier requests are finished.")
-        .arrow("processor", "departures", "done", "It is served, and its response leaves.")
+// %%
+cluster(1, () -> new Router(0.85)).names("router").run(ms(120)).queues()
+        .subtitle("response time = waiting + service")
 
 // %% [markdown]
 // | symbol | name | meaning | one of the ten routers |

@@ -165,16 +165,23 @@ sketch("Two queries, two replies, and the user still sees an error", "users", "w
 // queries are queued, each newcomer waits over a second, so *every* request is sent twice. Then 560 queries arrive each second and 300
 // leave. The queue grows by 260 a second, which ensures that the next query times out too. This is a **retry storm**.
 //
-// Press **Play** to watch one in miniature, with a capacity of four queries a second and a demand of three. Keep an eye on `inTime`.
+// Here is one in miniature, with a capacity of five queries a second and a demand of four. The outage is long over, but every query
+// expires before its turn comes. Press **Play** to see how that began.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: miniature(database), a run with a capacity of 5 and a demand of 4; queueOf(run), its picture
+Run<Node<?>> miniature(Supplier<Database> database) {
+    return pair(() -> new Web(4), () -> { var slow = database.get(); slow.capacity = 5; return slow; })
+            .fault(new Fault.Clog(seconds(3), seconds(5), List.of(0), List.of(1))).run(seconds(12));
+}
+distsys.see.Queues queueOf(Run<?> run) {
+    return run.queues("queue").expires("{query.deadline}").retry("{query.attempt}").at(ms(10_900)).upTo(36)
+            .subtitle("4 new requests a second, and the database can serve 5; the network holds queries back from 3 s to 5 s");
+}
 
 // %%
-var miniature = pair(() -> new Web(3), () -> new Database() {{ capacity = 4; }})
-        .fault(new Fault.Clog(ms(500), ms(2000), List.of(0), List.of(1)))
-        .run(seconds(5));
-miniature.view().title("A small database, before and after an outage")
-        .row("queued", "{queue.size}").rows("replies", "inTime")
-        .label("Query", "request {request}, try {attempt}").label("Reply", "reply")
-        .request("Query").until("Reply")
+var smallStorm = miniature(Database::new);
+queueOf(smallStorm)
 
 // %% [markdown]
 // ### Three states
@@ -278,11 +285,12 @@ Chart rising(Chart chart, double[] demands, double[] goodput) {
         if (i > 0 && demands[i - 1] <= 300 && demands[i] > 300 && goodput[i - 1] > 0 && goodput[i] == 0) {
             xs.add(300).add(300);
             ys.add(300).add(0);
+            chart = chart.label(300, 150, "↓ collapses");
         }
         xs.add(demands[i]);
         ys.add(goodput[i]);
     }
-    return chart.line("demand rising", xs.build().toArray(), ys.build().toArray());
+    return chart.line("demand rising →", xs.build().toArray(), ys.build().toArray());
 }
 Chart loop(Supplier<Database> database, int... demands) {
     int[] sorted = IntStream.of(demands).sorted().distinct().toArray();
@@ -290,7 +298,10 @@ Chart loop(Supplier<Database> database, int... demands) {
     double[] down = IntStream.range(0, xs.length).mapToDouble(i -> goodput[goodput.length - 1 - i]).toArray();
     var chart = Chart.of("Goodput on the way up, and on the way down").x("demand (requests per second)").y("goodput (per second)").yFrom(0)
             .subtitle("one run without faults; the last second of each step, which lasts 2 s on the way up and 7 s from the top on");
-    return rising(chart, xs, goodput).line("demand falling", xs, down)
+    for (int i = 1; i < xs.length; i++) {
+        if (down[i] == 0 && down[i - 1] > 0) chart = chart.label((xs[i - 1] + xs[i]) / 2, down[i - 1] / 2, "↑ recovers");
+    }
+    return rising(chart, xs, goodput).line("← demand falling", xs, down)
             .paperAt("hidden capacity", 150).paperAt("advertised capacity", 300);
 }
 
@@ -450,9 +461,15 @@ compare(remedies)
 //   are just about to expire, and finishes them just too late.
 // - **LIFO** serves fresh queries while their clients are waiting, and starves the old ones.
 //
-// The last three work for one reason: nearly all the capacity goes into replies that arrive in time. Each of those finishes a request, and
-// 300 a second is more than the demand, so the site catches up. But our database drops queries for free. A real one must receive and parse
-// them first, so a large enough storm still overwhelms it. The clients have to help.
+// Here is the miniature again, with LIFO. Expired queries still fill the queue, but fresh ones overtake them.
+
+// %%
+queueOf(miniature(NewestFirst::new))
+
+// %% [markdown]
+// The short queue, deadlines and LIFO work for one reason: nearly all the capacity goes into replies that arrive in time.
+// Each of those finishes a request, and 300 a second is more than the demand, so the site catches up. But our database drops queries for
+// free. A real one must receive and parse them first, so a large enough storm still overwhelms it. The clients have to help.
 //
 // ## 6 · Cut the loop at the client
 //
@@ -620,7 +637,8 @@ grade("19b-retry-budget", MyPolicy.class)
     assert atEnd(storm, "sent") == 560 && atEnd(storm, "replies") == 300 && atEnd(storm, "inTime") == 0 : rates(storm, outage).text();
     assert perSecond(storm, "inTime").length == 30 && perSecond(storm, "inTime")[1] == 280 : "healthy at first";
     assert Arrays.stream(perSecond(storm, "inTime")).skip(4).sum() == 0 : "no goodput after the repair";
-    assert miniature.node(0) instanceof Web small && small.inTime == 2 && small.replies > 10 : "the storm in miniature";
+    assert smallStorm.node(0) instanceof Web small && small.inTime == 12 && small.replies > 40 : "the storm in miniature";
+    assert miniature(NewestFirst::new).node(0) instanceof Web lifo && lifo.inTime > 0.85 * lifo.replies : "LIFO in miniature";
     var below = afterOutage(280, 950);
     assert below.node(0) instanceof Web web && web.sent == web.requests && web.inTime == web.replies : "950 ms are harmless";
     assert atEnd(afterOutage(280, 1050), "inTime") == 0 && atEnd(afterOutage(200, 1050), "inTime") >= 199 : "the edge, and headroom";

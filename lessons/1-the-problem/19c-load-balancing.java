@@ -229,13 +229,12 @@ class Balancer extends Node<Object> {
 }
 
 // %% [markdown]
-// Press **Play**, and compare the balancer's counts with the servers' queues.
+// Here one balancer keeps three servers 90% busy. Each request joins the shorter of two queues, so no queue gets far ahead. Press **Play**
+// to watch them grow and shrink together. *Try it:* change the 2 choices to 1.
 
 // %%
-cluster(3, Server::new).with(1, () -> new Balancer(2, 20)).run(ms(400))
-        .view().tiers("Balancer", "Server").rows("open", "queue")
-        .label("Request", "request").label("Response", "response")
-        .title("A balancer counts its open requests")
+cluster(3, Server::new).with(1, () -> new Balancer(2, 27)).run(seconds(6))
+        .queues().subtitle("one balancer, which counts its open requests")
 
 // %% [markdown]
 // Our model leaves out servers of different sizes, servers that join or leave, and [retries](19b-overload.ipynb). Timeouts
@@ -268,7 +267,7 @@ class Polling extends Balancer {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: site(server, balancers, balancer), ten servers of eight cores each; the results of a run; queueChart(runs)
+// Helpers: site(server, balancers, balancer), ten servers of eight cores each; the results of a run; queuesOf(runs, k)
 Cluster<?> site(Supplier<Server> server, int balancers, Supplier<Balancer> balancer) {
     return cluster(10, server).machine(Machine.cores(8)).probe("queue", ms(20), nodes -> nodes.getFirst().queue)
             .with(balancers, balancer).latency(constant(micros(100))).withoutFields();
@@ -281,15 +280,10 @@ double failedPercent(Run<?> run, double from, double to) {
     var period = new Outage(from, to);
     return results(run).stream().filter(r -> period.at(r.sent())).mapToDouble(r -> r.ok() ? 0 : 100).average().orElse(Double.NaN);
 }
-Chart queueChart(Map<Integer, Run<?>> byChoices) {
-    var chart = chart("The queue of one server, with stale figures").subtitle("ten servers; the mean response time is that of all ten")
-            .x("time (s)").y("requests at server 0").yFrom(0);
-    byChoices.forEach((k, run) -> {
-        double[] queue = run.series("queue").values();
-        chart.line("best of " + k, IntStream.range(0, queue.length).mapToDouble(i -> i * 0.02).toArray(), queue)
-                .number("best of " + k, "mean %.0f ms".formatted(meanMs(run)));
-    });
-    return chart;
+distsys.see.Queues queuesOf(Map<Integer, Run<?>> byChoices, int k) {
+    var run = byChoices.get(k);
+    return run.queues().upTo(100).title("Best of %d: a request takes %.0f ms on average".formatted(k, meanMs(run)))
+            .subtitle("five balancers act on the same reports; each server works on up to eight requests at a time");
 }
 
 // %% [markdown]
@@ -302,13 +296,19 @@ for (int k : List.of(2, 10)) {
     herds.put(k, site(Server::new, 5, () -> new Polling(k, 120, refresh))
             .run(seconds(6)));
 }
-queueChart(herds)
+queuesOf(herds, 10)
 
 // %% [markdown]
-// With best of 10, server 0 looks quiet in some report, and every balancer sends it requests until the next one, long after it has stopped
-// being quiet. Then it looks busy and gets nothing, while the crowd moves on to another server. This is **herding**. Each figure was true
-// when it was measured; acting on it made it false. With two choices and the same figures, this queue stays below 20, and requests take a
-// third of the time. *Try it:* refresh every 5 ms, and the herd disappears. Then go back to 200 ms, delete rule 1, and run the cells again.
+// With best of 10, one server looks quiet in some report, and every balancer sends it requests until the next one, long after it has
+// stopped being quiet. Then it looks busy and gets nothing, while the crowd moves on to another server. Press **Play** to follow it. This
+// is **herding**. Each figure was true when it was measured; acting on it made it false. Here are two choices, with equally old figures:
+
+// %%
+queuesOf(herds, 2)
+
+// %% [markdown]
+// The queues stay short, and requests take a third of the time. *Try it:* refresh every 5 ms, and the herd disappears. Then go back to
+// 200 ms, delete rule 1, and run the cells again.
 //
 // ## 4 · How useful is old information?
 //
@@ -442,19 +442,21 @@ class Ejecting extends Balancer {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: badDay(bug, database, balancer), a run of 11 s; errorChart(bug, database, balancers), a line for each balancer
+// Helpers: badDay(bug, database, balancer), a run of 11 s; errorChart(bug, database, balancers), bars for each outage
 Run<?> badDay(Outage bug, Outage database, Supplier<Balancer> balancer) {
     return site(() -> new Server(bug, database), 1, balancer).run(seconds(11));
 }
 Chart errorChart(Outage bug, Outage database, Map<String, Supplier<Balancer>> balancers) {
-    var chart = chart("Failed requests over time").x("time of the request (s)").y("failed requests (%)").yFrom(0).yTo(100)
-            .subtitle("server 0 is broken from %s to %s s, the database from %s to %s s"
-                    .formatted(bug.from(), bug.to(), database.from(), database.to()));
-    double[] times = IntStream.range(0, 20).mapToDouble(i -> 0.25 + i / 2.0).toArray();
-    new TreeMap<>(balancers).forEach((name, balancer) -> {
-        var run = badDay(bug, database, balancer);
-        chart.line(name, times, Arrays.stream(times).map(t -> failedPercent(run, t - 0.25, t + 0.25)).toArray());
-    });
+    var chart = chart("Failed requests in each outage").x("outage").y("failed requests (%)").yTo(100)
+            .subtitle("measured in the second half of the outage, when the balancer has had time to react");
+    var outages = new TreeMap<>(Map.of("one server is broken", bug, "the shared database is down", database));
+    outages.values().removeIf(o -> o.from() >= Math.min(11, o.to()));
+    balancers.keySet().stream().sorted(Comparator.comparing((String name) -> !name.startsWith("no ")).thenComparing(name -> name))
+            .forEach(name -> {
+                var run = badDay(bug, database, balancers.get(name));
+                chart.bars(name, outages.keySet().toArray(String[]::new), outages.values().stream()
+                        .mapToDouble(o -> Math.round(failedPercent(run, (o.from() + Math.min(11, o.to())) / 2, o.to()))).toArray());
+            });
     return chart;
 }
 

@@ -69,7 +69,7 @@ class QueuesTest {
             says("4 of them expired", queues.expires(ms(12)).at(ms(15)));
             says("5 requests waiting", queues);
         }
-        says("10 at all other servers", run(3, 6, true).queues());
+        says("10 at the others combined", run(3, 6, true).queues());
     }
 
     @Test void droppedAndLostRequestsAreNotServed() {

@@ -125,7 +125,8 @@ public final class Queues implements Shown {
 
     private Flipbook book() {
         var scene = new QueueScene(trace, servers, end, deadline, retry, key, scale);
-        return new Flipbook(scene, Sheet.scene("queues.css"), title == null ? scene.words(scene.keyFrame()) : title,
+        String opening = scene.words(scene.keyFrame()) + " (at " + scene.clock(scene.keyFrame()) + ")";
+        return new Flipbook(scene, Sheet.scene("queues.css"), title == null ? opening : title,
                 Words.both(subtitle == null ? Words.plan(trace) : subtitle, Words.partial(trace)));
     }
 

@@ -82,7 +82,7 @@ public final class QueueScene implements Scene {
         int others = servers.stream().mapToInt(s -> s.lengths()[frame]).sum() - longest(frame);
         return Plural.of(longest(frame), "request") + " waiting at " + worst.name()
                 + (deadline == null ? "" : ", " + count(waiting(worst, frame), r -> expired(r, times[frame])) + " of them expired")
-                + (servers.size() == 1 ? "" : "; " + others + " at all other servers");
+                + (servers.size() == 1 ? "" : "; " + others + " at the others combined");
     }
 
     @Override public int draw(Canvas c, int width, int top, int frame) {
