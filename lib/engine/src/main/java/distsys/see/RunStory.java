@@ -164,11 +164,15 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
 
     /**
      * Draws this field as the replicated log: a list, or an object that holds one. Without it the first list of records with a number
-     * {@code term}.
+     * {@code term}. {@code "disk.log"} names the key {@code log} on the nodes' disks.
      *
      * @throws IllegalArgumentException if no node has such a field or it is no list, naming the fields there are
      */
     public RunStory logs(String field) {
+        String key = field.replaceFirst("^disk\\.(.+)", "disk[\"$1\"]");
+        if (!key.equals(field) && trace.changes().values().stream().anyMatch(c -> c.containsKey(key) && Log.of(c.get(key)) != null)) {
+            return with(s -> s.log = key);
+        }
         known(field);
         if (fields.values(field).stream().noneMatch(v -> Log.of(v) != null)) {
             throw new IllegalArgumentException("\"" + field + "\" is no list, so it cannot be drawn as a log; " + fields.list());
@@ -198,6 +202,11 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
     /** Draws of each entry its term only, as papers do: more entries fit side by side. */
     public RunStory terms() {
         return with(s -> s.onlyTerms = true);
+    }
+
+    /** Draws only the logs, as aligned rows of blocks with their differences marked. */
+    public LogBlocks asBlocks() {
+        return new LogBlocks(this, trace, options());
     }
 
     /** Leaves event numbers out of the picture. */
@@ -263,12 +272,12 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         });
     }
 
-    private String known(String field) {
+    String known(String field) {
         if (!fields.names().contains(field)) throw new IllegalArgumentException("no node has a field \"" + field + "\"; " + fields.list());
         return field;
     }
 
-    private Set<String> types(Set<String> before, String... types) {
+    Set<String> types(Set<String> before, String... types) {
         var all = new LinkedHashSet<>(before);
         var known = new TreeSet<String>();
         for (Event e : trace.keptOfKind(Kind.SEND)) known.add(e.type());
@@ -291,11 +300,13 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
     // ------------------------------------------------------------------ what is drawn
 
     Story story() {
-        if (story == null) {
-            story = new Story(trace, fields, new StoryOptions(title, subtitle, part == null ? colour : part, colour, term, log, commit,
-                    marks, hide, show, notes, selected, from, to, chosenFields, valueNames, quotes, entries, onlyTerms, hidesNumbers));
-        }
+        if (story == null) story = new Story(trace, fields, options());
         return story;
+    }
+
+    StoryOptions options() {
+        return new StoryOptions(title, subtitle, part == null ? colour : part, colour, term, log, commit,
+                marks, hide, show, notes, selected, from, to, chosenFields, valueNames, quotes, entries, onlyTerms, hidesNumbers);
     }
 
     @Override public String text() {

@@ -1,0 +1,91 @@
+package distsys.see;
+
+import distsys.model.Copyable;
+import distsys.see.blocks.BlocksScene;
+import distsys.see.blocks.CopiesReader;
+import distsys.see.scene.Flipbook;
+import distsys.see.story.StoryOptions;
+import distsys.see.view.Template;
+import distsys.trace.Event;
+import distsys.trace.Trace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Logs as aligned rows of blocks, with differences, gaps and duplicates marked: {@code run.logs("log").asBlocks()}. Each method returns a
+ * new picture. A misspelled field, more than 50 nodes or a log of more than 200 entries causes an {@link IllegalArgumentException}.
+ */
+public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
+
+    private final RunStory story;
+    private final Trace trace;
+    private final StoryOptions options;
+    private String title, subtitle, source;
+    private Template label, position, commit;
+    private List<String> replies = List.of(), roles = List.of();
+    private Event still;
+    private Flipbook book;
+
+    LogBlocks(RunStory story, Trace trace, StoryOptions options) {
+        this.story = story;
+        this.trace = trace;
+        this.options = options;
+        title = options.title() == null ? "What each replica holds" : options.title();
+        subtitle = options.subtitle();
+        still = options.selected();
+    }
+
+    @Override protected void clearCaches() { book = null; }
+
+    /** The finding: what the reader should see. */
+    public LogBlocks title(String finding) { return with(b -> b.title = finding); }
+
+    /** What was run; by default, the trace's settings. */
+    public LogBlocks subtitle(String whatWasRun) { return with(b -> b.subtitle = story.subtitle(whatWasRun).options().subtitle()); }
+
+    /** Labels blocks from their entries' components, as in <code>"{key} = {value}"</code>. An entry that lacks one is written in full. */
+    public LogBlocks label(String template) { return with(b -> b.label = Template.ofField(template)); }
+
+    /** Places each entry by this component, which counts from 1, so that a skipped number leaves a gap. */
+    public LogBlocks alignedBy(String component) { return with(b -> b.position = Template.ofField(component)); }
+
+    /** Writes these words below the replicas' names, from the top. */
+    public LogBlocks roles(String... words) { return with(b -> b.roles = List.of(words)); }
+
+    /** Takes the still at this time since the start of the run. */
+    public LogBlocks at(Duration time) { return with(b -> b.still = trace.lastBy(time.toNanos())); }
+
+    /** Draws only this node's log, above a row for each node that reports the entries it processes with {@code log(entry)}. */
+    public LogBlocks readersOf(String node) { return with(b -> b.source = node); }
+
+    /** Names the field that counts committed entries, on the replica or on a node without a log; {@code "offsets.0"} looks into a map. */
+    public LogBlocks committed(String field) {
+        Template template = Template.ofField(field);
+        template.paths().forEach(path -> story.known(path.field()));
+        return with(b -> b.commit = template);
+    }
+
+    /** Says below each entry what its client was told, given the types of the replies. */
+    public LogBlocks replies(String success, String... failures) {
+        String[] types = Stream.concat(Stream.of(success), Stream.of(failures)).toArray(String[]::new);
+        return with(b -> b.replies = List.copyOf(story.types(Set.of(), types)));
+    }
+
+    private Flipbook book() {
+        if (book == null) {
+            var reader = new CopiesReader(trace, options, new CopiesReader.Settings(label, position, commit, source, replies, roles));
+            book = new Flipbook(reader.scene(still), BlocksScene.SHEET, title, subtitle);
+        }
+        return book;
+    }
+
+    @Override public String text() { return book().text(); }
+
+    @Override public String html() { return book().html(); }
+
+    @Override public byte[] png() { return book().png(); }
+
+    @Override public String toString() { return text(); }
+}
