@@ -191,7 +191,7 @@ class Flood extends Node<Talk> {
 // Press **Play**, and watch `seen` on each node. The arrows are numbered like the steps above.
 
 // %% jupyter={"source_hidden": true}
-// Helper: byDistance(overlay), the nodes in columns by their distance from n0
+// Helper: floodView(run, overlay), which draws the nodes in columns by their distance from n0
 String[] byDistance(Overlay overlay) {
     var columns = new TreeMap<Integer, String>();
     columns.put(0, "client");
@@ -199,15 +199,16 @@ String[] byDistance(Overlay overlay) {
     for (int i = 0; i < hops.length; i++) columns.merge(hops[i], "n" + i, (a, b) -> a + " " + b);
     return columns.values().toArray(String[]::new);
 }
+ClusterView floodView(Run<?> run, Overlay overlay) {
+    return run.view().tiers(byDistance(overlay)).rows("neighbours", "seen").at("Broadcast").request("Gossip").routine("BroadcastOk")
+            .title("Gossip messages for one value: " + run.sent("Gossip")).subtitle("arrows with the same number leave at the same time")
+            .note("Gossip", "The value travels one more hop.");
+}
 
 // %%
 var layout = Overlay.grid(5);
 var flood = oneValue(layout, 0, Flood::new).run();
-flood.view().tiers(byDistance(layout)).rows("neighbours", "seen")
-        .at("Broadcast").request("Gossip").routine("BroadcastOk")
-        .title("Gossip messages for one value: " + flood.sent("Gossip"))
-        .subtitle("arrows with the same number leave at the same time")
-        .note("Gossip", "The value travels one more hop.")
+floodView(flood, layout)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from a run with both rules
@@ -324,7 +325,7 @@ assert oneValue(Overlay.grid(5), 0, Flood::new).run().sent("Gossip") == 10 : "2E
 // %% [markdown]
 // ## 4 · Vote: which overlay is cheapest?
 //
-// Here are five ways to link 25 nodes: a line, a grid, a tree in which a parent has up to four children (its root is drawn in the middle),
+// Here are five ways to link 25 nodes: a line, a grid, a tree in which a parent has up to four children (its root is drawn at the top),
 // a star, and the complete graph, which links every pair. **Which needs the fewest messages to spread one value?** Write your answer down
 // before you go on. If you are in a group, vote, talk for a minute with someone who voted differently, and then vote again.
 
@@ -463,10 +464,10 @@ scoreboard(floods, 30, 400, 600)
 // Drawing: three values that share one message
 sketch("Three values share one message", "client", "n0", "n1").subtitle("n0 waits 400 ms; responses to the client are not drawn")
         .holds("n0", "collects new values").holds("n1", "a neighbour of n0")
-        .arrow("client", "n0", "7", "0 ms: n0 stores 7, and starts a timer.")
-        .arrow("client", "n0", "8", "150 ms: 8 joins the batch.")
-        .arrow("client", "n0", "9", "300 ms: so does 9.")
-        .arrow("n0", "n1", "7, 8, 9", "400 ms: the timer goes off, and one Gossip carries all three.")
+        .arrow("client", "n0", "Broadcast(7)", "0 ms: n0 stores 7, and starts a timer.")
+        .arrow("client", "n0", "Broadcast(8)", "150 ms: 8 joins the batch.")
+        .arrow("client", "n0", "Broadcast(9)", "300 ms: so does 9.")
+        .arrow("n0", "n1", "Gossip(7, 8, 9)", "400 ms: the timer goes off, and one Gossip carries all three.")
 
 // %% [markdown]
 // That is one message instead of three, but the 7 is 400 ms late. `Ticking` does this at every node. Its timer is an `Alarm`, and `fresh`
@@ -532,25 +533,30 @@ scoreboard(stars, 20, 1_000, 2_000)
 //
 // ## 7 · How long should a batch wait? (further)
 //
-// Each point on this line is one load test of the star. From left to right, the waits are 0, 25, 50, 100, 200, 400 and 800 ms.
+// Each point on this line is one load test of the star. Its label says how long a batch waits.
 
 // %% jupyter={"source_hidden": true}
-// Helper: tradeOff(results), which plots messages against latency
-Chart tradeOff(List<LoadResult> results) {
-    return chart("Messages against latency, for different waits").subtitle("25 nodes, 100 ms per hop, 100 requests a second")
+// Helper: tradeOff(millis, results), which plots messages against latency
+Chart tradeOff(List<Integer> millis, List<LoadResult> results) {
+    var chart = chart("Messages against latency, for different waits").subtitle("25 nodes, 100 ms per hop, 100 requests a second")
             .x("maximum latency (ms)").y("messages per request").yFrom(0).xFrom(0)
             .line("Ticking", results.stream().mapToDouble(LoadResult::slowestLatency).toArray(),
                     results.stream().mapToDouble(LoadResult::messagesPerRequest).toArray())
             .mark(600, "limit of 3d").mark(2_000, "limit of 3e");
+    for (int i = 0; i < results.size(); i++) {
+        chart.label(results.get(i).slowestLatency(), results.get(i).messagesPerRequest(), "wait " + millis.get(i) + " ms");
+    }
+    return chart;
 }
 
 // %%
-var waits = Stream.of(0, 25, 50, 100, 200, 400, 800).sorted()        // in ms
+var waitMillis = Stream.of(0, 25, 50, 100, 200, 400, 800).sorted().toList();
+var waits = waitMillis.stream()
         .map(t -> challenge(() -> new Ticking(Overlay::star, ms(t))).run()).toList();
-tradeOff(waits)
+tradeOff(waitMillis, waits)
 
 // %% [markdown]
-// A wait of 100 ms, the fourth point, already saves more than four messages in five. Waiting longer saves little more, while each extra
+// A wait of 100 ms already saves more than four messages in five. Waiting longer saves little more, while each extra
 // millisecond of waiting adds two to the maximum latency. *Try it:* replace `Overlay::star` with `n -> Overlay.tree(n, 4)`.
 
 // %% tags=["check"]

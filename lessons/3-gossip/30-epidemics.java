@@ -46,12 +46,12 @@ double[] steps(double[] ys) { return IntStream.range(0, ys.length).asDoubleStrea
 List<Fault.Crash> lastDown(int n, int count) {
     return IntStream.range(Math.max(1, n - count), n).mapToObj(i -> new Fault.Crash(ms(1), null, i)).toList();
 }
-Chart growth(Run<?> run) {
+Shown growth(Run<?> run) {
     double[] know = run.series("know").values();
     int running = run.nodes().size() - run.faults().size();
-    return chart("%,.0f of the %,d running nodes have heard the news".formatted(know[know.length - 1], running))
-            .subtitle("%.0f%% of the messages never arrived".formatted(100.0 * run.lost() / Math.max(1, run.sent())))
-            .x("time (s)").y("nodes that know the news").line("informed", Arrays.stream(steps(know)).map(t -> t + 1).toArray(), know);
+    return run.population("{knows?has heard:has not heard}")
+            .title("The news spreads from one node to %,.0f of the %,d that are running".formatted(know[know.length - 1], running))
+            .subtitle("%.0f%% of the messages never arrived".formatted(100.0 * run.lost() / Math.max(1, run.sent())));
 }
 
 // %%
@@ -63,6 +63,8 @@ var lossy = cluster(population, Gossiping::new)
 growth(lossy)
 
 // %% [markdown]
+// Press **Play** to watch the news spread. The curve counts the nodes that have not heard it, on a scale that keeps the last few visible.
+//
 // Every running node hears the news within half a minute, although more than a third of the messages were lost or went to a crashed node.
 // Passing news along a fixed tree would take acknowledgements, retries, and a new tree after each crash. Here no node even notices a
 // failure. No single message matters, because a node that misses one will soon be sent another.
@@ -169,11 +171,11 @@ class Site extends Node<Object> {
 }
 
 // %% [markdown]
-// Press **Play** to watch *tea* spread among four sites. A `Call(tea)` that changes its receiver is a push, and a `Reply(tea)` is a pull.
-// The other calls change nothing, because both sides already have the same value.
+// Press **Play** to watch *tea* spread among four sites. A `Call` that carries tea is a push, and a `Reply` is a pull. Calls from sites
+// that have no value yet are drawn as dots, and only in the animation.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: write(client, second, site, value) writes at that time; valuesIn(run) lists the sites' values; ending(run) is a title
+// Helpers: write(client, second, site, value) writes at that time; ending(run) is a title; exchanges(run) draws the pushes and pulls
 void write(Client client, int second, int site, String value) {
     if (client.now().compareTo(seconds(second)) < 0) client.pause(seconds(second).minus(client.now()));
     client.tell(client.node(site), new Site.Write(value));
@@ -185,13 +187,17 @@ String ending(Run<?> run) {
     var values = valuesIn(run);
     return values.size() == 1 ? "At the end, every site holds “" + values.getFirst() + "”" : "At the end, the sites disagree: " + values;
 }
+ClusterView exchanges(Run<?> run) {
+    return run.view().colour("value").rows().timers("Round").routine("Call none", "WriteOk").title(ending(run))
+            .label("Call none", "Call").label("Call", "push {value}").label("Reply", "pull {value}").label("Write", "write {value}")
+            .note("Write", "The client writes {value} at one site.").note("Call none", "A site with no value calls a random partner.")
+            .note("Call", "A site offers {value} to a random partner.").note("Reply", "A site that called gets {value} in the reply.");
+}
 
 // %%
 var normal = cluster(4, Site::new).seed(8)
         .client("client", c -> write(c, 0, 0, "tea")).run(seconds(2));
-normal.view().colour("value").rows().timers("Round")
-        .label("Call", "Call({value})").label("Reply", "Reply({value})")
-        .label("Write", "Write({value})").title(ending(normal))
+exchanges(normal)
 
 // %% [markdown]
 // ### Why all copies become equal
@@ -242,7 +248,7 @@ double[] spread(Exchange how, int n, int seed) {     // infected sites, by round
 String nameOf(Exchange how) { return how.name().toLowerCase().replace('_', '-'); }
 Chart curves(int n) {
     var chart = chart("One update spreads among %,d sites".formatted(n)).subtitle("each line ends when every site has the update")
-            .x("round").xFrom(0).xTo(26).y("infected sites");
+            .x("round").xFrom(0).xTo(26).y("infected sites").logY();
     for (var how : Exchange.values()) { double[] ys = spread(how, n, 1); chart.line(nameOf(how), steps(ys), ys); }
     return chart;
 }
@@ -260,7 +266,8 @@ Chart roundsChart(double... sizes) {
 knob("sites", List.of(100, 300, 1_000, 3_000, 10_000), n -> curves(n)).at(1_000)
 
 // %% [markdown]
-// Each curve has two phases. A site that lacks the update is called **susceptible**, as in the study of epidemics.
+// Each curve has two phases: it climbs, then levels off. On this logarithmic axis, a straight climb means growth by a steady factor.
+// A site that lacks the update is called **susceptible**, as in the study of epidemics.
 //
 // **At the beginning, the infected sites double.** Nearly every site is susceptible, so hardly any call is wasted. Each infected site calls
 // one site (push), or is called by one on average (pull). So 1 becomes 2, 4, 8, and ten doublings make about 1,000. In general it takes
@@ -269,7 +276,44 @@ knob("sites", List.of(100, 300, 1_000, 3_000, 10_000), n -> curves(n)).at(1_000)
 //
 // **At the end, pull beats push.** Imagine you are the last site without the update. If you ask, any partner can give it to you. If you
 // wait to be told, about a thousand calls go to random sites, and quite often none comes to you.
-//
+
+// %% jupyter={"source_hidden": true}
+// Helpers: Caller, a site that only pushes or only pulls; race(n, seed) draws a run of each kind
+class Caller extends Node<String> {
+    final boolean pulls;
+    boolean knows = id().index() == 0, knew;                 // knew: at the start of this round
+
+    Caller(boolean pulls) { this.pulls = pulls; }
+
+    @Override protected void start() { after(ms(500), "round"); }
+
+    @Override protected void receive(NodeId from, String msg) {
+        if (msg.equals("news")) knows = true;
+        if (msg.equals("ask") && knew) send(from, "news");
+        if (!msg.equals("round")) return;
+        knew = knows;
+        if (pulls != knew) send(anyPeer(), pulls ? "ask" : "news");
+        after(seconds(1), "round");
+    }
+}
+Shown race(int n, int seed) {
+    var runs = Stream.of(false, true).map(pulls -> cluster(n, () -> new Caller(pulls)).seed(seed).withoutFields().events(100 * n)
+            .probe("left", seconds(1), all -> all.stream().filter(site -> !site.knows).count()).run(seconds(28))).toList();
+    double[] push = runs.get(0).series("left").values(), pull = runs.get(1).series("left").values();
+    int end = IntStream.range(0, push.length).filter(i -> push[i] == 0 || pull[i] == 0).findFirst().orElse(push.length - 1);
+    var dots = runs.stream().map(run -> run.population("{knows?has heard:has not heard}", seconds(1))).toList();
+    return dots.get(0).beside(dots.get(1), "Push", "Pull")
+            .title("After %d rounds, push has %,.0f of %,d sites left to reach, and pull has %,.0f"
+                    .formatted(end + 1, push[end], n, pull[end]))
+            .subtitle("one round per second; seed %d; on average, push takes %.0f rounds and pull %.0f"
+                    .formatted(seed, rounds(Exchange.PUSH, n), rounds(Exchange.PULL, n)));
+}
+
+// %%
+var pushAndPull = race(1_000, 1);                    // sites, seed
+pushAndPull
+
+// %% [markdown]
 // To put numbers on that, let p be the fraction of sites that are still susceptible, and follow one of them through a round.
 //
 // - With **pull**, it makes a call itself, and stays susceptible only if its partner is susceptible too. That has probability p, so
@@ -440,18 +484,22 @@ class Repairing extends Monger {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helper: lacking(site), how many of 1,000 such sites lack the update in each of 90 rounds
-double[] lacking(Supplier<Monger> site) {
+// Helpers: thousandOf(site) runs 1,000 such sites for 90 rounds; backstop(alone, backed) draws two of those runs
+Run<Monger> thousandOf(Supplier<Monger> site) {
     return cluster(1_000, site).withoutFields().probe("lack", seconds(1), all -> all.stream().filter(s -> !s.heard).count())
-            .run(seconds(90)).series("lack").values();
+            .run(seconds(90));
+}
+long missedIn(Run<Monger> run) { return run.nodes().stream().filter(site -> !site.heard).count(); }
+Shown backstop(Run<Monger> alone, Run<Monger> backed) {
+    String state = "{heard?has heard:has not heard}";
+    return alone.population(state).beside(backed.population(state), "Rumour alone", "With anti-entropy").subtitle("one round per second")
+            .title("The rumour alone misses %d sites; with anti-entropy, it misses %d".formatted(missedIn(alone), missedIn(backed)));
 }
 
 // %%
-double[] alone = lacking(() -> new Monger(1));
-double[] backed = lacking(() -> new Repairing(1, 20));     // k, then every
-chart("A rumour with and without anti-entropy").x("round").y("sites without the update")
-        .line("rumour alone", steps(alone), alone)
-        .line("with anti-entropy", steps(backed), backed)
+var rumourOnly = thousandOf(() -> new Monger(1));
+var withRepair = thousandOf(() -> new Repairing(1, 20));   // k, then every
+backstop(rumourOnly, withRepair)
 
 // %% [markdown]
 // The rumour alone leaves about a sixth of the sites behind. Each time the sites pull, that fraction is roughly squared, as in section 3,
@@ -821,6 +869,7 @@ List<String> counts(Run<PushSum> run) {
 }
 var trio = cluster(3, PushSum::count).latency(constant(ms(300))).run(ms(20_500));
 trio.touch().hide("Round").between(ms(0), ms(1_500))
+        .label("Half", "sum {sum}, weight {weight}")
         .measure("final estimates", run -> counts(run))
         .title("The nodes count themselves. Does one lost message matter?")
 
@@ -939,12 +988,14 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 
 // %% tags=["check"]
 {
+    double[] alone = rumourOnly.series("lack").values(), backed = withRepair.series("lack").values();
     double[] know = lossy.series("know").values();
     assert know[28] == 900 && lossy.lost() > lossy.sent() / 3 : Arrays.toString(know);
     assert valuesIn(normal).equals(List.of("tea")) && normal.sent("Reply") > 0 : valuesIn(normal);
     double thousand = rounds(Exchange.PUSH, 1_000);
     assert Math.abs(thousand - 18) < 1 && Math.abs(tenThousand - 24) < 1 : thousand + " and " + tenThousand;
     assert rounds(Exchange.PUSH_PULL, 1_000) < rounds(Exchange.PULL, 1_000) && rounds(Exchange.PULL, 1_000) < thousand : "push is slowest";
+    assert pushAndPull.text().contains("pull has 0.") && !pushAndPull.text().contains("push has 0 ") : pushAndPull;
     double p = 0.1;
     for (double left : new double[] {41, 16, 6, 2, 0.8}) { p *= Math.exp(p - 1); assert Math.abs(1_000 * p - left) < 0.5 : p; }
 

@@ -480,7 +480,16 @@ System.out.println("Healthy nodes declared dead without suspicion: "
 //
 // A node that knows an update sends about two packets per period, a ping and an ack, to random members. While few nodes know, nearly every
 // such packet informs a new node. So the number that know is multiplied by a constant factor in each period, and the time to reach n nodes
-// grows with **log n**. Here n0 crashes, and we count the nodes that have heard.
+// grows with **log n**. Here n0 crashes at 1 s. Press **Play** to watch the suspicion spread through the other nodes' lists.
+
+// %%
+cluster(1_000, () -> new Member(1)).withoutFields()
+        .crash(0, seconds(1)).run(seconds(12))
+        .population("{list.n0?has heard of the crash} | thinks n0 is alive")
+        .title("News of a crash spreads inside pings and acks")
+
+// %% [markdown]
+// How does that time depend on the size of the cluster?
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the percentage of nodes that know of n0's crash, every 0.2 s from the first suspicion on, and a chart of it

@@ -24,6 +24,7 @@ import distsys.run.live.Processes;
 import distsys.run.sim.Shrinker;
 import distsys.run.sim.Simulation;
 import distsys.run.world.Inspector;
+import distsys.see.view.Census;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.io.Serializable;
@@ -501,12 +502,24 @@ public final class Cluster<N extends Node<?>> {
         Outcome<N> outcome = scripted ? onVirtualThread(simulation::run) : simulation.run();
         Inspector.meet(outcome.nodes());
         Settings whole = told.withFaults(simulation.faults());
-        return Run.of(outcome, whole, new Again(), simulation.laterSends())
+        return Run.of(outcome, whole, new Again(s), simulation.laterSends())
                 .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told));
     }
 
     /** Repeats a run of this cluster. Faults that were drawn or chosen in that run are in its settings by now. */
     private final class Again implements Run.Source<N> {
+
+        private final Settings original;
+
+        Again(Settings original) {
+            this.original = original;
+        }
+
+        @Override public Trace sample(Census census) {
+            var simulation = new Simulation<N>(original.withKeep(1, false), ids(), factories, wanted);
+            if (scripted) return onVirtualThread(() -> simulation.runObserved(census::observe)).trace();
+            return simulation.runObserved(census::observe).trace();
+        }
 
         @Override public Run<N> run(Settings changed) {
             return new Cluster<>(factories, names, changed, wanted.withoutAimed(), null, scripted).run();

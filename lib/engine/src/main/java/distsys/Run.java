@@ -22,6 +22,7 @@ import distsys.see.StateTimeline;
 import distsys.see.Throughput;
 import distsys.see.touch.Experiment;
 import distsys.see.touch.Touchable;
+import distsys.see.view.Census;
 import distsys.see.view.ErrorViews;
 import distsys.trace.Canon;
 import distsys.trace.Causality;
@@ -54,6 +55,11 @@ public final class Run<N extends Node<?>> implements Shown {
 
         /** The names of what must always hold. */
         List<String> claims();
+
+        /** Repeats the run for the census, and returns its trace; null if the census has to read the original trace. */
+        default Trace sample(Census census) {
+            return null;
+        }
     }
 
     /** Makes exactly the same run once more. It may leave out the nodes' fields, which cost most of the time, unless they are wanted. */
@@ -365,6 +371,31 @@ public final class Run<N extends Node<?>> implements Shown {
     /** For each node, the intervals in which these fields kept their values: {@code spans("role", "term")}. */
     public List<Span> spans(String... fields) {
         return Span.of(trace(), List.of(fields));
+    }
+
+    /**
+     * The nodes as dots that change state: {@code population("knows")}. A simulated run is repeated to take the samples, so its trace may
+     * be cut off or lack fields.
+     *
+     * @param state a field, or a template such as <code>{knows?informed:uninformed}</code>
+     * @throws IllegalArgumentException if no node has the field, or more than 20,000 do
+     * @throws IllegalStateException    if the run goes differently when it is repeated
+     */
+    public Population population(String state) {
+        return population(state, null);
+    }
+
+    /** The same with this time between samples, of which there may be 200. */
+    public Population population(String state, Duration every) {
+        var census = new Census(trace(), nodes(), outcome.end(), state, every);
+        try (var _ = Prints.leftOut()) {
+            Trace again = source == null ? null : source.sample(census);
+            if (again == null) census.readTrace();
+            else if (again.digest() != trace().digest()) {
+                throw new IllegalStateException("the run went differently when it was repeated; if you changed its code, run it again");
+            }
+        }
+        return new Population(census);
     }
 
     /** Those intervals as bars, to scale, coloured by the first field: {@code timeline("role", "term")}. */

@@ -62,7 +62,7 @@ public final class Topologies implements Shown {
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.png(Sheet.DIAGRAM, content()::draw);
+        return PixelCanvas.densePng(Sheet.DIAGRAM, content()::draw);
     }
 
     @Override public String html() {

@@ -102,8 +102,8 @@ public final class Overlay {
     }
 
     /**
-     * Where to draw each node, x and y from 0 to 1: a line in bends, a grid as it is, trees and stars around their middle, the complete
-     * graph on a circle.
+     * Where to draw each node, x and y from 0 to 1: a line in bends, a grid as it is, a tree from its root down, and a star or the
+     * complete graph on a circle.
      */
     public double[][] places() {
         int n = size(), side = Math.max(1, (int) StrictMath.ceil(StrictMath.sqrt(n)));
@@ -115,34 +115,26 @@ public final class Overlay {
                 case "line" -> new double[] {(row % 2 == 0 ? column : side - 1 - column) * step, row * step};
                 case "grid" -> new double[] {column * step, row * step};
                 case "complete" -> around(1, (double) i / n);
+                case "star" -> i == 0 ? around(0, 0) : around(1, (i - 1.0) / (n - 1));
                 default -> null;
             };
         }
-        if (places[0] == null) sector(places, 0, 0, 0, 1, depth());
+        if (places[0] == null) placeLevels(places);
         return places;
     }
 
-    /** A node of a tree and what hangs from it, each leaf with an equal share of the circle. */
-    private void sector(double[][] places, int node, int depth, double from, double to, int deepest) {
-        places[node] = around(StrictMath.pow((double) depth / Math.max(1, deepest), 0.7), (from + to) / 2);
-        double at = from, share = (to - from) / leaves(node);
-        for (int child : neighbours.get(node).tailSet(node, false)) {
-            double end = at + share * leaves(child);
-            sector(places, child, depth + 1, at, end, deepest);
-            at = end;
+    /** A row for each level of a tree. In a crowded row, every other node is raised. */
+    private void placeLevels(double[][] places) {
+        int[] depths = hops(0);
+        int deepest = Math.max(1, depths[size() - 1]), fanout = neighbours.getFirst().size();
+        for (int first = 0, full = 1; first < size(); first += full, full *= fanout) {
+            int count = Math.min(full, size() - first);
+            double pitch = Math.max(1.0 / full, Math.min(1.0 / count, 0.14));
+            for (int i = 0; i < count; i++) {
+                double raised = pitch < 0.14 && i % 2 == 1 ? 0.36 : 0;
+                places[first + i] = new double[] {0.5 / full + i * pitch, (depths[first] - raised) / deepest};
+            }
         }
-    }
-
-    private int leaves(int node) {
-        int leaves = 0;
-        for (int child : neighbours.get(node).tailSet(node, false)) leaves += leaves(child);
-        return Math.max(1, leaves);
-    }
-
-    private int depth() {
-        int deepest = 0;
-        for (int h : hops(0)) deepest = Math.max(deepest, h);
-        return deepest;
     }
 
     private static double[] around(double radius, double turn) {

@@ -50,6 +50,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -293,6 +295,16 @@ public final class Simulation<N extends Node<?>> {
         Trace trace = recorder.trace(settings.withFaults(faults()), clocks(), instances);
         if (tape != null) tape.finish(trace);
         return new Outcome<>(trace, instances, ending, failure, handled, sent, delivered, lost, supervisor.series(), uses, recorder.end());
+    }
+
+    /** Runs, and shows the observer the nodes by index (null if down), with the time in nanoseconds up to which they stay as they are. */
+    public Outcome<N> runObserved(ObjLongConsumer<IntFunction<Node<?>>> observer) {
+        IntFunction<Node<?>> running = i -> nodes[i].up ? nodes[i].node : null;
+        watched = true;
+        supervisor.observer = time -> observer.accept(running, time);
+        Outcome<N> outcome = run();
+        observer.accept(running, Long.MAX_VALUE);
+        return outcome;
     }
 
     /** Between the handlers of a run that nobody watches no code of others runs: one budget is opened for all, and renewed for each. */

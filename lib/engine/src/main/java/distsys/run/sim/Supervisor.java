@@ -19,6 +19,8 @@ final class Supervisor<N extends Node<?>> {
     /** Sets the run's time, so that the nodes' clocks can be read at a sample's instant. */
     private final LongConsumer clock;
     private final List<Sampler> samplers;
+    /** Is told each time up to which the nodes will stay as they are; may be null. */
+    LongConsumer observer;
 
     Supervisor(Supervision<N> wanted, Supplier<List<N>> nodes, Supplier<List<N>> running, LongConsumer clock) {
         this.wanted = wanted;
@@ -53,6 +55,7 @@ final class Supervisor<N extends Node<?>> {
     /** Takes every sample due at or before {@code time}. */
     void upTo(long time) {
         for (var s : samplers) s.upTo(time);
+        if (observer != null) observer.accept(time);
     }
 
     Map<String, Series> series() {

@@ -2,6 +2,7 @@ package distsys.see.canvas;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * What the pictures are drawn on. Two kinds, one drawing: {@link SvgCanvas} writes text, {@link PixelCanvas} paints. Coordinates are
@@ -40,6 +41,12 @@ public interface Canvas {
     void polygon(String look, int... xy);
 
     void circle(String look, int x, int y, int radius);
+
+    /**
+     * A dot in each chosen cell of a grid, whose cells are numbered row by row from its corner at x, y. The look's stroke gives the colour,
+     * its line cap the shape, and its stroke width the size, where 2 fills a cell.
+     */
+    void dots(String look, int x, int y, double pitch, int columns, int count, IntPredicate has);
 
     void rectangle(String look, int x, int y, int width, int height, int radius);
 

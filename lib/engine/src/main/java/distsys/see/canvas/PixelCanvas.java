@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
 /** Paints a picture at twice its size, in the bundled fonts, from the same style sheet as the SVG. */
@@ -108,6 +109,17 @@ public final class PixelCanvas implements Canvas {
 
     @Override public void circle(String look, int x, int y, int radius) {
         paint(look, new Ellipse2D.Float(x - radius, y - radius, 2 * radius, 2 * radius));
+    }
+
+    @Override public void dots(String look, int x, int y, double pitch, int columns, int count, IntPredicate has) {
+        Map<String, String> rule = rule(look);
+        double size = Math.min(2, Sheet.pixels(rule.get("stroke-width"))) * pitch / 2, inset = (pitch - size) / 2;
+        double arc = "round".equals(rule.get("stroke-linecap")) ? size : 0;
+        use(color(rule.get("stroke")));
+        for (int i = 0; i < count; i++) {
+            if (!has.test(i)) continue;
+            g.fill(new RoundRectangle2D.Double(x + i % columns * pitch + inset, y + i / columns * pitch + inset, size, size, arc, arc));
+        }
     }
 
     @Override public void rectangle(String look, int x, int y, int width, int height, int radius) {

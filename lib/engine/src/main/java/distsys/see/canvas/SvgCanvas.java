@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /** Writes a picture as SVG: small, no AWT, with text that stays text. */
@@ -85,6 +86,24 @@ public final class SvgCanvas implements Canvas {
         if (x != 0) attribute("cx", Integer.toString(x));
         if (y != 0) attribute("cy", Integer.toString(y));
         out.append(" r=\"").append(radius).append("\"/>");
+    }
+
+    /** Adjacent dots are one dashed line, since each dash gets the line's caps: https://www.w3.org/TR/SVG2/painting.html#StrokeShape. */
+    @Override public void dots(String look, int x, int y, double pitch, int columns, int count, IntPredicate has) {
+        var d = new StringBuilder();
+        for (int i = 0, penX = 0, penY = 0; i < count; i++) {
+            if (!has.test(i)) continue;
+            int from = i % columns * 2 + 1, row = i / columns * 2 + 1;
+            while (i + 1 < count && (i + 1) % columns != 0 && has.test(i + 1)) i++;
+            int to = i % columns * 2 + 2;
+            d.append('m').append(from - penX).append(' ').append(row - penY).append('h').append(to - from);
+            penX = to;
+            penY = row;
+        }
+        if (d.isEmpty()) return;
+        looks.add(look);
+        out.append("<path class=\"").append(look).append("\" stroke-dasharray=\".01 1.99\" transform=\"translate(").append(x).append(' ')
+                .append(y).append(") scale(").append(pitch / 2).append(")\" d=\"").append(d).append("\"/>");
     }
 
     @Override public void rectangle(String look, int x, int y, int width, int height, int radius) {

@@ -74,7 +74,8 @@ public record Networks(String title, String subtitle, List<Topology> all) {
 
     /** As many in a row as a picture of this width has room for; returns where they end. */
     private int networks(Canvas canvas, int pictureWidth, int first) {
-        int room = Sizes.right(pictureWidth) - Canvas.MARGIN + GAP, columns = Math.clamp(all.size(), 1, room / (LEAST_SIDE + GAP));
+        int room = Sizes.right(pictureWidth) - Canvas.MARGIN + GAP, most = room / (LEAST_SIDE + GAP);
+        int columns = Math.clamp(all.size() > 4 ? 3 : all.size(), 1, most);          // five in a row leave no room for a tree's leaves
         int width = room / columns - GAP, side = Math.min(width, 240);
         int lines = 1 + all.stream().mapToInt(d -> d.lines().size()).max().orElse(0), pitch = side + 2 * NODE + lines * LINE + GAP;
         for (int i = 0; i < all.size(); i++) {
