@@ -101,7 +101,7 @@ public final class CopiesReader {
         if (e.kind() == Kind.RESTART) state.clear();
         state.putAll(changes);
         if (logs.containsKey(e.node()) && (changes.containsKey(story.log()) || e.kind() == Kind.RESTART)) {
-            store(e, state.getOrDefault(story.log(), "[]"));
+            store(e, Log.withoutDiskNote(state.getOrDefault(story.log(), "[]")));
         }
         if (e.kind() == Kind.LOG && readers.containsKey(e.node())) process(e);
         if (e.kind() == Kind.DELIVER && settings.replies().contains(e.type())) reply(e);

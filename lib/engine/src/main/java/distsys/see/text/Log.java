@@ -31,7 +31,7 @@ public record Log(long before, List<Entry> entries) {
 
     /** The log in this text; null if there is no list in it. */
     public static Log of(String text) {
-        Value value = Value.of(text);
+        Value value = Value.of(withoutDiskNote(text));
         Value list = value.isList() ? value : null;
         long before = 0;
         for (Value.Part p : value.isList() ? List.<Value.Part>of() : value.parts()) {
@@ -44,6 +44,12 @@ public record Log(long before, List<Entry> entries) {
         // Terms begin with 1: an entry of term 0 is the one that learners put there so that indices begin with 1.
         if (before == 0 && !entries.isEmpty() && entries.getFirst().term() == 0) entries.removeFirst();
         return new Log(before, List.copyOf(entries));
+    }
+
+    /** The text without the note that a trace adds to an unsynced value on disk. */
+    public static String withoutDiskNote(String text) {
+        String note = " (not synced)";
+        return text.endsWith(note) ? text.substring(0, text.length() - note.length()) : text;
     }
 
     /** Whether a component or field of this name says how many entries are in a snapshot. */
