@@ -318,8 +318,8 @@ labelled(normal).request("Read").title("What does Bob’s read leave behind for 
 //
 // ### Take the write-back away
 //
-// Can you produce the bug yourself? Ann writes at s1, and Bob then reads at s1 and at s3. Which two messages would you lose? Click a message
-// and choose **Lose it**. (Loops are messages from a coordinator to itself; the query phase and the acks are not drawn.)
+// Can you produce the bug yourself? Ann writes at s1, and Bob then reads at s1 and at s3. Which two messages would you lose? Click a
+// message and choose **Lose it**. (Loops are messages from a coordinator to itself; the query phase and the acks are not drawn.)
 
 // %%
 class NoWriteBack extends Replica {

@@ -51,7 +51,7 @@ test('two clicks lose a message, and show the difference, the verdict and the Ja
   await says(card, '✓ Holds: all or nothing');
   await clickMessage(card, /^Decision.* to bankB/);
   await press(card, 'Lose it');
-  await says(card, 'Decision(true) from shop to bankB is lost');
+  await says(card, 'Decision: commit from shop to bankB is lost');
   await says(card, '✗ Violated: all or nothing');
   await expect(card.locator('svg g.ds-n .lost, svg g.ds-g .ln').nth(1), 'the drawn difference').toBeAttached();
   await expect(card.locator('code')).toHaveText(/^\.losing\(\d+\)\.touch\(\)$/);

@@ -93,7 +93,8 @@ final class BrowserEngine {
     private static Shown output(String name) {
         if (name.endsWith(".java")) return ReportPages.of(name);
         return switch (name) {
-            case "sale" -> sale(Fearful::new).run(ms(200)).touch().title("Can one loss tear the sale?").check("all or nothing",
+            case "sale" -> sale(Fearful::new).run(ms(200)).touch().label("Decision", "Decision: {commit?commit:abort}")
+                    .title("Can one loss tear the sale?").check("all or nothing",
                     run -> run.nodes().stream().map(TwoPhase::finished).filter(Objects::nonNull).distinct().count() < 2);
             case "view" -> sale(TwoPhase::new).run(seconds(1)).view(Views.TWO_PHASE);
             case "code" -> DebuggerPages.view();

@@ -123,7 +123,7 @@ final class Architecture {
         Face face = faces.get(node);
         canvas.open("p", Card.discTone(run, node, face), box.x(), box.y(), Map.of());
         canvas.rectangle("box", 0, 0, box.width(), box.height(), 7);
-        boolean isBare = card == null ? Card.word(run, node, face).isEmpty() : card.slots.isEmpty();
+        boolean isBare = Card.word(run, node, face).isEmpty() && (card == null || face.isBlank());
         int band = isBare ? box.height() - 2 : Boxes.BAND;
         canvas.rectangle("disc", 3, 3, box.width() - 6, band - 4, 5);
         Piece.name(canvas, node.name(), box.width() / 2, band / 2 + 1, box.width() - 8);
@@ -179,7 +179,7 @@ final class Architecture {
         int x = Canvas.MARGIN + 6, y = top, bottom = top;
         for (NodeId node : boxes.boxes.keySet()) {
             Face face = faces.get(node);
-            if (face.rows().isEmpty() && face.log() == null && face.badge().isEmpty()) continue;
+            if (face.isBlank()) continue;
             Card card = boxes.cards.get(node);
             if (x + card.width > Sizes.right(width)) {
                 x = Canvas.MARGIN + 6;

@@ -55,6 +55,11 @@ record Face(Status status, String word, String badge, List<Line> rows, Entries l
      */
     record Cell(String text, long term, boolean isCommitted) {}
 
+    /** Whether it shows nothing besides its state. */
+    boolean isBlank() {
+        return badge.isEmpty() && log == null && rows.stream().allMatch(line -> line.label().isEmpty() && line.value().isEmpty());
+    }
+
     Face with(Status other) {
         return new Face(other, word, badge, rows, log);
     }

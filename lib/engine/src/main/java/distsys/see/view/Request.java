@@ -89,9 +89,10 @@ final class Request {
         if (!earlier.isEmpty()) omissions.addFirst("A partition already " + String.join("; another ", earlier) + ".");
     }
 
-    /** The partitions that are in force when the diagram begins or ends. */
+    /** The partitions that are in force when the diagram begins, and those at its end that no delivered message crosses. */
     Set<String> partitions() {
         var all = new LinkedHashSet<>(last.partitions);
+        all.removeIf(cut -> numberOf.keySet().stream().anyMatch(f -> f.loss == null && Walls.separates(List.of(cut), f.from(), f.to())));
         if (!numbers.isEmpty()) all.addAll(numbers.getFirst().step.partitions);
         return all;
     }
