@@ -28,9 +28,8 @@ lesson("21-mapreduce", "0.1")
 // Here is a model of that sort on 60 machines, each with as much to do as in the paper. Just one of them is slow. We fitted the processors'
 // speed to the paper's normal run and chose the slow machine's speed, so the similar times
 // do not independently confirm the paper's results.
-// The machines read the **input**,
-// exchange records so that related ones meet (the **shuffle**), and write the sorted **output**. Collapsed cells only set up, draw and
-// measure: run them, but you need not read them.
+// The machines read the **input** (the *map* phase), exchange records so that related ones meet (the **shuffle**), and then sort them and
+// write the **output** (the *reduce* phase).
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the paper's sort on 60 of the library's workers, one of which is slow
@@ -50,6 +49,15 @@ Run<Node<?>> sort(Cluster<Node<?>> sorters) {                               // r
 }
 double took(Run<Node<?>> run) { return UserProgram.in(run.nodes()).finished().toMillis() / 1e3; }
 
+distsys.see.Busy tasks(Run<Node<?>> run) {
+    return run.busy().naming("Read", "map").naming("Kept", "map").naming("Sorted", "reduce").naming("HalfWritten", "reduce")
+            .markSlowest().subtitle("60 machines sort 33 GB; seed 1");
+}
+distsys.see.Busy tasks(String condition, Run<Node<?>> run, Run<Node<?>> other) {            // on a time axis that fits both runs
+    return tasks(run).between(ms(0), ms(1 + Math.round(1e3 * Math.max(took(run), took(other)))))
+            .subtitle("60 machines sort 33 GB; an idle machine repeats any task that is late; seed 1")
+            .title("%s, the sort takes %,.0f s instead of %,.0f s".formatted(condition, took(run), took(other)));
+}
 Chart rates(String condition, Run<Node<?>> run) {
     var chart = chart("%s, the sort takes %,.0f s".formatted(condition, took(run)))
             .subtitle("60 machines, 33 GB; one point per 20 s, seed 1").x("time (s)").xFrom(0).y("total rate (MB/s)");
@@ -64,11 +72,11 @@ Chart rates(String condition, Run<Node<?>> run) {
 // %%
 int slowdown = 5;                                  // of one machine among sixty
 var alone = sort(sorters(false, slowdown));
-rates("With one slow machine", alone)
+tasks(alone)
 
 // %% [markdown]
-// The shuffle and the output come in waves, because each machine works through several tasks in turn. After about 900 s, almost nothing
-// happens: 59 machines wait for one. A job is not finished until its last task is. MapReduce has one remedy for both slow machines and dead
+// Each row is a machine that works through several tasks in turn; in the white gaps it waits for data or for the network. In the amber
+// area, 59 machines wait for one. A job is not finished until its last task is. MapReduce has one remedy for both slow machines and dead
 // ones, which is to **run the task again somewhere else**. Much of its design serves to make that safe.
 //
 // ## 2 · How it works
@@ -387,7 +395,7 @@ class MiniWorker extends JobNode {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: a cluster for a job; its files; whether its output equals a sequential run's; which tasks were assigned twice
+// Helpers: a cluster for a job; its files; whether its output equals a sequential run's; which tasks were assigned twice; drawing
 Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces) { return mapReduce(job, input, reduces, 3); }
 @SuppressWarnings("unchecked")
 Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces, int workers) {
@@ -403,6 +411,22 @@ boolean countsAreRight(Run<?> run) {
     var master = (MiniMaster) run.node(0);
     var expected = Sequential.run(new Count(), texts.subList(0, master.maps), master.reduces);
     return IntStream.range(0, master.reduces).allMatch(r -> expected.get(r).equals(files(run).get("out-" + r)));
+}
+distsys.ClusterView wordsOnTheMove(Run<?> run) {
+    return run.view().row("files", "{files.keys}").row("ran map tasks", "{regions.keys}").row("to write", "unwritten")
+            .row("reduce tasks", "reducing").tiers("master", "MiniWorker", "gfs").routine("Ping", "Pong").data("Region", "Append")
+            .label("Region", "{pairs} | no words").label("Append", "{line}").label("MapTask", "map {m}").label("ReduceTask", "reduce {r}")
+            .note("Region", "Map task {m} to reduce task {r}: {pairs} | Map task {m} has nothing for reduce task {r}.")
+            .label("Fetch", "fetch").note("Fetch", "Reduce task {r} asks for its words.")
+            .note("Append", "A word and its total are written: {line}.").note("ReduceTask", "The master assigns reduce task {r}.")
+            .routine("Fetch r=0", "Region r=0", "Append out-0", "Fetch m=3").request("ReduceTask").until("Append out-1")
+            .subtitle("the arrows follow reduce task 1; each pair is a word and a count")
+            .title("Counting words: all pairs for a word meet at one worker, which adds them up");
+}
+distsys.Touch<Node<?>> inWords(distsys.Touch<Node<?>> touch) {
+    return touch.hide("Ping", "Pong", "Tick", "Silent", "Append", "LineReady", "Fetch", "Renamed").label("MapTask", "run map {m}")
+            .label("MapDone", "map {m} is on my disk").label("ReduceTask", "run the reduce").label("Region", "pairs of map {m}")
+            .label("Rename", "commit the result").label("ReduceDone", "reduce done");
 }
 String repeated(Run<?> run) {
     var workersOf = new TreeMap<String, Set<NodeId>>();
@@ -426,10 +450,7 @@ String repeated(Run<?> run) {
 Cluster<Node<?>> counting() { return mapReduce(Count::new, texts, 2); }    // R
 var counted = counting().run();
 printFiles(counted);
-counted.view().row("files", "{files.keys}").row("ran map task no.", "{regions.keys}")
-        .tiers("master", "MiniWorker", "gfs").routine("Ping", "Pong")
-        .data("Region", "Append").request("MapTask").until("MapDone")
-        .title("Counting words: the job begins with the map tasks")
+wordsOnTheMove(counted)
 
 // %% [markdown]
 // ## 4 · Crashes and stragglers
@@ -473,7 +494,7 @@ crashes.stream().filter(run -> countsAreRight(run)).count() + " of " + crashes.s
 
 // %%
 var twoTexts = mapReduce(Count::new, texts.stream().limit(2).toList(), 1, 2).run();
-twoTexts.touch().hide("Ping", "Pong", "Tick", "Silent", "Append", "LineReady")
+inWords(twoTexts.touch())
         .title("Which worker’s crash, after the shuffle, makes a map task run again?")
         .measure("map tasks handed out", r -> r.sent("MapTask"))
         .check("the result is right", r -> countsAreRight(r))
@@ -523,7 +544,7 @@ predict(question, "", "less than 1 %", "about 10 %", "about 44 %",
 
 // %%
 var normal = sort(sorters(true, slowdown));
-rates("With backup tasks", normal).mark(took(alone), "the end without them")
+tasks("With backup tasks", normal, alone)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from this run
@@ -556,8 +577,8 @@ int victims = 7, at = 350;
 var unlucky = sorters(true, slowdown);
 for (int i = 0; i < victims; i++)                  // workers are nodes 2 to 61
     unlucky = unlucky.crash(2 + (3 + 8 * i) % 60, seconds(at), seconds(at + 1));
-var seven = sort(unlucky);
-rates("With " + victims + " workers killed", seven).mark(at, "workers killed")
+var seven = sort(unlucky.keeping(250_000));        // events, so that crashes show
+tasks("With " + victims + " workers killed", seven, normal)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction about the dead workers
@@ -566,8 +587,8 @@ System.out.printf("The sort takes %.0f%% longer.%n", longer);
 reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : longer < 80 ? "about 50 %" : "it has to start over")
 
 // %% [markdown]
-// The input rate dips below zero because the chart, like the paper's, subtracts the map work that was lost. The bump after it is the
-// re-execution. It is short because the lost work consists of many small tasks, which all workers share. The paper's sort took 5% longer.
+// Each cross is a killed worker, which loses its reduce task and the output of its map tasks. The light bars after the crosses are those
+// map tasks, run again. That is quick, because they are small and many workers share them. The paper's sort took 5% longer.
 //
 // <!-- end of reveal -->
 //
@@ -793,7 +814,11 @@ grade("21-index", Index.class)
 // ## Appendix: the numbers of figure 3 (optional)
 //
 // We **fitted** one number, the speed of the processors, to make the first row agree, and we chose the straggler's speed. The first two
-// rows are therefore not independent checks, and the times in the other rows depend on the fitted speed too.
+// rows are therefore not independent checks, and the times in the other rows depend on the fitted speed too. The paper's figure plots
+// the rate at which data moves through each phase; here is ours.
+
+// %%
+rates("With backup tasks", normal)                 // or: alone, seven
 
 // %% jupyter={"source_hidden": true}
 // Table: our three sorts beside the paper's

@@ -9,6 +9,7 @@ import static distsys.Lab.uniform;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.model.Work;
 import distsys.run.Fault;
 import distsys.see.SpaceTime;
 import distsys.trace.ClockStretch;
@@ -78,6 +79,17 @@ final class BrowserPages {
         }
     }
 
+    /** One task on each machine; the first machine's takes four times as long. */
+    static final class Job extends Node<Job.Finished> {
+        record Finished() {}
+
+        @Override protected void start() {
+            after(Work.compute(seconds(id().index() == 0 ? 24 : 6)), new Finished());
+        }
+
+        @Override protected void receive(NodeId from, Finished msg) {}
+    }
+
     static final String HOSTILE = "<img src=x onerror=\"window.hacked=1\"></script><script>window.hacked=2</script>\n|‮שלום 👩‍👩‍👧 ~\"`${window.hacked=3}";
 
     private BrowserPages() {}
@@ -121,6 +133,8 @@ final class BrowserPages {
         Files.writeString(folder.resolve("explored.html"), SpaceTime.of(explored).title("A run that the explorer found").page());
         cell(folder.resolve("compare.html"), compare(cluster5().run(ms(300)), cluster5().loss(0.2).run(ms(300))).html());
         cell(folder.resolve("why.html"), cluster5().run(ms(120)).why("Dee", "last").html());
+        cell(folder.resolve("scene.html"),
+                cluster(4, Job::new).run().busy().naming("Finished", HOSTILE).markSlowest().title(HOSTILE).html());
         distsys.see.StoryPages.write(folder);
         distsys.see.BeliefsPages.write(folder);
         distsys.see.view.ViewPages.write(folder);

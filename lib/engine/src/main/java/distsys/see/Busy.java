@@ -4,6 +4,7 @@ import distsys.run.Use;
 import distsys.see.busy.BusyContent;
 import distsys.see.busy.BusyFigure;
 import distsys.see.busy.BusyPage;
+import distsys.see.busy.TaskRows;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
@@ -26,10 +27,12 @@ public final class Busy implements Shown {
     /** The author's words for kinds of work. */
     private final Map<String, String> names;
     private final String title, subtitle;
-    private final long from, to;
+    private final long from, to, end;
+    private final boolean marksSlowest;
     private final BusyContent content;
 
-    private Busy(Trace trace, List<Use> uses, Map<String, String> names, String title, String subtitle, long from, long to) {
+    private Busy(Trace trace, List<Use> uses, Map<String, String> names, String title, String subtitle, long from, long to, long end,
+            boolean marksSlowest) {
         this.trace = trace;
         this.uses = uses;
         this.names = names;
@@ -37,6 +40,8 @@ public final class Busy implements Shown {
         this.subtitle = subtitle;
         this.from = from;
         this.to = to;
+        this.end = end;
+        this.marksSlowest = marksSlowest;
         content = new BusyContent(trace, uses, names, title, subtitle, from, to);
     }
 
@@ -52,17 +57,17 @@ public final class Busy implements Shown {
             throw new IllegalArgumentException("there is no work to show: a node asks its machine for some with after(Work.compute(ms(5)), "
                     + "message), and only simulated runs keep it");
         }
-        return new Busy(trace, List.copyOf(uses), Map.of(), null, Words.plan(trace), 0, Math.max(1, end));
+        return new Busy(trace, List.copyOf(uses), Map.of(), null, Words.plan(trace), 0, Math.max(1, end), end, false);
     }
 
     /** The finding: what the reader should see. */
     public Busy title(String finding) {
-        return new Busy(trace, uses, names, finding, subtitle, from, to);
+        return new Busy(trace, uses, names, finding, subtitle, from, to, end, marksSlowest);
     }
 
     /** What was run; without it the run's settings. */
     public Busy subtitle(String whatWasRun) {
-        return new Busy(trace, uses, names, title, whatWasRun, from, to);
+        return new Busy(trace, uses, names, title, whatWasRun, from, to, end, marksSlowest);
     }
 
     /**
@@ -76,7 +81,7 @@ public final class Busy implements Shown {
         if (!known.contains(kind)) throw new IllegalArgumentException("no work ends with " + kind + "; the kinds are " + known);
         var all = new HashMap<>(names);
         all.put(kind, words);
-        return new Busy(trace, uses, all, title, subtitle, from, to);
+        return new Busy(trace, uses, all, title, subtitle, from, to, end, marksSlowest);
     }
 
     /** Only what happened between two instants of the run. */
@@ -85,7 +90,7 @@ public final class Busy implements Shown {
             throw new IllegalArgumentException("between " + Times.text(first) + " and " + Times.text(last)
                     + " nothing can happen: the first must be less");
         }
-        return new Busy(trace, uses, names, title, subtitle, first.toNanos(), last.toNanos());
+        return new Busy(trace, uses, names, title, subtitle, first.toNanos(), last.toNanos(), end, marksSlowest);
     }
 
     /** What is to be drawn. */
@@ -93,22 +98,37 @@ public final class Busy implements Shown {
         return content;
     }
 
+    /**
+     * Draws a job that many machines share: a thin row for each, filled in from its last work to the end of the job. A machine that needs
+     * over a tenth longer than all the others is marked as the straggler. Of more than 80 machines, a sample is drawn.
+     */
+    public Busy markSlowest() {
+        return new Busy(trace, uses, names, title, subtitle, from, to, end, true);
+    }
+
+    private Shown rows() {
+        boolean warns = trace.isCutOff() && subtitle.equals(Words.plan(trace));
+        return TaskRows.of(content, uses, end, title,
+                warns ? Words.both(subtitle, "the trace is cut off, so crashes may be missing") : subtitle);
+    }
+
     @Override public String text() {
-        return content.text();
+        return marksSlowest ? rows().text() : content.text();
     }
 
     @Override public String svg() {
+        if (marksSlowest) return null;
         var canvas = new SvgCanvas(Sheet.BUSY);
         int height = BusyFigure.draw(canvas, content, true);
         return canvas.document(0, Canvas.WIDTH, height, content.title(), content.description());
     }
 
     @Override public String html() {
-        return BusyPage.html(content);
+        return marksSlowest ? rows().html() : BusyPage.html(content);
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.longPng(Sheet.BUSY, 1_000, canvas -> BusyFigure.draw(canvas, content, true));
+        return marksSlowest ? rows().png() : PixelCanvas.longPng(Sheet.BUSY, 1_000, canvas -> BusyFigure.draw(canvas, content, true));
     }
 
     @Override public String toString() {

@@ -58,6 +58,25 @@ class BusyTest {
         return cluster(1, () -> new Worker(2)).run().busy();
     }
 
+    @Test @DisplayName("as task rows, marks a straggler only if there is one, and does not count a dead machine as waiting")
+    void straggler() {
+        var four = cluster(4, () -> new Worker(1));
+        assertFalse(four.run().busy().markSlowest().text().contains("straggler"));
+        var slow = four.fault(new Fault.Straggler(ms(0), null, 2, 5));
+        String text = slow.run().busy().markSlowest().text();
+        assertTrue(text.startsWith("After 3 s, 3 machines wait another") && text.contains("The straggler is n2"), text);
+        text = slow.crash(0, ms(500)).run().busy().markSlowest().text();
+        assertTrue(text.contains("2 machines wait") && text.contains("Crashed so far: 1."), text);
+        assertFalse(two().markSlowest().between(seconds(8), seconds(9)).title("<b>").html().contains("<b>"));
+    }
+
+    @Test @Tag("slow") @DisplayName("as task rows, samples 600 machines and keeps the slowest")
+    void manyRows() {
+        Busy rows = cluster(600, () -> new Worker(4)).fault(new Fault.Straggler(ms(0), null, 77, 5)).run().busy().markSlowest();
+        assertTrue(rows.text().contains("shown: 75 of 600 machines") && rows.text().contains("The straggler is n77"), rows.text());
+        assertTrue(rows.html().length() + rows.png().length * 4 / 3 < 200_000);
+    }
+
     @Test @DisplayName("says in words who was busy for how long, and who had to wait")
     void words() {
         // The disk: 0–0.5–1 s. The processor: 0.5–1–1.5–2–2.5 s; what is asked for at 1 s waits behind one other, or none.
