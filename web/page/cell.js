@@ -65,6 +65,7 @@ export class Cell {
   }
 
   setSource(source) {
+    this.place?.classList.toggle('edited', source !== this.original);
     this.source = source;
     if (this.reset) this.reset.hidden = source === this.original;
     this.onChange?.();

@@ -38,7 +38,16 @@ async function runAllAndSave(lab, notebook) {
 }
 
 test('Run All is saved, and its diagram follows the keyboard and the mouse', async ({ page, lab }) => {
-  await runAllAndSave(lab, SMALL);
+  const collapsed = { ...SMALL.cells[1], metadata: { jupyter: { source_hidden: true } } };
+  await runAllAndSave(lab, { ...SMALL, cells: SMALL.cells.with(1, collapsed) });
+  await test.step('a collapsed cell that has run has a row only while it is selected', async () => {
+    const row = notebookCell(page, 1).locator('.jp-InputPlaceholder');
+    await notebookCell(page, 0).locator('.jp-InputPrompt').click();
+    await expect(row).toHaveCSS('display', 'none');
+    await page.keyboard.press('Shift+Enter'); // the arrow keys skip collapsed cells
+    await expect(row).toBeVisible();
+    await expectFinished(notebookCell(page, 0));
+  });
   const trace = page.locator('.ds-trace'), slider = trace.locator('input[type=range]'), state = trace.locator('.ds-state').first();
   await slider.press('Home');
   await expect(slider).toHaveValue('0');

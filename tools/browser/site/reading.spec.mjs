@@ -97,6 +97,20 @@ test('the dark theme includes the pictures and is remembered; print is light, un
   await expect(page.locator('.run-cell:visible')).toHaveCount(0);
 });
 
+test('collapsed cells have no rows until the switch, a link or an outdated result calls for them', async ({ page }) => {
+  const rows = page.locator('article > .cell > .setup'), shown = rows.filter({ visible: true });
+  await page.goto(FIRST_PAGE);
+  await expectKernel(page, 'off');
+  await page.getByLabel('Show collapsed cells').check();
+  await expect(shown).toHaveCount(await rows.count());
+  await page.getByLabel('Show collapsed cells').uncheck();
+  await expect(shown).toHaveCount(0);
+  await rows.first().evaluate((row) => { location.hash = row.parentElement.id; });
+  await expect(rows.first().locator('.code')).toBeVisible();
+  await rows.last().evaluate((row) => { row.parentElement.querySelector('.outputs').inert = true; });
+  await expect(shown).toHaveCount(2);
+});
+
 test('a link to a section of the README, which was the front page, still leads there', async ({ page }) => {
   await page.goto('index.html#a-semester', { waitUntil: 'commit' });
   await expect(page.locator('h2#a-semester')).toBeVisible();

@@ -57,15 +57,18 @@
       packages = scope;
     },
     get: async () => {
-      const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, ...ui] = await Promise.all([
+      const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, { hideHelpers },
+        ...ui] = await Promise.all([
         shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
-        import(new URL('remaining.js', here)), shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
+        import(new URL('remaining.js', here)), import(new URL('helpers.js', here)),
+        shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
         activate: (_, tracker) => {
           openFolds(tracker, NotebookActions);
           keepInView(NotebookActions);
           connectOutputs(tracker, NotebookActions);
+          hideHelpers(tracker, NotebookActions);
           supplyScripts(tracker);
           offerRemaining(tracker, ...ui);
         },

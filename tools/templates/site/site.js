@@ -66,6 +66,11 @@ if (contents) {
   addEventListener("scroll", markSection, {passive: true});
 }
 
+// A link to a collapsed cell, such as the one in an error message, shows its code.
+const openTarget = () => document.getElementById(location.hash.slice(1))?.querySelector(":scope > .setup")?.setAttribute("open", "");
+addEventListener("hashchange", openTarget);
+openTarget();
+
 // On paper nothing can be unfolded. Code that only draws or imports stays folded.
 addEventListener("beforeprint", () => {
   const folds = [...document.querySelectorAll("details.result:not([open]), .prose details:not([open])")];
