@@ -277,7 +277,7 @@ class Server extends ServerBase {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: atLeast(k), a policy; theatre(…), with Ann at the first replica and Bob at the last; split(…); cards(run), a cluster view
+// Helpers: atLeast(k), a policy; theatre(…), with Ann at the first replica and Bob at the last; split(…); drawCopies(run)
 Policy atLeast(int replicas) { return (op, reachable) -> reachable.size() >= replicas; }
 Cluster<Node<?>> theatre(int replicas, Policy policy, Duration annComes, Duration bobComes) {
     var names = Stream.concat(IntStream.range(0, replicas).mapToObj(i -> "r" + i), Stream.of("Ann", "Bob")).toArray(String[]::new);
@@ -288,20 +288,43 @@ Cluster<Node<?>> theatre(int replicas, Policy policy, Duration annComes, Duratio
 Run<Node<?>> split(Policy policy, Duration annComes, Duration bobComes) {
     return theatre(5, policy, annComes, bobComes).partition(ms(0), seconds(60), 0, 1, 5).run(seconds(2));
 }
-ClusterView cards(Run<?> run) {
-    return run.view().clients("Ann Bob").row("value", "{copy.value} | free").row("version", "{copy.version.number}")
-            .label("Query", "Query").label("QueryReply", "QueryReply").label("Store", "Store").label("StoreAck", "StoreAck")
-            .label("Value", "Value: {value} | Value: free").timers("Timeout");
+StateTimeline drawCopies(Run<?> run) {
+    var rows = run.trace().nodes().stream().map(NodeId::name).sorted(Comparator.comparing(name -> name.equals("Bob") ? "z" : name));
+    return run.timeline().title(sales(run)).subtitle("each bar is a replica's copy; messages between replicas are not shown")
+            .states("sold to {copy.value} (version {copy.version.number}) | free (version {copy.version.number})")
+            .tone("good", "sold", "booked").tone("work", "free")
+            .messages(e -> switch (e.type()) {
+                case "Read" -> "free?";
+                case "Value" -> e.payload().contains("\"\"") ? "free" : "taken";
+                case "Write" -> "book";
+                case "Written" -> "booked";
+                case "Refused" -> "refused";
+                default -> "";
+            }).rows(rows.toArray(String[]::new));
 }
 
 // %% [markdown]
 // Here is a good evening, with three replicas and the majority policy. (`atLeast(2)` is the policy that needs two reachable replicas.)
-// Press **Play**: Ann reads and then writes, and Bob reads. The diagram shows Bob's read, with its write-back.
+// Ann reads and then writes. Her booking reaches every copy, so Bob is told that the seat is taken.
 
 // %%
 var calm = theatre(3, atLeast(2), ms(10), ms(130))     // Ann comes, Bob comes
         .latency(constant(ms(5))).run();
-cards(calm).request("Read", -1).title(sales(calm))
+drawCopies(calm)
+
+// %% [markdown]
+// Press **Play** to watch every message of that evening. The diagram shows the last read, with its write-back.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the same evening, message by message
+calm.view().title("A read, step by step").clients("Ann Bob").request("Read", -1).timers("Timeout")
+        .row("value", "{copy.value} | free").row("version", "{copy.version.number}")
+        .label("Query", "Query").label("QueryReply", "QueryReply").label("Store", "Store").label("StoreAck", "StoreAck")
+        .label("Value", "Value: {value} | Value: free")
+        .note("Read", "A buyer asks whether the seat is free.").note("Query", "The coordinator asks the others for their copies.")
+        .note("QueryReply", "Their copies say: sold to {copy.value}. | Their copies say: free.")
+        .note("Store", "The coordinator sends its copy to the others.").note("StoreAck", "They confirm that they have it.")
+        .note("Value", "The buyer learns that {value} has the seat. | The buyer learns that the seat is free.")
 
 // %% [markdown]
 // ### Break a rule
@@ -399,19 +422,44 @@ policies.forEach((name, policy) -> {
 //
 // > **The CAP theorem.** If the network can be partitioned, no replicated register can guarantee both consistency and availability.
 //
-// Eric Brewer conjectured this in 2000, and Seth Gilbert and Nancy Lynch proved it in 2002. Look at the two replicas that our buyers use.
+// Eric Brewer conjectured this in 2000, and Seth Gilbert and Nancy Lynch proved it in 2002. The proof compares two evenings.
+// Here they are with just two replicas, which always answer. Compare the messages *above* the partition.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: the situation in the proof
-sketch("No message passes between r0 and r4, so what can r0 tell Ann?", "Ann r0", "Bob r4")
-        .subtitle("Ann's side of the partition is on the left, Bob's on the right").role("Ann Bob", "client").role("r0 r4", "replica")
-        .holds("r0", "seat: free").holds("r4", "seat: Bob")
-        .arrow("Bob", "r4", "book", "Bob books the seat.")
-        .arrow("r4", "Bob", "booked", "To be available, r4 must acknowledge this without reaching r0.")
-        .arrow("Ann", "r0", "free?", "Later, Ann asks whether the seat is free.")
-        .arrow("r0", "Ann", "???", "r0 has seen exactly what it would have seen if Bob had stayed at home.")
+// Drawing: the first evening of the proof
+Run<Node<?>> proofEvening(boolean bobBooks) {
+    return cluster(2, () -> new Replica(2, atLeast(1))).names("r0", "r1").latency(constant(ms(20)))
+            .client("Ann", c -> { c.pause(ms(200)); c.call(c.node(0), new Read(), seconds(1)); })
+            .client("Bob", c -> { c.pause(ms(20)); if (bobBooks) c.call(c.node(1), new Write("Bob"), seconds(1)); })
+            .partition(ms(0), ms(400), 0, 2).run();
+}
+SpaceTime drawEvening(Run<?> run) {
+    var words = Map.of("Read", "free?", "Value", "free", "Write", "book", "Written", "booked", "Ask", "your copy?");
+    Predicate<Event> sale = e -> e.kind() == Kind.DELIVER && e.type().equals("Written");
+    Predicate<Event> answer = e -> e.kind() == Kind.DELIVER && e.type().equals("Value");
+    var picture = run.spaceTime().subtitle("two replicas; store phases are not shown").rows("Ann", "r0", "r1", "Bob")
+            .without(e -> e.isMessage() ? e.type().startsWith("Store") : e.kind().atNode()).between(ms(0), ms(400));
+    picture = run.sent("Written") == 0 ? picture.title("Second evening: Bob stays at home").mark(answer, "right: the seat is free")
+            : picture.title("First evening: Bob books the seat").mark(sale, "sold to Bob").violation(answer, "wrong: Bob has the seat");
+    return picture.saying(m -> words.get(MessageText.of(m).type())).withoutFields();
+}
+drawEvening(proofEvening(true))
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the second evening of the proof
+drawEvening(proofEvening(false))
+
+// %% tags=["check"]
+{
+    Trace booked = proofEvening(true).trace(), home = proofEvening(false).trace();
+    for (int i : List.of(0, 2)) assert View.of(booked, booked.nodes().get(i)).equals(View.of(home, home.nodes().get(i))) : "Ann's side";
+    assert booked.ofKind(Kind.DELIVER).getLast().payload().contains("\"\"") : "Ann is told that the seat is free";
+}
 
 // %% [markdown]
+// They are the same, so Ann gets the same answer on both evenings, and on one it is wrong. The argument
+// works for any protocol.
+//
 // Suppose that some store guarantees both C and A. Put Ann and Bob on opposite sides of a lasting partition, and compare two evenings:
 //
 // 1. **On the first evening Bob books the seat.** The store is available, so his side must acknowledge the write without hearing from the

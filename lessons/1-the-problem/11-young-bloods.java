@@ -26,12 +26,12 @@ lesson("11-young-bloods", "0.1")
 // the users see? To find out, sort the times and read off **percentiles**. The 99th percentile, *p99*, is the time within which 99% of the
 // requests are answered; *p50* is the median.
 //
-// We make up such a service: a request takes 1 ms plus a random 9 ms on average, unless it runs into a long pause. The chart sorts the
-// requests from left to right, and stretches the slow end so that you can see it. (Collapsed cells only measure and draw: run them, but you
-// need not read them.)
+// We make up such a service: a request takes 1 ms plus a random 9 ms on average, unless it runs into a long pause. The chart shows how
+// many requests take how long. Its time axis is logarithmic, so that the slow ones fit. (Collapsed cells only measure and draw: run them,
+// but you need not read them.)
 
 // %% jupyter={"source_hidden": true}
-// Helpers: sample(distribution, n) draws n response times in ms; mean(times); percentileOf(percent, times)
+// Helpers: sample(distribution, n) draws n response times in ms; mean(times); percentileOf(percent, times); drawTimes(times)
 double[] sample(Distribution times, int n) {
     var draws = distsys.model.Keyed.stream(1, 2, 3);
     return IntStream.range(0, n).mapToDouble(i -> times.nanos(draws.nextLong()) / 1e6).toArray();
@@ -41,19 +41,31 @@ double percentileOf(double percent, double[] times) {
     int rank = (int) Math.ceil(Math.min(percent, 100) * times.length / 100);
     return Arrays.stream(times).sorted().skip(Math.max(0, rank - 1)).findFirst().orElse(Double.NaN);
 }
+Chart drawTimes(double[] times) {
+    var counts = new TreeMap<Integer, Integer>();      // five buckets for each factor of ten
+    for (double time : times) counts.merge((int) Math.floor(5 * Math.log10(Math.max(time, 0.01))), 1, Integer::sum);
+    int first = counts.firstKey(), last = counts.lastKey();
+    double[] edges = IntStream.rangeClosed(first, last + 1).mapToDouble(i -> Math.pow(10, i / 5.0)).toArray();
+    double[] heights = IntStream.rangeClosed(first, last + 1).mapToDouble(i -> counts.getOrDefault(i, 0)).toArray();
+    double mean = mean(times), median = percentileOf(50, times), p99 = percentileOf(99, times);
+    double faster = 100.0 * Arrays.stream(times).filter(time -> time < mean).count() / times.length;
+    return chart("%.0f%% of the requests are faster than the mean of %.0f ms".formatted(faster, mean))
+            .subtitle("%,d requests".formatted(times.length)).x("response time (ms)").logX().y("requests").yFrom(0)
+            .steps("requests", edges, heights).mark(median, "median: %,.0f ms".formatted(median))
+            .mark(mean, "mean: %,.0f ms".formatted(mean)).mark(p99, "p99: %,.0f ms".formatted(p99));
+}
 
 // %%
 double slowShare = 0.02;                   // these requests run into a long pause
 var slow = exponential(ms(500), ms(500));  // at least, plus on average
 var usual = exponential(ms(1), ms(9));
 double[] seen = sample(Distribution.mixture(1.0 - slowShare, usual, slow), 10_000);
-Chart.tail("Response times whose mean is %.0f ms".formatted(mean(seen)))
-        .subtitle("%,d requests".formatted(seen.length))
-        .y("response time (ms)").logY().tail("requests", seen)
+drawTimes(seen)
 
 // %% [markdown]
 // The mean describes almost none of these requests. Half are answered within about 7 ms, and one in fifty takes more than half a second.
-// These slowest few are the **tail**. One in fifty sounds harmless, but suppose that a page makes thirty independent calls and waits for
+// These slowest few, the low bump on the right, are the **tail**.
+// One in fifty sounds harmless, but suppose that a page makes thirty independent calls and waits for
 // them all. It avoids the tail with probability 0.98³⁰ ≈ 55%, so **almost half of all page loads are slow**, although nothing has crashed.
 
 // %% tags=["check"]
@@ -231,7 +243,7 @@ assert drawn(oneSearch(ms(200)).crash(0, ms(8)).run()).text().contains("never ge
 // holds at most ten queries. A search counts as *useful* if its hits reach the front end before the deadline of 200 ms.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Users send a search at fixed intervals; overload(limit, gap) runs them against one shard; queueChart(runs) draws the queues
+// Helpers: Users send a search at fixed intervals; overload(limit, gap) connects them to one shard; drawQueue(run) draws its queue
 class Users extends SearchNode {
     final Duration gap;
     int sent, useful, empty;
@@ -243,33 +255,33 @@ class Users extends SearchNode {
         else empty++;
     }
 }
-Run<Node<?>> overload(int limit, Duration gap) {
+Cluster<Node<?>> overload(int limit, Duration gap) {
     return cluster(1, () -> new Shard(limit)).with(1, () -> new FrontEnd(ms(200))).with(1, () -> new Users(gap)).latency(constant(ms(1)))
-            .probe("queue", ms(100), nodes -> ((Shard) nodes.getFirst()).queued).withoutFields().run(seconds(20));
+            .probe("queue", ms(100), nodes -> ((Shard) nodes.getFirst()).queued).withoutFields().names("shard", "front", "users");
 }
-Chart queueChart(List<Run<Node<?>>> runs) {
-    var chart = chart("The shard's queue, and how many searches were useful").x("time (s)").y("queries in the queue").yFrom(0);
-    for (var run : runs) {
-        String name = "limit %,d".formatted(((Shard) run.node(0)).limit);
-        var users = (Users) run.node(2);
-        chart.line(name, Arrays.stream(run.series("queue").times()).mapToDouble(t -> t / 1e9).toArray(), run.series("queue").values())
-                .number(name, "%,d of %,d useful".formatted(users.useful, users.useful + users.empty))
-                .subtitle("a search every " + users.gap.toMillis() + " ms");
-    }
-    return chart;
+Queues drawQueue(Run<Node<?>> run) {
+    var users = (Users) run.node(2);
+    return run.queues().expires(ms(198)).upTo(45).at(Duration.ofNanos(run.trace().end()))     // 200 ms, less the round trip
+            .title("A shard that holds at most %,d queries".formatted(((Shard) run.node(0)).limit))
+            .subtitle("a search every %d ms; %,d rejected in all".formatted(users.gap.toMillis(), run.sent("Rejected")));
 }
 
 // %%
 var gap = ms(8);                           // between two searches
-var unbounded = overload(1_000_000, gap);  // a limit that is never reached
-var bounded = overload(10, gap);
-queueChart(List.of(unbounded, bounded))
+var unlimited = overload(1_000_000, gap);  // a limit that is never reached
+drawQueue(unlimited.run(ms(1_800)))
+
+// %%
+var limited = overload(10, gap);
+drawQueue(limited.run(ms(1_800)))
 
 // %% [markdown]
+// Each dot is a waiting query, and is crossed out once its deadline has passed. Press **Play** to watch the queues fill.
 // Both shards are busy all the time, and both finish 100 queries a second. But once twenty queries are queued, each takes longer than the
 // deadline. So after the first second, **everything that the unbounded shard computes is thrown away**.
 //
-// The bounded shard rejects a fifth of the queries, and the other four fifths are useful. That follows from the limit: an accepted query
+// Once its queue is full, the bounded shard rejects a fifth of the queries, and the other four fifths are useful.
+// That follows from the limit: an accepted query
 // has at most nine ahead of it, so it is finished within 10 × 10 = 100 ms, however many arrive. Choose the limit so that a full queue is
 // cleared well before the deadline.
 //
@@ -283,6 +295,7 @@ queueChart(List.of(unbounded, bounded))
 
 // %% tags=["check"]
 {
+    Run<Node<?>> unbounded = unlimited.run(seconds(20)), bounded = limited.run(seconds(20));
     Users all = (Users) unbounded.node(2), shed = (Users) bounded.node(2);
     assert Math.abs(((Shard) unbounded.node(0)).queued - 500) < 5 && all.useful < 100 : all.useful;
     assert Math.abs(shed.useful - 2_000) < 10 && Math.abs(shed.empty - 500) < 15 : shed.useful + " " + shed.empty;
@@ -589,6 +602,7 @@ Chart.tail("The same server, measured in two ways").y("response time (ms)")
         .tail("test program", closedLoop).tail("users", openLoop)
 
 // %% [markdown]
+// The chart sorts the requests from left to right, and stretches the slow end.
 // The test program reports a p99 of 4 ms; the users get about 900 ms. Each freeze delays fifty of the users' requests, but only one of the
 // test program's, because it stops sending exactly when the server is slow. This flaw is called **coordinated omission**. To avoid it, send
 // requests on a schedule, and measure from the time at which each was due.

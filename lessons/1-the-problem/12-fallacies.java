@@ -400,6 +400,9 @@ class NameOnly extends SignatureOnly {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the owner's ten messages, Mallory, and how often a door opens for an original, a replay and a forgery
+import tech.tablesaw.api.StringColumn;
+import tech.tablesaw.api.Table;
+
 class Owner extends Node<Object> {
     @Override protected void start() { for (int i = 1; i <= 10; i++) send(members().get(2), sign(new Open("owner", i))); }
     @Override protected void receive(NodeId from, Object message) {}
@@ -416,14 +419,22 @@ double[] openings(Supplier<Door> kind) {
     long originals = owners.stream().distinct().count();
     return new double[] {originals, owners.size() - originals, door.accepted.size() - owners.size()};
 }
+Table doorTable(Map<String, Supplier<Door>> doors) {
+    var table = Table.create("Which messages open the door?").addColumns(StringColumn.create("the door checks", doors.keySet()));
+    var kinds = List.of("the owner's originals", "replays", "forgeries");
+    for (String kind : kinds) {
+        var counts = doors.values().stream().map(door -> (int) openings(door)[kinds.indexOf(kind)]);
+        table.addColumns(StringColumn.create(kind, counts.map(n -> n == 0 ? "stays shut" : "opens " + n + " times").toList()));
+    }
+    return table;
+}
 
 // %%
-String[] kinds = {"the owner's originals", "replays", "forgeries"};
-chart("Which messages open the door?").subtitle("ten messages of each kind")
-        .x("kind of message").y("times the door opens").yTo(12)
-        .bars("checks the name", kinds, openings(NameOnly::new))
-        .bars("name and signature", kinds, openings(SignatureOnly::new))
-        .bars("name, signature and number", kinds, openings(Door::new))
+var doors = new LinkedHashMap<String, Supplier<Door>>();
+doors.put("the name", NameOnly::new);
+doors.put("name and signature", SignatureOnly::new);
+doors.put("name, signature and number", Door::new);
+doorTable(doors)                           // ten messages of each kind
 
 // %% [markdown]
 // The signature stops the forgeries, and the number stops the replays. Neither hides the message, which takes **encryption**, and Mallory
@@ -771,15 +782,16 @@ grade("12-till", Till.class)
 // %%
 var move = ms(30);
 There first = new There(NodeId.of(2), 3), second = new There(NodeId.of(3), 2);
-cluster(1, () -> new Registry(move, first, second))
+var day = cluster(1, () -> new Registry(move, first, second))
         .with(1, () -> new Office("pepper"))
         .with(1, () -> new Gate(NodeId.of(1), 1, 3))   // office, version, limit
         .with(1, () -> new Gate(NodeId.of(1), 2, 2))
         .with(1, () -> new Till("pepper", List.of(12, 7, 30_000_000, 55)))
         .names("registry", "office", "gate_1", "gate_2", "till")
         .latency(uniform(ms(4), ms(8))).crash(2, move).loss(0.1).seed(42)
-        .run(seconds(1)).spaceTime().withArguments()
-        .title("Your till reports its sales")
+        .run(seconds(1));
+day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this again."
+        : day.spaceTime().withArguments().title("Your till reports its sales")
 
 // %% [markdown]
 // ## The article

@@ -126,13 +126,13 @@ class Chatter extends Node<Chatter.Msg> {
 // %% jupyter={"source_hidden": true}
 // Helper: pastAndFuture(run) selects the first receipt at A, and names an earlier event that is concurrent with it
 SpaceTime pastAndFuture(Run<?> run) {
-    var picture = run.spaceTime().numbered().title("Click an event to see its past and its future");
+    var picture = run.spaceTime().title("Click an event to see its past and its future");
     var receipts = run.trace().ofKind(Kind.DELIVER);
     Event b = receipts.stream().filter(e -> e.node().index() == 0).findFirst().orElse(null);
     if (b == null) return picture;
     return receipts.stream().filter(a -> a.time() < b.time() && run.causality().concurrent(a, b)).findFirst()
             .map(a -> picture.title("#%d comes %d ms before #%d, and cannot have caused it"
-                    .formatted(a.seq(), Math.round((b.time() - a.time()) / 1e6), b.seq())))
+                    .formatted(a.seq(), Math.round((b.time() - a.time()) / 1e6), b.seq())).mark(a.seq(), "no path to #" + b.seq()))
             .orElse(picture).select(b.seq());
 }
 
@@ -146,7 +146,7 @@ pastAndFuture(chat)
 // before. All others are *elsewhere* (dashed). Event #13 is 35 ms earlier than #24, yet it cannot have caused #24: the only message that B
 // sends in between goes to C, and arrives too late.
 //
-// Click other events, or step with the arrow keys. (One dot can hold several numbers: a timer fires, a message leaves, the timer is set
+// Click other events, or step with the arrow keys. (One dot can hold several events: a timer fires, a message leaves, the timer is set
 // again. If the picture does not respond, run its cell or mark the notebook as trusted.)
 //
 // ## 4 · Concurrent events
@@ -267,9 +267,18 @@ Object searchForInversion(Supplier<LogicalClock> clock, int seeds) {
     var runs = cluster(2, Traffic.with(clock, 20)).latency(uniform(ms(5), ms(15))).until(ms(60)).seeds(1, seeds);
     var count = runs.count("runs with an effect sorted before its cause", run -> Stamps.inversions(run.trace()) > 0);
     if (count.hits() == 0) return count;
-    return runs.shortest(run -> Stamps.inversions(run.trace()) > 0).spaceTime().withArguments()
-            .title("The total order puts an effect before its cause")
-            .subtitle("the shortest of " + count.hits() + " such runs among " + seeds + "; stamps are in square brackets");
+    var found = runs.shortest(run -> Stamps.inversions(run.trace()) > 0);
+    var picture = found.spaceTime().title("The total order puts an effect before its cause")
+            .subtitle("the shortest of " + count.hits() + " such runs among " + seeds + "; stamps are in square brackets").withArguments();
+    var order = Stamps.totalOrder(found.trace());
+    for (int late = 1; late < order.size(); late++) {
+        for (int early = 0; early < late; early++) {
+            Event cause = order.get(late).event(), effect = order.get(early).event();
+            if (!found.causality().before(cause, effect)) continue;
+            return picture.mark(cause.seq(), "the cause is sorted second").violation(effect.seq(), "its effect is sorted first");
+        }
+    }
+    return picture;
 }
 
 // %%
@@ -450,13 +459,24 @@ class PairLock extends Lock<PairLock.Msg> {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: two processes that each want the lock once; its properties; a run as a cluster view
+// Helpers: two processes that each want the lock once; its properties; a run as a cluster view and as a timeline
 Cluster<PairLock> pair() { return cluster(2, () -> new PairLock(1)).names("A", "B"); }
 boolean oneOwner(Run<?> run) { return MutualExclusion.owners(run.trace()) <= 1; }
 boolean allServed(Run<?> run) { return MutualExclusion.unserved(run.trace()) == 0; }
 ClusterView lockView(Run<PairLock> run) {
     return run.view().title("The lock, step by step").colour("phase").row("logical clock", "{clock.time}")
-            .row("my request", "{mine} | none").row("the other's request", "{theirs} | none").row("latest stamp heard", "heard");
+            .row("my request", "{mine} | none").row("the other's request", "{theirs} | none").row("latest stamp heard", "heard")
+            .note("Request", "A process asks for the lock, with stamp {stamp}. The smaller stamp wins; a tie goes to A.")
+            .note("Acknowledge", "A process has queued the other's request, and replies with stamp {stamp}.").until("Acknowledge");
+}
+StateTimeline lockTimeline(Run<PairLock> run) {
+    var picture = run.timeline().title("Waiting for the lock, and holding it").subtitle("each message shows its stamp")
+            .messages(e -> e.type().replace("Acknowledge", "Ack") + "(" + e.message().number("stamp") + ")");
+    for (var span : run.spans("phase")) {
+        String words = Map.of("WAITING", "waits for the lock", "INSIDE", "holds it").get(span.values().get("phase"));
+        if (words != null) picture = picture.bar(span.node().name(), span.from(), span.to(), words);
+    }
+    return picture.tone("wait", "waits").tone("good", "holds");
 }
 
 // %%
@@ -464,7 +484,7 @@ var duel = pair().latency(constant(ms(10))).fifo().seed(4).run();
 lockView(duel)
 
 // %%
-duel.spaceTime().withArguments().title("The lock's messages, with their timestamps")
+lockTimeline(duel)
 
 // %% [markdown]
 // Press **Play** in the first picture, or follow the second from left to right:
