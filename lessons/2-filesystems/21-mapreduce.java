@@ -75,7 +75,7 @@ var alone = sort(sorters(false, slowdown));
 tasks(alone)
 
 // %% [markdown]
-// Each row is a machine that works through several tasks in turn; in the white gaps it waits for data or for the network. In the amber
+// Each row is a machine that works through several tasks in turn; in the gaps it waits for data or for the network. In the amber
 // area, 59 machines wait for one. A job is not finished until its last task is. MapReduce has one remedy for both slow machines and dead
 // ones, which is to **run the task again somewhere else**. Much of its design serves to make that safe.
 //
@@ -587,7 +587,7 @@ System.out.printf("The sort takes %.0f%% longer.%n", longer);
 reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : longer < 80 ? "about 50 %" : "it has to start over")
 
 // %% [markdown]
-// Each cross is a killed worker, which loses its reduce task and the output of its map tasks. The light bars after the crosses are those
+// Each cross is a killed worker, which loses its reduce task and the output of its map tasks. The short bars after the crosses are those
 // map tasks, run again. That is quick, because they are small and many workers share them. The paper's sort took 5% longer.
 //
 // <!-- end of reveal -->

@@ -58,7 +58,8 @@ public final class Flipbook implements Shown {
         String stills = new Sizes(sheet, title, description(), plays ? STILLS : PAGE,
                 width -> new Sizes.Fitted(width, canvas -> still(canvas, width, PADDING))).html(text());
         String frames = plays ? new Frames(scene, sheet).packed(Math.max(LEAST_FOR_FRAMES, PAGE - stills.length())) : "";
-        String id = "df" + Hash.of(text(), frames);
+        // Not a hash of the packed frames, whose bytes depend on the machine's zlib.
+        String id = "df" + Hash.of(text(), scene.words(0), scene.words(scene.frames() / 2));
         var card = new HtmlCard("ds-scene " + id).title(title);
         if (!subtitle.isEmpty()) card.subtitle(subtitle);
         return card.add(stills).add(frames.isEmpty() ? "" : PLAYER.element(id, frames, "0")).html();
