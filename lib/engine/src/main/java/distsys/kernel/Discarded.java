@@ -16,7 +16,7 @@ final class Discarded {
 
     /** The classes whose settings return a copy. {@code DiscardedTest} checks that none is missing. */
     static final Set<String> VALUES = Set.of("Atlas", "Beliefs", "Busy", "Cluster", "ClusterView", "Exploration", "Grid", "LoadTest",
-            "LogBlocks", "LogBook", "Options", "Population", "Program", "Run", "RunStory", "Scope", "Settings", "Showpiece", "Sketch",
+            "LogBlocks", "LogBook", "Options", "Population", "Program", "Queues", "Run", "RunStory", "Scope", "Settings", "Showpiece", "Sketch",
             "SpaceTime", "StateGraph", "StateTimeline", "Timeline", "Touch", "Walk");
 
     /** {@code run()} and {@code orThrow()} are called for their effect. */
