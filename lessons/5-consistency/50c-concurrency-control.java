@@ -217,7 +217,7 @@ class Teller extends Node<Object> {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: bank(scheme, plan, plan, …), a cluster (";" separates one client's transactions); outcome(run), its attempts and commits
+// Helpers: bank(scheme, plan, plan, …), a cluster (";" separates one client's transactions); outcome(run); locks(run), a picture
 Cluster<Node<?>> twoShards(Supplier<Store> scheme) {
     return Lab.<Node<?>>cluster(2, scheme).names("A", "B").fifo().latency(constant(ms(1)));
 }
@@ -230,15 +230,18 @@ List<Teller> tellers(Run<?> run) { return run.nodes().stream().filter(Teller.cla
 int commits(Run<?> run) { return tellers(run).stream().mapToInt(teller -> teller.commits).sum(); }
 int attempts(Run<?> run) { return tellers(run).stream().mapToInt(teller -> teller.attempts).sum(); }
 String outcome(Run<?> run) { return "Attempts: " + attempts(run) + ", commits: " + commits(run); }
+StateTimeline locks(Run<?> run) {
+    return run.timeline().holds("served", "txn.client", "key").waits("waiting", "txn.client", "key")
+            .violation(e -> e.type().equals("Aborted"), "first timeout: abort and retry")
+            .title(outcome(run)).subtitle("the locks of both shards: x is on A, y is on B");
+}
 
 // %%
 var queue = bank(Locking::new,
         "update x, update y",              // Ann
         "update x, update y")              // Bob
         .run(ms(100));
-queue.view().rows("commits").row("locks", "{served.size}")
-        .row("waiting", "{waiting.size}").label("Read", "Read {key}")
-        .title(outcome(queue))
+locks(queue)
 
 // %% [markdown]
 // Bob's read of x gets no reply until Ann's `Commit` arrives. Our model leaves out replication, disks and crashed clients, and its links
@@ -265,14 +268,22 @@ String waits(Run<?> run) {
 // %%
 var hung = bank(Locking::new, "update x, update y", "update y, update x")
         .run(seconds(10));
-System.out.println(outcome(hung) + ". " + waits(hung));
+locks(hung).withWaitGraph().subtitle(waits(hung))
+
+// %% [markdown]
+// After 3 ms, nothing happens again. Each shard has one arrow, and the cycle exists only in their union: a **distributed deadlock**.
+// *Try it:* give both clients the plan `"read x, update x"`. Which shard sees a cycle now?
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the messages of that run, which you can delay
 hung.touch().check("all commit", run -> commits(run) == tellers(run).size())
+        .label("Read", "lock {key}").label("Value", "{key} granted").label("Prepare", "prepare").label("Prepared", "yes")
+        .label("Commit", "commit")
         .title("Can one delayed message change the outcome?")
 
 // %% [markdown]
-// After 3 ms, nothing happens again. Each shard has one arrow, and the cycle exists only in their union: a **distributed deadlock**. Click
-// Bob's first read and delay it by 5 ms, and both commit. That dependence on timing is how deadlocks get past tests. *Try it:* give both
-// clients the plan `"read x, update x"`. Which shard sees a cycle now?
+// With the two opposite transfers, each client's second request gets no reply. Click Bob's first request and delay it by 5 ms, and both
+// commit. That dependence on timing is how deadlocks get past tests.
 //
 // There are four ways out.
 //
@@ -303,9 +314,10 @@ class Impatient extends Locking {
 // %%
 var restless = bank(() -> new Impatient(20, 20),      // try 10, 30
         "update x, update y", "update y, update x").run(seconds(1));
-System.out.println(outcome(restless));
+locks(restless).between(ms(0), ms(70))
 
 // %% [markdown]
+// The picture shows the first 70 ms.
 // Both time out together, retry together and collide again: a **livelock**, in which all are busy and none finishes. Random timeouts
 // break the tie. But a short timeout still aborts transactions that were merely queueing, and a long one leaves the keys blocked.
 //
@@ -399,7 +411,7 @@ class Snapshots extends Optimistic {
 // What is the price of not validating plain reads? Ann and Bob each check the other's account, and then withdraw from their own.
 
 // %% jupyter={"source_hidden": true}
-// Helper: history(run), the committed transactions of a run, for the checker
+// Helpers: history(run), the committed transactions of a run, for the checker; readsAndWrites(run) draws them
 History history(Run<?> run) {
     var calls = new TreeMap<Long, List<Runnable>>();
     var recorder = History.recorder();
@@ -413,16 +425,44 @@ History history(Run<?> run) {
     calls.values().forEach(atOneTime -> atOneTime.forEach(Runnable::run));
     return recorder.history();
 }
+StateTimeline readsAndWrites(Run<?> run) {
+    boolean isSkewed = Isolation.of(history(run)).verdict(Model.SERIALIZABLE) == Verdict.FAIL;
+    var picture = run.timeline().subtitle(outcome(run)).tone("harm", "misses").tone("work", "reads").tone("good", "commits")
+            .title(commits(run) == 0 ? "No transaction commits"
+                    : isSkewed ? "No serial order explains these reads" : "These transactions are serializable");
+    var all = tellers(run).stream().flatMap(teller -> teller.done.stream()).toList();
+    for (Teller.Done done : all) {
+        String who = done.txn().client().name();
+        long at = done.txn().start();
+        var written = new ArrayList<String>();
+        for (List<Object> step : done.steps()) {
+            if (step.getFirst().equals("write")) { written.add("a new " + step.get(1)); continue; }
+            String reply = "key=\"" + step.get(1) + "\"";
+            long asked = at;
+            at = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.to().name().equals(who) && e.payload().contains(reply))
+                    .mapToLong(e -> e.time() / 1000).filter(time -> time > asked).findFirst().orElse(asked);
+            String words = "reads the " + (step.get(2) == null ? "old " : "new ") + step.get(1);
+            for (Teller.Done other : all) {
+                boolean writesIt = other.steps().stream().anyMatch(w -> w.getFirst().equals("write") && w.get(1).equals(step.get(1)));
+                if (isSkewed && other != done && writesIt && step.get(2) == null) {
+                    words = "misses " + other.txn().client() + "'s write: " + words;
+                }
+            }
+            picture = picture.bar(who, micros(asked), micros(at), words);
+        }
+        picture = picture.bar(who, micros(at), micros(done.end()), ("commits " + String.join(" and ", written)).strip());
+    }
+    return all.isEmpty() ? picture.messages(e -> e.type().equals("Aborted") ? "aborted" : "").between(ms(0), ms(30)) : picture;
+}
 
 // %%
 var skewed = bank(Snapshots::new,          // try Optimistic::new
         "read y, update x", "read x, update y").run(seconds(1));
-dependencies(history(skewed), Model.SERIALIZABLE, Model.SNAPSHOT_ISOLATION)
+readsAndWrites(skewed)
 
 // %% [markdown]
-// They write different keys, so both commit, and each has missed the other's write. This cycle of two `rw` arrows is **write skew**.
-// (Clients write unique numbers instead of balances, so that the checker can trace them; *nothing* is a key's initial value.) Now let's
-// check random workloads.
+// They write different keys, so both commit, and each has missed the other's write. In a serial order, the second would have seen the
+// first one's withdrawal. This is **write skew**: a cycle of two `rw` arrows in the dependency graph. Now let's check random workloads.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: busy(scheme, …), eight clients that run transactions on three random keys; verdicts(runs), what the checker says

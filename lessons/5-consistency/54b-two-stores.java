@@ -54,12 +54,15 @@ class DualWriter extends WebServer {                   // and then to the index
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: price(store), and prices(run), a title that says where the two stores end
+// Helpers: price(store); prices(run), a title that says where the two stores end; stores(run), a picture
 int price(Node<?> store) { return ((Register) store).price; }
 String prices(Run<?> run) {
     if (run.node(0) == null || run.node(1) == null) return "A store is down at the end of this run";
     int database = price(run.node(0)), index = price(run.node(1));
     return database == index ? "Both stores end at " + index : "The database ends at " + database + ", but the index at " + index;
+}
+StateTimeline stores(Run<?> run) {
+    return run.timeline().states("price {price}").message("Put", "set {price}").tone("work", "price 12", "set 12").title(prices(run));
 }
 
 // %% [markdown]
@@ -72,8 +75,7 @@ var race = cluster(2, Register::new)
         .names("database", "index", "Ann", "Bob")
         .latency(constant(ms(2))).distance(ms(1), 3)   // Bob is a little further away
         .fault(new Fault.Pause(ms(3), ms(3 + pause), 2)).run();
-race.spaceTime().rows("Ann", "database", "index", "Bob")
-        .withArguments().fields("price").title(prices(race))
+stores(race).rows("Ann", "database", "index", "Bob")
 
 // %% [markdown]
 // Time runs from left to right. The database receives 10 and then 12; the index receives 12 and then 10. All four calls succeed, so there
@@ -139,7 +141,7 @@ int crashAt = 3;                                       // ms; try 5
 var halfDone = cluster(2, Register::new).with(1, () -> new DualWriter(10))
         .names("database", "index", "Ann").latency(constant(ms(2)))
         .crash(2, ms(crashAt)).run();
-halfDone.spaceTime().withArguments().fields("price").title(prices(halfDone))
+stores(halfDone).rows("database", "Ann", "index")
 
 // %% [markdown]
 // Only Ann's server knew that a second write was due, and it has crashed. Writing to the index first would merely turn the problem round:
@@ -278,7 +280,7 @@ normal.view().tiers("Ann Bob", "database relay index").clients("Ann Bob")
 // %%
 int downFor = 60;                                      // ms
 var lagging = shop().crash(2, ms(1), ms(1 + downFor)).run(ms(downFor + 40));
-lagging.timeline("price").title(prices(lagging))
+stores(lagging).rows("database", "relay", "index").message("Change", "set {price}")
 
 // %% [markdown]
 // Each bar shows a store's price. The database accepts both writes without waiting, and the index catches up when the relay returns. With
@@ -364,7 +366,7 @@ class Poller extends Part {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: polling(openFor), in which Ann inserts a row just before Bob does; missed(run), a title
+// Helpers: polling(openFor), in which Ann inserts a row just before Bob does; missed(run), a title; polls(run), a picture
 Run<Node<?>> polling(int openFor) {
     return cluster(1, OutboxTable::new).with(1, Poller::new).names("database", "relay").latency(constant(ms(2)))
             .client("Ann", c -> c.call(c.node(0), new OutboxTable.Insert(openFor), seconds(1)))
@@ -376,15 +378,27 @@ String missed(Run<Node<?>> run) {
     rows.removeAll(((Poller) run.node(1)).seen);
     return rows.isEmpty() ? "The relay finds both rows" : "Row " + rows.first() + " is committed, but the relay will never see it";
 }
+StateTimeline polls(Run<Node<?>> run) {
+    var picture = run.timeline().states("has seen row {seen}").rows("Ann", "Bob", "database", "relay")
+            .states("visible rows: {visible}").message("Select", "id > {above}?").message("Rows", "row {ids} | none")
+            .tone("good", "committed").title(missed(run)).subtitle("a row gets its ID at the insert, and becomes visible at the commit");
+    for (Event commit : run.trace().ofKind(Kind.FIRE)) {
+        if (!commit.type().equals("Commit")) continue;
+        String row = "row " + commit.message().text("id"), who = commit.message().text("client");
+        Duration inserted = Duration.ofNanos(run.trace().event(commit.cause()).time()), committed = Duration.ofNanos(commit.time());
+        boolean isMissed = missed(run).toLowerCase().startsWith(row);
+        picture = picture.bar(who, inserted, committed, row + " open").tone("harm", "committed, but")
+                .bar(who, committed, Duration.ofNanos(run.trace().end() + 1), isMissed ? "committed, but never seen" : "committed");
+    }
+    return picture;
+}
 
 // %%
-knob("Ann's transaction stays open (ms)", List.of(2, 14, 28, 34), openFor -> {
-    var run = polling(openFor);
-    return run.spaceTime().withArguments().fields("visible", "seen").title(missed(run));
-}).at(28)
+knob("Ann's transaction stays open (ms)", List.of(2, 14, 28, 34),
+        openFor -> polls(polling(openFor))).at(28)
 
 // %% [markdown]
-// `Insert(28)` commits 28 ms later, at its `Ok`. So Ann's row gets ID 1, but Bob's row 2 commits first. The relay sees row 2, and from then
+// Ann inserts first, so her row gets ID 1, but Bob's row 2 commits first. The relay sees row 2, and from then
 // on asks only for IDs above 2. Move the slider: the row is skipped only if a poll falls between the two commits. **The order of IDs is not
 // the order of commits.** A timestamp column has the same flaw. Nor can the relay simply wait at every gap, because an aborted transaction
 // leaves a gap that never fills.

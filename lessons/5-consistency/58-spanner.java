@@ -76,15 +76,10 @@ String inWords(String message) {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: two shops that trust their clocks; a picture of the messages; its title
+// Helpers: two shops that trust their clocks; a title for their timestamps
 Cluster<Node<?>> trustingShops() {
     return cluster(1, GroupLeader::new).with(1, Ann::new).with(1, () -> new Bob(3, 0)).with(1, GroupLeader::new)
             .names("shopA", "Ann", "Bob", "shopB");
-}
-SpaceTime drawn(Run<Node<?>> run, String... rows) {
-    long end = run.events().stream().filter(e -> e.kind() == Kind.DELIVER).mapToLong(Event::time).max().orElse(0);
-    return run.spaceTime().rows(rows).without(e -> !e.isMessage()).between(ms(9).toNanos(), end + ms(1).toNanos())
-            .saying(message -> inWords(message)).withoutFields().subtitle("@ marks a timestamp, in ms; the axis shows the true time");
 }
 String stamps(Run<Node<?>> run) {
     return "The card gets timestamp " + inMs(card(run)) + " and the later payment " + inMs(bob(run).stamp)
@@ -94,20 +89,20 @@ String stamps(Run<Node<?>> run) {
 // %%
 var naive = trustingShops().latency(constant(ms(1)))
         .fault(new Fault.ClockJump(ms(0), 0, ms(6))).run();    // A is 6 ms fast
-drawn(naive, "shopA", "Ann", "Bob", "shopB").title(stamps(naive))
 
-// %% [markdown]
-// Follow the arrows from the left. The card is sold first, but gets the timestamp 17; the payment gets 14. So Bob's report finds nothing:
-// according to the database, he has paid with a card that had not been sold. No server has failed, and no message was lost.
-//
-// Here is the same run, with the messages under their Java names; a receipt is `Committed`. Click a message to delay it.
-
-// %%
-naive.touch().title("Can one slow message make the report right?")
-        .between(ms(9), ms(30)).hide("LogLine")
+// %% jupyter={"source_hidden": true}
+// Drawing: the messages of that run, which you can delay
+naive.touch().title("Does the later payment get the larger timestamp?").between(ms(9), ms(26)).hide("LogLine")
+        .saying(message -> inWords(message))
         .check("the report includes the card", run -> hasCard(run))
 
 // %% [markdown]
+// Follow the arrows from the left; @ marks a timestamp, in ms.
+// The card is sold first, but gets the timestamp 17; the payment gets 14. So Bob's report finds nothing:
+// according to the database, he has paid with a card that had not been sold. No server has failed, and no message was lost.
+//
+// Can one slow message make the report right? Click a message to delay it.
+//
 // <details><summary>Answer</summary>
 //
 // Yes. If Ann's receipt, the phone call or Bob's payment takes 5 ms longer, shop B's clock has passed 17 when he pays. Of these three,
@@ -213,14 +208,21 @@ class WaitingShop extends Node<Object> {
 }
 var repaired = cluster(1, () -> new WaitingShop(3_000)).with(1, Ann::new).with(1, () -> new Bob(3, 0))
         .with(1, () -> new WaitingShop(-3_000)).names("shopA", "Ann", "Bob", "shopB").latency(constant(ms(1))).run();
-drawn(repaired, "shopA", "Ann", "Bob", "shopB").title(stamps(repaired)).subtitle("[earliest, latest] is the shop's TrueTime interval")
-        .mark(e -> e.kind() == Kind.DELIVER && e.node().index() == 0 && e.time() < 12e6, "[10, 18]: picks 18, waits")
-        .mark(e -> e.kind() == Kind.SEND && e.node().index() == 0 && e.time() < 20e6, "[18, 26]: wait is over")
-        .mark(e -> e.kind() == Kind.DELIVER && e.node().index() == 3, "[15, 23]: picks 23, waits")
-        .mark(e -> e.kind() == Kind.SEND && e.node().index() == 3, "[23, 31]: wait is over")
+StateTimeline commitWaits(Run<Node<?>> run) {
+    var picture = run.timeline().messages(e -> inWords(e.payload())).tone("good", "found card").title(stamps(run))
+            .subtitle("[earliest, latest] is the shop's TrueTime interval; @ marks a timestamp; the axis shows the true time");
+    for (Event over : run.trace().ofKind(Kind.FIRE)) {
+        if (!over.type().equals("Committed")) continue;
+        long s = over.message().number("stamp"), picked = run.trace().event(over.cause()).time();
+        picture = picture.bar(over.node().name(), Duration.ofNanos(picked), Duration.ofNanos(over.time()),
+                "[" + inMs(s - 8_000) + ", " + inMs(s) + "]: picks " + inMs(s) + ", and waits until earliest > " + inMs(s));
+    }
+    return picture.between(ms(8), Duration.ofNanos(run.trace().end()).plus(ms(2)));
+}
+commitWaits(repaired)
 
 // %% [markdown]
-// At true time 11, A's interval is [10, 18], so the card gets timestamp 18. The gap on A's line is the commit wait: A holds back the
+// At true time 11, A's interval is [10, 18], so the card gets timestamp 18. The bar on A's line is the commit wait: A holds back the
 // receipt until its `earliest` has passed 18. So when Ann picks up the phone, the true time is past 18 too. B's clock is slow, but its
 // `latest` is never behind the true time, so Bob's payment must get more than 18. It gets 23, and his report finds the card.
 //
@@ -549,13 +551,14 @@ intervals(waiting)
 Run<Node<?>> withFollowersAway(int oneWayMs) {
     return shops(() -> new Replica(4, 3), () -> new Replica(4, -3)).distance(ms(Math.max(0, oneWayMs - 1)), 1, 2, 4, 5).run();
 }
-Chart overlap(Run<Node<?>> run) {
+StateTimeline overlap(Run<Node<?>> run) {
     Steps a = Steps.of(run, 0);
     long paxos = a.replicated() - a.chosen(), wait = a.waited() - a.chosen(), whole = a.replied() - a.chosen();
-    return chart("Replication takes " + inMs(paxos) + " ms, the commit wait " + inMs(wait) + " ms, and the commit " + inMs(whole) + " ms")
-            .subtitle("Ann's purchase at leader A1; ε = 4 ms").y("time since A1 picked the timestamp (ms)").yFrom(0).yTo(20)
-            .bars("time", new String[] {"a majority has replied", "the commit wait is over", "A1 replies to Ann"},
-                    Arrays.stream(millis(paxos, wait, whole)).map(time -> Math.round(10 * time) / 10.0).toArray());
+    return run.timeline().subtitle("Ann's purchase at leader A1; ε = 4 ms").between(ms(10), ms(32))
+            .title("Replication takes " + inMs(paxos) + " ms, the commit wait " + inMs(wait) + " ms, and the commit " + inMs(whole) + " ms")
+            .bar("Paxos", micros(a.chosen()), micros(a.chosen() + Math.max(0, paxos)), "replication: " + inMs(paxos) + " ms")
+            .bar("clock", micros(a.chosen()), micros(a.waited()), "commit wait: " + inMs(wait) + " ms").tone("work", "replication")
+            .mark(e -> e.type().equals("Committed"), "A1 replies to Ann after " + inMs(whole) + " ms");
 }
 
 // %%
@@ -563,7 +566,7 @@ knob("one way to the followers (ms)", 1, 10,
         oneWay -> overlap(withFollowersAway(oneWay))).at(3)
 
 // %% [markdown]
-// All three bars are measured from the instant at which A1 picks the timestamp, and the third always equals the longer of the other two.
+// Both bars begin at the instant at which A1 picks the timestamp, and A1 replies when the longer one ends.
 // Once the round trip to a majority exceeds 2ε, as it does across a continent, the commit wait costs nothing extra. With nearby followers
 // it is the bottleneck. Locks are held throughout, so with ε = 4 ms at most 125 transactions a second can read and update the same row.
 // Transactions on different rows wait in parallel.
@@ -1066,7 +1069,7 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
     for (int oneWay = 1; oneWay <= 10; oneWay++) {
         var run = withFollowersAway(oneWay);
         Steps far = Steps.of(run, 0);
-        assert far.replied() - far.chosen() == Math.max(8_001, 2_000 * oneWay) && !overlap(run).svg().isEmpty() : oneWay;
+        assert far.replied() - far.chosen() == Math.max(8_001, 2_000 * oneWay) && overlap(run).text().contains("replies") : oneWay;
     }
     var outside = shops(() -> new Replica(4, 8), () -> new Replica(4, -8)).run();
     assert !inOrder(outside) && !hasCard(outside) : "clocks outside their intervals";
@@ -1107,7 +1110,7 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
 {
     var hasty = shops(() -> new Replica(4, 3), () -> new Replica(4, -3)).run();
     assert card(hasty) == 18_000 && bob(hasty).stamp == 17_000 && !intervals(hasty).svg().isEmpty() : stamps(hasty);
-    assert !overlap(hasty).svg().isEmpty();
+    assert overlap(hasty).text().contains("replies");
     assert 21.5e9 / (31.2e6 + 32.1e6) > 300 : "reads per commit, from the counts in the paper's table 6";
 }
 
