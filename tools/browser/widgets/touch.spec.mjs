@@ -108,6 +108,7 @@ test('a report leads through stages, hints and a solution', async ({ page }) => 
   await test.step('hints come one at a time, and then the solution', async () => {
     await grade('stage-no-faults');
     await expect(report).toContainText('Stage 2: not yet');
+    await expect(page.getByRole('img', { name: /n0: collects votes/ })).toBeVisible();
     const hints = await report.locator(':scope > [data-hint] summary').all();
     for (const hint of hints) {
       await expect(report.getByRole('button', { name: 'Show a solution' })).toBeHidden();

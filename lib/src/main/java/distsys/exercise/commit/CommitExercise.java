@@ -20,9 +20,13 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
+import distsys.see.Shown;
+import distsys.see.StateTimeline;
 import distsys.see.view.Description;
 import distsys.see.view.Template;
 import distsys.trace.Event;
+import distsys.trace.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,6 +92,24 @@ public final class CommitExercise implements Exercise {
         return new Description(null, "n0 is the coordinator. A client appears in some runs, to force a participant to vote no.",
                 new Description.Cards(Template.of("{finished?committed:aborted}"), null, null, null), Description.NONE.messages(),
                 new Description.Places(List.of(), regions, List.of(), roles), Description.NONE.focus(), List.of());
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        // An answer that throws has no marks; the line that threw says more than a picture.
+        if (marks.isEmpty() || failing.changes().isEmpty()) return null;
+        var rows = new ArrayList<>(failing.nodes().stream().map(NodeId::name).filter(name -> name.matches("n\\d+")).toList());
+        // With the coordinator in the middle, the fewest arrows cross a lane.
+        rows.add((rows.size() - 1) / 2, rows.removeFirst());
+        try {
+            return StateTimeline.of(failing, List.of()).rows(rows.toArray(String[]::new)).byStep().withDisk()
+                    .states("{finished?committed:aborted}").afterSending("Prepare", "collects votes")
+                    .afterSending("Vote", "voted {yes?yes:no}").messages(Event::type).message("Prepare", "prepare")
+                    .message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}").message("Question", "decided?")
+                    .tone("good", "committed").tone("harm", "aborted").tone("wait", "voted yes")
+                    .violation(marks.getLast().event(), marks.getLast().label());
+        } catch (IllegalArgumentException e) {      // the answer's own message, such as Voted, makes one of ours look misspelled
+            return null;
+        }
     }
 
     @Order(1)

@@ -7,6 +7,7 @@ import distsys.run.Settings;
 import distsys.run.tape.Recording;
 import distsys.run.tape.Replay;
 import distsys.run.tape.Sources;
+import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
@@ -98,6 +99,8 @@ final class CheckedRun implements Experiment {
         List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
         Description look = answer.exercise.view();
         View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
+        Shown chosen = isFailure() ? answer.exercise.picture(finding.trace(), marks) : null;
+        if (chosen != null) view = view.openingAs(chosen.html());
         if (finding.told() == null || !hasHandlers(finding)) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);

@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.see.Shown;
 import distsys.see.view.Description;
 import distsys.trace.Trace;
 import java.util.List;
@@ -87,6 +88,15 @@ public interface Exercise {
     /** How a report draws the check's runs, such as the nodes' roles. The report supplies the title and the marks. */
     default Description view() {
         return Description.NONE;
+    }
+
+    /**
+     * The picture with which a failing run opens, such as a timeline or a queue; null for the cluster view, which stays one click away.
+     *
+     * @param marks the events that the check points at
+     */
+    default Shown picture(Trace failing, List<Description.Mark> marks) {
+        return null;
     }
 
     /** The name under which the answer was worked out, if that chooses its task; otherwise null. A class's grader notes it. */

@@ -58,6 +58,13 @@ public final class Sizes {
         return new Drawn(fitted.width(), height, Markup.dataUri(canvas.document(LEFT, fitted.width(), height, title, description)));
     }
 
+    /** What {@link #html} contributed to a picture's HTML: its still, without card or player. Empty if it has none. */
+    public static String within(String html) {
+        String end = "</style></div>";
+        int begin = html.indexOf("<div class=\"ds-sizes ");
+        return begin < 0 ? "" : html.substring(begin, html.indexOf(end, begin) + end.length());
+    }
+
     /** How far a drawing of this width can shrink and still be read. */
     public static int least(int width) {
         return width * SMALLEST_PERCENT / 100;

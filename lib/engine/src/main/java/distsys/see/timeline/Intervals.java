@@ -91,7 +91,7 @@ final class Intervals {
     }
 
     long instant(long time) {
-        return !isByStep ? time : time <= 0 || trace.lastBy(time) == null ? 0 : trace.lastBy(time).seq();
+        return !isByStep ? time : time <= 0 || trace.events().isEmpty() ? 0 : trace.lastBy(time).seq();
     }
 
     String moment(long instant) {

@@ -141,6 +141,10 @@ public final class Lanes implements Scene {
         return String.join(" ", sentences);
     }
 
+    private boolean isInitial(Bar bar) {
+        return bars.stream().anyMatch(other -> other.from() == 0 && other.fact().words().equals(bar.fact().words()));
+    }
+
     private String label(Bar bar) {
         if (bar.fact().sort() != Sort.WAIT) return bar.fact().words();
         List<String> holders = bars.stream().filter(other -> other.from() < bar.to() && bar.from() < other.to()).map(Bar::fact)
@@ -256,7 +260,7 @@ public final class Lanes implements Scene {
                 case WAIT, TIMER -> "wait";
                 case DOWN -> "down";
                 case DISK -> "wait unsynced";
-                default -> "";
+                default -> isInitial(bar) ? "initial" : "";
             });
             canvas.open("bar", tone, x, y, Map.of());
             if (bar.to() > to) canvas.polygon("iv-bar", 0, 0, wide - 6, 0, wide, BAR / 2, wide - 6, BAR, 0, BAR);

@@ -48,6 +48,8 @@ public final class View {
     /** Null if the nodes' source is not known. */
     private Replay replay;
     private boolean opensWithCode;
+    /** The HTML that replaces the diagram; empty if there is none. */
+    private String chosenStill = "";
     /** What a view that opens with the code carries. */
     private Recording recording;
     private String packedCode = "";
@@ -65,6 +67,14 @@ public final class View {
     public View offering(Replay lines) {
         var view = new View(trace, description);
         view.replay = lines;
+        view.chosenStill = chosenStill;
+        return view;
+    }
+
+    /** The same view, which opens as the still of this picture. If that is only a sentence, the view keeps its diagram. */
+    public View openingAs(String pictureHtml) {
+        View view = offering(replay);
+        view.chosenStill = Sizes.within(pictureHtml);
         return view;
     }
 
@@ -194,10 +204,11 @@ public final class View {
     /** The diagram, which a script replaces with the animation. */
     public String html() {
         if (!refusal().isEmpty()) return HtmlCard.sentence(refusal());
-        String id = "dv" + Hash.of(text(), description.focus().still() + packedCode);
+        String id = "dv" + Hash.of(text(), description.focus().still() + packedCode + chosenStill);
+        String options = chosenStill.isEmpty() ? "{\"still\":" + description.focus().still() + "}" : "{\"still\":true,\"chosen\":true}";
         return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).title(title()).subtitle(subtitle())
                 .add("<div class=\"ds-still\">" + still() + "</div>").html()
-                + SCRIPT.element(id, packed, "{\"still\":" + description.focus().still() + "}")
+                + SCRIPT.element(id, packed, options)
                 + (opensWithCode ? CodePane.element(id, packedCode) : "");
     }
 
@@ -209,6 +220,7 @@ public final class View {
 
     /** The diagram alone, as HTML. */
     public String still() {
+        if (!chosenStill.isEmpty()) return chosenStill;
         run();
         if (still == null) {
             still = new Sizes(Sheet.VIEW, title(), words(), wanted -> {

@@ -1,5 +1,6 @@
 // The player of a cluster view. For one view: id is the class of its copies on the page, word its packed film, and options.still says
-// whether it opens as the diagram. Nothing moves until the reader asks.
+// whether it opens as the diagram, which is a check's own picture if options.chosen is set.
+// Nothing moves until the reader asks.
 
 /** Below this width, in pixels, the narrow stage is used. */
 const NARROW = 660;
@@ -10,6 +11,8 @@ function enliven(root, json) {
     hasMoved: () => player.film !== player.original || player.position !== opening};
   const opening = player.original.positionOf(player.original.steps[player.original.data.opening]);
   const still = root.querySelector(".ds-still"), inspector = Inspector(root, player);
+  // The exercise screen keeps the debugger open, and shows this copy in place of the cluster at the step that fails.
+  const overview = options.chosen ? [make("div", {"class": "ds-overview", tabindex: 0}, still.firstChild.cloneNode(true))] : [];
   const [scene, signs, lanes] = [0, 1, 2].map(() => make("div", {}));
   const [caption, detail] = ["ds-caption", "ds-note"].map(name => make("div", {"class": name})),
     clock = make("span", {"class": "ds-clock"});
@@ -71,7 +74,7 @@ function enliven(root, json) {
     const layout = player.film.data.stages[pane || root.clientWidth && root.clientWidth < NARROW ? 1 : 0];
     if (player.stage?.layout === layout) return;
     player.stage = Stage(player.film, layout, chosen => choose(chosen, true));
-    scene.replaceChildren(player.stage.svg);
+    scene.replaceChildren(...overview, player.stage.svg);
     signs.replaceChildren(player.stage.legend);
     seek(player.position);
   }
@@ -80,6 +83,7 @@ function enliven(root, json) {
     const {film, stage} = player, at = player.position = Math.max(0, Math.min(film.length, position));
     const debugged = pane?.follow(), told = debugged?.step ?? film.stepAt(at).told;
     stage.show(at, debugged?.marked ?? choice);
+    overview[0]?.classList.toggle("ds-current", film === player.original && Boolean(told.isWrong));
     if (words.told !== told) {
       words.told = told;
       caption.replaceChildren(pane ? told.sentence : told.caption,
