@@ -59,7 +59,7 @@ public final class StateTimeline implements Shown {
     public static StateTimeline of(Trace trace, List<String> fields) {
         var plan = new LanePlan(List.of());
         String subtitle = Words.both(Words.plan(trace), Words.partial(trace));
-        if (fields.isEmpty()) return new StateTimeline(trace, List.of(), "Who does what, and when", subtitle, null, plan);
+        if (fields.isEmpty()) return new StateTimeline(trace, List.of(), "States and waits over time", subtitle, null, plan);
         var rows = new StateRows(trace, fields, 0, Math.max(1, trace.end()));
         String first = "{" + fields.getFirst() + "}";
         String all = fields.stream().skip(1).map(field -> ", " + field + " {" + field + "}").reduce(first, String::concat);

@@ -173,7 +173,7 @@ final class Intervals {
         return Template.ofField("it").fill(_ -> value);
     }
 
-    /** A map's entry stands for its key if that is a record, and otherwise has the parts {@code key} and {@code value}. */
+    /** A map's entry is read as its key if that is a record, and otherwise has the parts {@code key} and {@code value}. */
     static List<Value> elements(Value field) {
         if (brief(field).isEmpty()) return List.of();
         if (field.parts().isEmpty() || !field.name().isEmpty()) return List.of(field);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Who waits for whom at one instant: an edge from each waiter to every other holder of the same key. */
+/** The wait-for graph at one instant: an edge from each waiter to every other holder of the same key. */
 final class WaitGraph {
 
     static final int WIDTH = 290;
@@ -81,7 +81,7 @@ final class WaitGraph {
             canvas.close();
         }
         canvas.text("iv-verdict", x, y + 5, cycle.isEmpty() ? "" : "deadlock");
-        canvas.text("axis-mid", x, top + height - 6, edges.isEmpty() ? "no one is waiting now" : "who waits for whom");
+        canvas.text("axis-mid", x, top + height - 6, edges.isEmpty() ? "no one is waiting now" : "the wait-for graph");
         return top + height;
     }
 }
