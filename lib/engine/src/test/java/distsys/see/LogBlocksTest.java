@@ -40,6 +40,7 @@ class LogBlocksTest {
 
         @Override protected void receive(NodeId from, Object message) {
             lines.add(message);
+            disk().sync();
             disk().write("copy", List.copyOf(lines));
             send(from, lines.size() == 1 ? new Refused() : new Saved());
         }

@@ -146,7 +146,7 @@ public final class BlocksScene implements Scene {
         canvas.text("axis", Canvas.MARGIN, y + 30, SHEET.fit("axis", role, NAMES - 4));
         int right = window.x(window.to()) - 2, end = window.x(row.blocks().size());
         canvas.rectangle("tint", LEFT, y, right - LEFT, HEIGHT, 5);
-        for (int x = LEFT; isDown && x + 16 < right; x += 16) canvas.line("hatch", x, y + HEIGHT + 2, x + 16, y - 2);
+        for (int x = LEFT + 4; isDown && x + 20 < right; x += 16) canvas.line("hatch", x, y + HEIGHT - 1, x + 16, y + 1);
         for (Piece piece : pieces) if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), y);
         if (right - end > 56 && (isDown || pieces.isEmpty())) canvas.haloed("key", end + 6, y + 22, isDown ? "crashed" : "nothing");
         if (row.committed() <= window.from()) return;

@@ -48,8 +48,8 @@ public record Log(long before, List<Entry> entries) {
 
     /** The text without the note that a trace adds to an unsynced value on disk. */
     public static String withoutDiskNote(String text) {
-        String note = " (not synced)";
-        return text.endsWith(note) ? text.substring(0, text.length() - note.length()) : text;
+        int note = text.lastIndexOf(" (not synced");
+        return note > 0 && text.endsWith(")") ? text.substring(0, note) : text;
     }
 
     /** Whether a component or field of this name says how many entries are in a snapshot. */
