@@ -41,13 +41,18 @@ boolean identical(Run<?> run) { return IntStream.range(0, 3).mapToObj(i -> repli
 boolean acknowledged(Run<?> run) { return run.nodes().stream().allMatch(n -> !(n instanceof Author a) || a.succeeded()); }
 Cluster<Node<?>> annAndBob() { return appenders(1, 2); }
 Cluster<Node<?>> annAlone() { return appenders(0, 1); }
+distsys.see.LogBlocks chunks(Run<?> run) {
+    return run.logs("disk.chunk 0").asBlocks().roles("copy 1", "copy 2", "copy 3").replies("Done", "Failed").at(seconds(60))
+            .title("The three copies of the file end up " + (identical(run) ? "identical" : "different"))
+            .subtitle("each row is one server's copy of the file; each block is a record, named after the client that appended it");
+}
 
 // %%
 var retried = annAndBob().seed(2).run();
-contents(retried)
+chunks(retried)
 
 // %% [markdown]
-// Bob's record appears twice on two of the servers. The third has it once, and a gap (·) in place of the other copy. What you read depends
+// Bob's record appears twice on two of the servers. The third has it once, and a gap in place of the other copy. What you read depends
 // on which server you ask, and the difference is never repaired. This is not a bug: the *Google File System*, GFS for short, allows it. To
 // see why anyone would design that, we start from what Google needed.
 //
@@ -598,11 +603,14 @@ reveal(question, seen.containsKey("inconsistent") ? "or one of each, depending o
 // replicas then extend past it, so even a new primary will put later appends after it.
 //
 // The next picture is one append in the library's simplest model, which has no master and no separate data flow. Its `Put` and `Stored` are
-// our `Apply` and `Applied`. Click a message to crash its sender.
+// our `Apply` and `Applied`. The primary sends both `Put` messages in one step, drawn as one dot, but a crash can interrupt a step.
+// Click a message to crash its sender at that point.
 
 // %%
 var once = annAlone().run(ms(200));                  // one append; n0 is the primary
 once.touch().title("No disk fails here. Can one crash make the replicas differ?")
+        .label("Append", "append").label("Put", "Put: store it")
+        .label("Stored", "Stored").label("Done", "Done at {offset}")
         .check("the replicas are equal", r -> identical(r))
         .check("Ann receives Done", r -> acknowledged(r))
 
@@ -612,6 +620,21 @@ once.touch().title("No disk fails here. Can one crash make the replicas differ?"
 // Yes: if the primary crashes between its two `Put` messages, n1 has the record and n2 doesn't. But then Ann receives no `Done`.
 // </details>
 //
+// To look inside that dot, choose how many `Put` messages the primary sends before it crashes.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the replicas after a crash in the middle of the primary's step
+Run<?> crashAfterPuts(int sent) {
+    var puts = once.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Put")).toList();
+    return once.crashingAfter(puts.get(sent - 1).seq(), null);
+}
+knob("Put messages sent", List.of(2, 1), sent -> chunks(crashAfterPuts(sent)).roles("primary", "secondary", "secondary")
+        .title("The primary crashes after sending " + sent + " of its 2 Put messages"))
+
+// %% tags=["check"]
+assert chunks(crashAfterPuts(1)).text().contains("n1: Ann. n2: missing. At 0, Ann has no reply") : chunks(crashAfterPuts(1));
+
+// %% [markdown]
 // Table 1 of the paper sums up these guarantees:
 //
 // - A successful **write** leaves a defined region if it ran alone. Concurrent ones leave a consistent region, which may be undefined.

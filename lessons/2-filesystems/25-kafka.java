@@ -298,7 +298,15 @@ Cluster<Node<?>> topic(int partitions, int messages, Supplier<Member> consumer) 
 List<String> processed(Run<?> run) { return run.trace().ofKind(Kind.LOG).stream().map(e -> LogLine.of(e).text()).toList(); }
 
 // %% jupyter={"source_hidden": true}
-// Helper: groupView(run), the cluster view of a run
+// Helpers: progress(run), who has processed which message of partition 0; groupView(run), the cluster view of a run
+distsys.see.LogBlocks progress(Run<?> run) {
+    List<String> all = ((LogBroker) run.node(1)).log, done = processed(run);
+    long repeated = all.stream().filter(m -> Collections.frequency(done, m) > 1).count();
+    long left = all.stream().filter(m -> !done.contains(m)).count();
+    return run.logs("log").asBlocks().readersOf("broker0").committed("committed.0").roles("the log")
+            .title("Of %d messages, the group repeats %d and leaves out %d".formatted(all.size(), repeated, left))
+            .subtitle("the log of partition 0, and below it the messages that each consumer has processed");
+}
 ClusterView groupView(Run<?> run) {
     return run.view().tiers("LogBroker", "c1 c2", "coordinator").routine("Heartbeat", "Join").timers("Silent")
             .role("c1 c2", "consumer").role("LogBroker", "one partition").role("producer", "keys a and b")
@@ -325,7 +333,14 @@ groupView(takeover).title("A consumer group, and a crash of c1")
 
 // %% [markdown]
 // Each partition is read in order. But b1 is processed before a1, although a1 was created first: the partitions advance independently.
-// And **b3 is processed twice**. c1 had processed it, but the committed offset was still 2, so c2 began there.
+// Here is partition 0 alone, with a row for each consumer.
+
+// %%
+progress(takeover)
+
+// %% [markdown]
+// **b3 is processed twice.** Move the slider back to the crash: c1 had processed b3, but the committed offset was still 2, so c2 began
+// there.
 //
 // ## 4 · When a consumer crashes
 //
@@ -340,7 +355,7 @@ class CommitFirst extends Member {
 }
 var early = topic(2, 8, () -> new CommitFirst(2, 30))
         .run(ms(600)).crashing("c1", ms(130), null);
-"processed: " + processed(early)
+progress(early)
 
 // %% [markdown]
 // Now **b4 is never processed**. c1 had committed offset 4 before it crashed, so c2 found nothing left to do. The order decides the
@@ -364,6 +379,8 @@ var early = topic(2, 8, () -> new CommitFirst(2, 30))
 var puzzle = topic(1, 6, () -> new Member(3, 20))
         .latency(constant(ms(10))).run(ms(900));
 puzzle.touch().between(ms(15), ms(225)).hide("Heartbeat", "Beat", "Silent", "Retry")
+        .label("Fetch", "from {offset}").label("Batch", "{messages}")
+        .label("Commit", "Commit {offset}").label("Committed", "ok")
         .measure("processed", run -> processed(run))
         .title("When does a crash of c1 repeat the most messages?")
 

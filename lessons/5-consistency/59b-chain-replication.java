@@ -152,16 +152,24 @@ class Server extends ChainServer {
     }
 }
 
+// %% jupyter={"source_hidden": true}
+// Helpers: chainView(run), the servers and their messages; histories(run), each server's history as a row of blocks
+ClusterView chainView(Run<?> run) {
+    return run.view().tiers("Ann Bob", "n0 n1 n2").row("history up to", "{history.size}").row("in sent list", "{sent.size}")
+            .label("Write", "write {key}={value}").label("Update", "update {seq}").label("Ack", "ack {seq}").label("Reply", "done");
+}
+distsys.see.LogBlocks histories(Run<?> run) {
+    return run.logs("history").asBlocks().alignedBy("seq").label("{client}: {key} = {value}").roles("head", "middle", "tail")
+            .replies("Reply").subtitle("each row is a server's history, and each block is an update");
+}
+
 // %%
 Run<?> twoWrites() {
     return cluster(3, Server::new).fifo().latency(constant(ms(10)))
             .client("Ann", writes(0, 0, "x", 1))
             .client("Bob", writes(5, 0, "y", 2)).run();
 }
-twoWrites().view().tiers("Ann Bob", "n0 n1 n2")
-        .row("history up to", "{history.size}").row("in sent list", "{sent.size}")
-        .label("Write", "write {key}={value}").label("Update", "update {seq}")
-        .label("Reply", "done").title("Two writes travel down the chain")
+chainView(twoWrites()).title("Two writes travel down the chain")
 
 // %% [markdown]
 // Press **Play** and watch the histories. The head does not wait for one write to commit before it starts the next: the chain is a
@@ -170,6 +178,12 @@ twoWrites().view().tiers("Ann Bob", "n0 n1 n2")
 //
 // ### Why it is linearizable
 //
+// Here are the three histories during that run.
+
+// %%
+histories(twoWrites()).at(ms(22)).title("No server is ahead of its predecessor")
+
+// %% [markdown]
 // Stop the animation anywhere. A server gets updates only from its predecessor, in order and without loss. That gives us two invariants:
 //
 // > **Update propagation invariant.** Each server's history is a prefix of its predecessor's.
@@ -206,6 +220,13 @@ Consumer<Client> removes(int atMs, int server) {
         rest.forEach(to -> c.tell(to, new NewChain(rest)));
     };
 }
+/** The label of an arrow. In these runs, only a read is answered with 0. */
+String inWords(String message) {
+    return message.replaceAll("\\w+=|\"", "").replaceAll("Write\\(\\d+, (\\w+), (\\d+)\\)", "write $1 = $2")
+            .replaceAll("Update\\((\\d+),.*", "update $1").replaceAll("Ack\\((\\d+)\\)", "ack $1")
+            .replaceAll("Read\\(\\d+, (\\w+)\\)", "read $1").replaceAll("Reply\\(\\d+, 0\\)", "old value: 0")
+            .replaceAll("Reply\\(\\d+, (\\d+)\\)", "ok: $1").replaceAll("NewChain\\(\\[(.*)]\\)", "chain: $1");
+}
 boolean isPrefix(Run<?> run) {
     if (!(run.node(0) instanceof Server head && run.node(2) instanceof Server tail)) return true;
     return Collections.indexOfSubList(head.history, tail.history) == 0;
@@ -218,7 +239,13 @@ var spliced = cluster(3, Server::new).fifo().latency(constant(ms(10)))
         .client("Bob", writes(50, 0, "y", 2))
         .client("master", removes(crashAt + 10, 1)).crash(1, ms(crashAt)).run();
 spliced.touch().hide("Wake").title("Which updates reach n2?")
+        .saying(text -> inWords(text))
         .check("n2's history is a prefix of n0's", run -> isPrefix(run))
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the histories at the end of that run
+histories(spliced).at(seconds(60))
+        .title(isPrefix(spliced) ? "The tail's history is still a prefix of the head's" : "The tail's history has a gap")
 
 // %% [markdown]
 // Update 1 is lost with n1, and update 2 goes straight to n2. The tail's history now has a gap, so it is no prefix of the head's. Should
@@ -308,7 +335,7 @@ Run<?> cutOff(int lease) {                      // ms
 }
 cutOff(1000).spaceTime().between(ms(125), ms(210))
         .without(e -> e.type().matches("Ping|Pong|Tick|Silent|Wake"))
-        .title("What does Bob read from n2?")
+        .saying(text -> inWords(text)).title("What does Bob read from n2?")
 
 // %% [markdown]
 // The master makes n1 the tail, and n1 commits Ann's write. But n2 still believes that it is the tail, and gives Bob the old value *after*
