@@ -128,6 +128,11 @@ record NameSlips(TypedSnippet code) {
         }
         boolean isType = known.stream().anyMatch(one -> one instanceof TypeElement && one.getSimpleName().contentEquals(name))
                 || Character.isUpperCase(name.charAt(0)) && code.isInImportedPackage(name);
+        // It is used as a type, so its own declaration is at fault.
+        if (isType && (parent instanceof NewClassTree created && created.getIdentifier() == tree
+                || parent instanceof VariableTree declared && declared.getType() == tree)) {
+            return null;
+        }
         if (isType && parent instanceof CaseLabelTree) return "to match a type, give it a variable: write case " + name + " it";
         if (isType && parent instanceof BinaryTree) return name + " is a type: test for it with instanceof " + name;
         if (isType) return "creating an object needs new: write new " + (call == null ? name + "()" : code.text(call));
