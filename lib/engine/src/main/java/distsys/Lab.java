@@ -201,6 +201,15 @@ public final class Lab {
         return CourseReview.of(Progress.here());
     }
 
+    /**
+     * Runs a scenario without the lines marked {@code // RULE n} and with them, and shows both results:
+     * {@code ruleSwitch(3, () -> cluster(5, Server::new).run())}. Your classes stay as they are. If there is no such line, or the code
+     * does not compile without it, the result is a sentence that says so. Nodes in processes of their own always have the rule.
+     */
+    public static <T> RuleSwitch<T> ruleSwitch(int rule, RuleSwitch.Scenario<T> scenario) {
+        return RuleSwitch.of(rule, scenario);
+    }
+
     /** Two runs, one below the other, and the first event in which they differ. */
     public static Shown compare(Run<?> first, Run<?> second) {
         boolean seeds = first.seed() != second.seed();

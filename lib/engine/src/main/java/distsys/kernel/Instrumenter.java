@@ -2,6 +2,7 @@ package distsys.kernel;
 
 import distsys.model.Steps;
 import distsys.run.ClassFiles;
+import distsys.run.tape.CellCode;
 import distsys.run.tape.Probes;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
@@ -36,7 +37,10 @@ final class Instrumenter implements ClassFileTransformer {
         if (name == null || !name.startsWith("REPL/")) return null;
         try {
             byte[] instrumented = instrument(bytes);
-            ClassFiles.keep(name.replace('/', '.'), instrumented);              // for nodes that run in processes of their own
+            if (!CellCode.DEFINES_COPY.get()) {
+                CellCode.keepFile(name.replace('/', '.'), bytes);
+                ClassFiles.keep(name.replace('/', '.'), instrumented);          // for nodes that run in processes of their own
+            }
             return withProbes(name, instrumented);                              // last: only this JVM runs or sees the probes
         } catch (RuntimeException | LinkageError e) { // never break a cell
             String type = Names.type(name);

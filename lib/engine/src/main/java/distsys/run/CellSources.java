@@ -1,5 +1,6 @@
 package distsys.run;
 
+import distsys.run.tape.CellCode;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
 import distsys.run.slips.Slips;
@@ -117,6 +118,7 @@ public final class CellSources {
         if (above == null || !hasMethods || origin.source.contains(MAGIC)) return;
         boolean isNamed = snippet instanceof DeclarationSnippet && snippet.subKind() != Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND;
         String name = isNamed ? ((DeclarationSnippet) snippet).name() : "cell";
+        if (origin.source.contains("RULE")) CellCode.keepWrapped(wrapper.fullClassName(), wrapper.wrapped());
         Sources.register(null, wrapper.fullClassName(), new Source(name, origin.source, origin.firstLine, above));
     }
 

@@ -47,6 +47,11 @@ public final class Sources {
         return type != null && (!of(type).isEmpty() || isKnown(type.getSuperclass()));
     }
 
+    /** The snippets in the class of this name that JShell has wrapped around them. */
+    public static synchronized List<Source> ofCell(String wrapper) {
+        return BY_LOADER.getOrDefault(null, Map.of()).getOrDefault(wrapper, List.of());
+    }
+
     static synchronized List<Source> of(Class<?> type) {
         Map<String, List<Source>> byName = BY_LOADER.getOrDefault(type.getClassLoader(), BY_LOADER.get(null));
         String name = type.getName();

@@ -59,7 +59,7 @@ public final class PixelCanvas implements Canvas {
     }
 
     /** Returns the colours that were painted with. */
-    private static Set<Integer> paint(Graphics2D g, Sheet sheet, ToIntFunction<Canvas> drawing) {
+    static Set<Integer> paint(Graphics2D g, Sheet sheet, ToIntFunction<Canvas> drawing) {
         var canvas = new PixelCanvas(g, sheet);
         drawing.applyAsInt(canvas);
         return canvas.inks;

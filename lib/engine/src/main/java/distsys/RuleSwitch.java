@@ -1,0 +1,134 @@
+package distsys;
+
+import distsys.run.explore.Finding;
+import distsys.run.rules.WithoutRule;
+import distsys.see.Shown;
+import distsys.trace.Divergence;
+import distsys.trace.Plural;
+import java.io.Serializable;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The same scenario with a rule off and on: see {@link Lab#ruleSwitch}.
+ *
+ * @param <T> what the scenario returns
+ */
+public final class RuleSwitch<T> implements Shown {
+
+    /** Sets up an experiment and returns its result. It is called once with the rule and once without. */
+    public interface Scenario<T> extends Serializable {
+        T run();
+    }
+
+    /** Computes something from either result. */
+    public interface Reading<T, R> extends Serializable {
+        R of(T result);
+    }
+
+    private final int rule;
+    private final WithoutRule without;
+    private final Supplier<T> off, on;
+    private final String claim;
+    private final Reading<T, Boolean> holds;
+    private final Reading<T, ?> picture;
+    private Shown card;
+
+    private RuleSwitch(int rule, WithoutRule without, Supplier<T> off, Supplier<T> on, String claim, Reading<T, Boolean> holds,
+            Reading<T, ?> picture) {
+        this.rule = rule;
+        this.without = without;
+        this.off = off;
+        this.on = on;
+        this.claim = claim;
+        this.holds = holds;
+        this.picture = picture;
+    }
+
+    static <T> RuleSwitch<T> of(int rule, Scenario<T> scenario) {
+        var without = new WithoutRule(rule, scenario);
+        // Off comes first, so that it copies the notebook's variables before the scenario can change them.
+        Supplier<T> off = without.refusal().isEmpty() ? attempt(without.copyOf(scenario)) : null;
+        T on = without.refusal().isEmpty() ? scenario.run() : null;
+        return new RuleSwitch<>(rule, without, off, () -> on, null, null, null);
+    }
+
+    /** An exception is one of the things that a missing rule can lead to, so it is kept for the verdict. */
+    private static <T> Supplier<T> attempt(Scenario<T> scenario) {
+        try {
+            T result = scenario == null ? null : scenario.run();
+            return () -> result;
+        } catch (RuntimeException e) {
+            return () -> { throw e; };
+        }
+    }
+
+    /** Judges both results by this claim. Otherwise an exploration is judged by its own claims, and a run by whether it failed. */
+    public RuleSwitch<T> check(String name, Reading<T, Boolean> test) {
+        return new RuleSwitch<>(rule, without, off, on, name, test, picture);
+    }
+
+    /** Chooses the picture or the text for each result: {@code show(run -> run.timeline("role"))}. */
+    public RuleSwitch<T> show(Reading<T, ?> drawing) {
+        return new RuleSwitch<>(rule, without, off, on, claim, holds, drawing);
+    }
+
+    private RuleCard.Side side(T result, Reading<T, Boolean> test, Reading<T, ?> drawing) {
+        if (result instanceof Exploration<?> search && search.hasError()) return new RuleCard.Side(false, "", search.failure(), "");
+        Object shown = drawing != null ? drawing.of(result) : switch (result) {
+            case Exploration<?> search -> search.verdict();
+            case Run<?> run -> run.spaceTime();
+            case null, default -> result;
+        };
+        if (result instanceof Run<?> run && run.failed()) return new RuleCard.Side(false, "", run.failure(), shown);
+        if (test != null) return RuleCard.Side.judged(test.of(result), claim, shown);
+        if (result instanceof Run<?>) return new RuleCard.Side(true, "", "nothing fails in this run", shown);
+        List<Finding> findings = result instanceof Exploration<?> search ? search.explored().findings() : List.of();
+        for (var worst : List.of(Finding.Verdict.FAILS, Finding.Verdict.OPEN, Finding.Verdict.HOLDS)) {
+            String claims = findings.stream().filter(f -> f.verdict() == worst).map(Finding::claim).collect(Collectors.joining("; "));
+            if (claims.isEmpty()) continue;
+            return RuleCard.Side.judged(worst == Finding.Verdict.OPEN ? null : worst == Finding.Verdict.HOLDS, claims, shown);
+        }
+        return new RuleCard.Side(null, "", "", shown);
+    }
+
+    private String difference() {
+        if (!(off.get() instanceof Run<?> a && on.get() instanceof Run<?> b) || a.trace().isCutOff() || b.trace().isCutOff()) return "";
+        Divergence first = Divergence.of(a.trace(), b.trace());
+        if (first == null) return "The two runs have the same events.";
+        return "The runs are the same for " + Plural.of(first.place(), "event") + ".";
+    }
+
+    private Shown card() {
+        if (card == null && without.refusal().isEmpty()) {
+            RuleCard.Side broken;
+            String difference = "";
+            try {
+                broken = side(off.get(), holds == null ? null : without.copyOf(holds), picture == null ? null : without.copyOf(picture));
+                difference = difference();
+            } catch (RuntimeException e) {
+                broken = new RuleCard.Side(false, "", "throws " + e.getClass().getSimpleName(), e.getMessage());
+            }
+            card = new RuleCard(rule, without.removed(), broken, side(on.get(), holds, picture), difference);
+        }
+        return without.refusal().isEmpty() ? card : new RuleCard.Refusal(without.refusal());
+    }
+
+    @Override public String text() {
+        return card().text();
+    }
+
+    @Override public String html() {
+        return card().html();
+    }
+
+    /** Both sides, one below the other; null if neither has a PNG. */
+    @Override public byte[] png() {
+        return card().png();
+    }
+
+    @Override public String toString() {
+        return text();
+    }
+}
