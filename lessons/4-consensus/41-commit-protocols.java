@@ -189,7 +189,7 @@ class TwoPC extends Site {
 // need not read them.)
 
 // %% jupyter={"source_hidden": true}
-// Helpers: torn(nodes), sale(protocol), outcome(run), cards(view), messages(run)
+// Helpers: torn(nodes), sale(protocol), outcome(run), cards(view), phases(run), messages(run)
 boolean torn(List<? extends Site> nodes) {
     var phases = nodes.stream().map(node -> node.phase).toList();
     return phases.contains(Site.Phase.COMMITTED) && phases.contains(Site.Phase.ABORTED);
@@ -209,6 +209,7 @@ distsys.ClusterView cards(distsys.ClusterView view) {
             .label("Prepare", "prepare").label("Vote", "{yes?yes:no}").label("Decision", "{commit?commit:abort}")
             .label("Question", "decided yet?");
 }
+distsys.see.Shown phases(Run<Site> run) { return run.timeline("phase").title(outcome(run)); }
 distsys.see.SpaceTime messages(Run<Site> run) {
     return run.spaceTime().byStep().fields("phase").title(outcome(run)).saying(m -> switch (m) {
         case "Vote(yes=true)" -> "yes";
@@ -254,9 +255,29 @@ class TellsFirst extends TwoPC {
 search(TellsFirst::new).verdict(view -> cards(view))
 
 // %% [markdown]
-// Follow the numbers: the shop says "commit", crashes, finds no decision on its disk, and aborts. *Try it:* delete one `RULE` line, guess
-// what will go wrong, and run the `TwoPC` and `search` cells again.
+// Follow the numbers: the shop says "commit", crashes, finds no decision on its disk, and aborts.
 //
+// Each line marked `RULE` matters just as much. `ruleSwitch` runs a scenario twice: with one of those lines removed from `TwoPC`, and with
+// the class as it is. Here bankA crashes just after it has voted yes.
+
+// %%
+var promise = ruleSwitch(1,
+        () -> sale(TwoPC::new).crash(1, ms(22), ms(60)).run(ms(240)))
+    .check("all or nothing", run -> !torn(run.nodes()))
+    .show(run -> phases(run));
+promise
+
+// %% [markdown]
+// Without rule 1, bankA forgets its promise and aborts a sale that the others have committed. With it, bankA restarts as prepared and asks
+// the shop. The other rules need other faults, which the model checker finds for us. *Try it:* guess what goes wrong without rule 3, and
+// then change the number.
+
+// %%
+var anyFault = ruleSwitch(2, () -> search(TwoPC::new))
+    .show(found -> found.verdict(view -> cards(view)));
+anyFault
+
+// %% [markdown]
 // <details><summary>What goes wrong without each rule</summary>
 //
 // 1. A bank votes yes, restarts as `WORKING`, times out and aborts, while the shop commits.
@@ -427,8 +448,15 @@ System.out.println("two phases:   " + everyCrash(TwoPC::new)
         + "\nthree phases: " + everyCrash(ThreePC::new));
 
 // %% [markdown]
-// Three-phase commit has more moments at which to crash, but it is never torn here and never blocks. (Delete `RULE 4`, and torn sales
-// appear.) So why does hardly any system use it?
+// Three-phase commit has more moments at which to crash, but it is never torn here and never blocks. It owes that to the `PreCommit` round:
+
+// %%
+var thirdPhase = ruleSwitch(4, () -> everyCrash(ThreePC::new))
+    .check("all or nothing", tally -> tally.torn() == 0);
+thirdPhase
+
+// %% [markdown]
+// So why does hardly any system use three-phase commit?
 //
 // ## 5 · Break it: a partition
 //
@@ -750,8 +778,9 @@ specification.states() + " states"
     var intact = search(TwoPC::new);
     assert intact.isExhaustive() && intact.holds("all or nothing") : intact;
     assert search(TellsFirst::new).hasViolation() && !mayCommit && !mayAbort : "a broken variant passes";
-    class WithoutRule2 extends TwoPC { @Override void count(NodeId voter, boolean yes) { decide(yes); } }
-    assert search(WithoutRule2::new).hasViolation() : "rule 2";
+    for (var both : List.of(promise, anyFault, thirdPhase)) assert both.text().contains("holds; without the rule, it fails") : both;
+    assert promise.text().contains("bankA has aborted and bankB has committed") : promise;
+    for (int rule : List.of(1, 3)) assert ruleSwitch(rule, () -> search(TwoPC::new)).text().contains("Rule off: ✗ violated") : rule;
     assert refused.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(refused);
     assert stuck.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(stuck);
     assert inDoubtMillis(stuck) > 380 && inDoubtMillis(stuck) < 400 : inDoubtMillis(stuck);
@@ -771,8 +800,7 @@ specification.states() + " states"
     class Hasty extends ThreePC {   // a backup that does not repeat the PreCommit round
         @Override void allVotedYes() { if (id().equals(coordinator())) super.allVotedYes(); else decide(true); }
     }
-    class WithoutRule4 extends ThreePC { @Override void allVotedYes() { precommit(); after(ms(20), new AcksDue()); } }
-    assert everyCrash(Hasty::new).torn() > 0 && everyCrash(WithoutRule4::new).torn() > 0 : "a broken 3PC passes";
+    assert everyCrash(Hasty::new).torn() > 0 : "a broken 3PC passes";
     assert cut.node(0).phase == Site.Phase.COMMITTED && outcome(cut).endsWith("bankA has committed and bankB has aborted") : outcome(cut);
     double[] torn2 = tornSales(TwoPC::new, starts), torn3 = tornSales(ThreePC::new, starts);
     assert DoubleStream.of(torn2).sum() == 0 && DoubleStream.of(torn3).sum() > 0 : Arrays.toString(torn3);
@@ -786,9 +814,3 @@ specification.states() + " states"
     assert lockedFor(TwoPC::new, outages)[4] > 1000 && lockedFor(ThreePC::new, outages)[4] < 150 : "locks";
     assert specification.states() == 288 : specification.states();
 }
-
-// %% tags=["check"] without="RULE 1"
-assert search(TwoPC::new).hasViolation();
-
-// %% tags=["check"] without="RULE 3"
-assert search(TwoPC::new).hasViolation();

@@ -273,7 +273,7 @@ abstract class ServerBase extends Node<Object> {
 
 // %% [markdown]
 // **Second, the behaviour.** `receive` compares terms and picks a handler; the last four methods are steps 2 to 5. `size()` is the number
-// of servers, and heartbeats go out three times per minimum timeout. Later you will delete the lines marked `RULE`.
+// of servers, and heartbeats go out three times per minimum timeout. Later you will switch off the lines marked `RULE`.
 
 // %%
 class Server extends ServerBase {
@@ -398,9 +398,14 @@ search(Forgetful::new).verdict()
 // Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card: you get every
 // line that wrote the field, and the crash that erased it. `search(Forgetful::new).debug("one leader per term")` opens the same view.
 //
-// **Now you.** Comment out one `RULE` line and guess what will go wrong. Then run the `Server` cell (which discards earlier runs) and the
-// `search` cell again. Restore the line and take the next. One deletion seems harmless: is that rule unnecessary?
-//
+// **Now you.** `ruleSwitch` runs the search twice: with one `RULE` line removed from `Server`, and with the class as it is. Choose another
+// rule, guess what will go wrong, and run the cell. Removing one of the five seems harmless: is that rule unnecessary?
+
+// %%
+var switched = ruleSwitch(3, () -> search(() -> new Server(150, 300)));
+switched
+
+// %% [markdown]
 // <details><summary>What goes wrong without each rule</summary>
 //
 // 1. Nothing, until you allow `timeouts(3)`. Then a late vote from term 1 counts in term 2. A search proves nothing beyond its limits.
@@ -664,8 +669,8 @@ System.out.println("Of " + trials + " runs, the leader is deposed in "
         + disruptions(PreVoter::new) + " with it.");
 
 // %% [markdown]
-// *Try it:* delete rule 6 and run both cells again. The returning server can now depose the leader, though rarely: it has to ask
-// before the next heartbeat reaches it.
+// *Try it:* run `ruleSwitch(6, () -> disruptions(PreVoter::new))`. Without rule 6, the returning server can depose the leader, though
+// rarely: it has to ask before the next heartbeat reaches it.
 
 // %% [markdown]
 // ## The paper
@@ -783,15 +788,15 @@ knob("message delay (ms)", 1, 10,
     assert explore(3, () -> new Server(150, 300)).timeouts(2)
             .sometimes("two", s -> s.nodes().stream().filter(n -> n.role == Role.LEADER).count() == 2).holds("two") : "two leaders";
     assert intact.timeouts(3).crashes(0).restarts(0).holds("one leader per term") : "three timeouts";
-    class Without extends Server {                     // behaves like Server without rule 2, 3, 4 or 5
+    class Without extends Server {                     // behaves like Server without rule 2, 4 or 5
         final int rule;
         Without(int rule) { super(150, 300); this.rule = rule; }
         @Override void adoptTerm(int later) { Role was = role; super.adoptTerm(later); if (rule == 2) role = was; }
-        @Override void grantVote(NodeId candidate) { if (rule == 3) votedFor = null; super.grantVote(candidate); }
         @Override void save() { if (rule != 4 || votedFor == null || votedFor.equals(id())) super.save(); }
         @Override void countVote(NodeId voter) { if (rule == 5) votes.addAll(members()); super.countVote(voter); }
     }
-    for (int rule : List.of(2, 3, 4, 5)) assert search(() -> new Without(rule)).hasViolation() : rule;
+    assert switched.text().contains("holds; without the rule, it fails") : switched;
+    for (int rule : List.of(2, 4, 5)) assert search(() -> new Without(rule)).hasViolation() : rule;
 
     assert tenures.apply(tie).isEmpty() && !tenures.apply(tie.crashing("n0", ms(151), ms(201))).isEmpty() : "the tie";
     for (Event e : tie.trace().ofKind(Kind.SEND)) assert tenures.apply(tie.losing(e.seq())).isEmpty() : e;

@@ -313,8 +313,8 @@ abstract class ReplicaState {
 }
 
 // %% [markdown]
-// The behaviour has three parts: the election, the leader's side of replication, and the follower's side. Later you will delete the lines
-// marked `RULE`.
+// The behaviour has three parts: the election, the leader's side of replication, and the follower's side. Later you will switch off the
+// lines marked `RULE`.
 
 // %%
 class Replica extends ReplicaState {
@@ -411,6 +411,12 @@ Strips attempts(Replica leader, Replica follower) {
     return new Strips("After request %d, the log of %s %s the leader's".formatted(rows.size() - 2, follower.name, result),
             List.of(new Panel("one row per request; the frame is at prevLogIndex", rows)));
 }
+Strips result(Strips repair) {
+    var rows = repair.panels().getFirst().rows();
+    var ends = Stream.of(rows.getFirst(), rows.getLast()).map(row -> new Strip(row.name(), row.terms(), 0, "")).toList();
+    return new Strips(repair.title(), List.of(new Panel("after the repair", ends)));
+}
+boolean endsEqual(Strips repair) { return result(repair).terms(0, 0).equals(result(repair).terms(0, 1)); }
 String possibleWinners(Replica[] all) {
     var winners = Stream.of(all).skip(1).filter(r -> canWin(r, all)).map(r -> r.name).toList();
     return winners.size() == all.length - 1 ? "any of them" : String.join(", ", winners).replaceFirst(", (\\w+)$", " and $1");
@@ -439,13 +445,17 @@ knob("follower", List.of("a", "b", "c", "d", "e", "f"), name -> repair(name)).at
 // which that term begins, or where its log ends, so that the leader skips a whole term at a time. In the library, `withConflictHints(true)`
 // cuts the 19 to 6. The paper's authors doubt that this is needed, because logs seldom differ by much.
 //
-// *Try it:* delete the line `RULE 3`, then run the `Replica` cell and this experiment again. Restore the line afterwards.
-//
-// <details><summary>What goes wrong without rule 3</summary>
-//
-// Server e accepts as soon as it has *any* entry at `prevLogIndex`. Its log then differs from the leader's at indices 6 and 7, but agrees
-// from 8 on. Log matching is broken, the leader believes that e has its whole log, and e would apply two wrong commands.
-// </details>
+// What if followers skipped the consistency check? `ruleSwitch` repairs e twice: with the line `RULE 3` removed from `Replica`, and with
+// the class as it is.
+
+// %%
+var consistency = ruleSwitch(3, () -> repair("e"))
+        .check("the logs match", r -> endsEqual(r)).show(r -> result(r));
+consistency
+
+// %% [markdown]
+// Without rule 3, e accepts as soon as it has *any* entry at `prevLogIndex`. Its log then differs from the leader's at indices 6 and 7, but
+// agrees from 8 on. Log matching is broken, the leader believes that e has its whole log, and e would apply two wrong commands.
 //
 // ### Late requests
 //
@@ -473,6 +483,7 @@ lateRequests()
 // S2 keeps entry 3, although the delayed request ends at entry 2. Without rule 4 it would delete an entry that it has acknowledged, and
 // that the leader may have committed. So **a follower deletes only on a conflict**. In the last panel S3 has rejected S1's old term, and
 // S1 has stepped down. Without rule 2, S1 would overwrite entry 4 on S3, which the new leader may also have committed.
+// *Try it:* end the cell with `ruleSwitch(4, () -> lateRequests())`, and then do the same for rule 2.
 //
 // ### Who could have won?
 //
@@ -511,21 +522,32 @@ new Strips("Who could win an election?",
 //   entry, and crashes before sending that one.
 // - **(d)** S5 restarts and stands for election in term 5.
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Helper: figure8(copyNewEntry) plays these four steps on five Replica objects, and draws the logs after each
+Panel crashed(Panel panel, String... down) {
+    return new Panel(panel.caption(), panel.rows().stream().map(row -> {
+        String rest = row.note().replaceFirst("(; )?leads.*", "");
+        return List.of(down).contains(row.name()) ? new Strip(row.name(), row.terms(), 0, rest + (rest.isEmpty() ? "" : "; ") + "crashed")
+                : row;
+    }).toList());
+}
 Strips figure8(boolean copyNewEntry) {
     var all = replicas(new String[] {"S1", "S2", "S3", "S4", "S5"}, "1");
     Replica s1 = all[0], s2 = all[1], s3 = all[2], s4 = all[3], s5 = all[4];
     s1.campaign(2, s2, s3); s1.write("x = 1"); s1.replicateTo(s2);
-    var a = panel("(a)", all);
+    var a = crashed(panel("(a) after S1’s term 2", all), "S1");
     s5.campaign(3, s3, s4); s5.write("x = 2");
-    var b = panel("(b)", all);
+    var b = crashed(panel("(b) after S5’s term 3", all), "S1", "S5");
     s1.campaign(4, s2, s3); s1.replicateTo(s2, s3); s1.write("x = 3");
     if (copyNewEntry) s1.replicateTo(s2, s3);
-    var c = withVotes(copyNewEntry ? "(e)" : "(c)", all);
+    var c = crashed(withVotes((copyNewEntry ? "(e)" : "(c)") + " after S1’s term 4", all), "S1", "S5");
+    s1.isLeader = false;                              // it restarts as a follower
     s5.campaign(5, s2, s3, s4); s5.replicateTo(s1, s2, s3, s4);
-    var d = panel(copyNewEntry ? "after S5's campaign" : "(d)", all);
+    var d = panel((copyNewEntry ? "" : "(d) ") + "after S5’s campaign in term 5", all);
     return new Strips("Figure 8", copyNewEntry ? List.of(c, d) : List.of(a, b, c, d));
 }
+
+// %%
 figure8(false)
 
 // %% jupyter={"source_hidden": true}
@@ -545,7 +567,7 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
         : "no: some server of every later majority has it")
 
 // %% [markdown]
-// A server "leads" in these pictures until it hears of a later term. In (d), S5 wins and overwrites index 2 everywhere. Had S1 committed
+// In (d), S5 wins and overwrites index 2 everywhere, including on S1 once that is back. Had S1 committed
 // that entry in (c), it would have applied and acknowledged a write that is now gone.
 //
 // The majorities did overlap: S2 and S3 had the entry, and voted for S5 anyway. **Voters compare only last entries.** Theirs was from term
@@ -555,11 +577,13 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
 // This also suggests the cure. Suppose that S1, before it crashes, gets its new entry from term 4 onto a majority as well:
 
 // %%
-figure8(true)
+var restriction = ruleSwitch(1, () -> figure8(true))
+        .check("a majority’s entries survive", story -> !losesMajorityEntry(story));
+restriction
 
 // %% [markdown]
-// Now three logs end in term 4, so S5 cannot win. Every possible winner has the new entry and, by log matching, the old one before it.
-// (Delete `RULE 1`, and S5 wins and erases both.) Hence Raft's **commit rule**:
+// Now three logs end in term 4, so with rule 1, S5 cannot win. Every possible winner has the new entry and, by log matching, the old one
+// before it. (Without the election restriction, S5 wins and erases both.) Hence Raft's **commit rule**:
 //
 // > A leader commits an entry by counting copies only if the entry is from **its own term**. Entries from earlier terms are committed
 // > indirectly, when a later entry from the leader's term is.
@@ -952,16 +976,7 @@ check(cutOff(Options.Reads.LEASE,
     assert !losesMajorityEntry(kept)
             && kept.panels().get(0).rows().stream().allMatch(r -> r.note().startsWith("could") == r.terms().equals(List.of(1, 2, 4)))
             : kept.text();
-    var five = replicas(new String[] {"S1", "S2", "S3", "S4", "S5"}, "1 2 4", "1 2 4", "1 2 4", "1", "1 3");
-    Replica[] voters = new Replica[4];                 // panel (e), without rule 1
-    for (int i = 0; i < 4; i++) {
-        voters[i] = new Replica() { @Override boolean wouldVoteFor(Replica other) { return true; } };
-        voters[i].name = five[i].name;
-        voters[i].log = five[i].log;
-    }
-    five[4].campaign(5, voters);
-    five[4].replicateTo(voters);
-    assert Stream.of(voters).allMatch(r -> r.log.size() == 2 && r.lastTerm() == 3) : "rule 1";
+    for (var both : List.of(consistency, restriction)) assert both.text().contains("holds; without the rule, it fails") : both;
 
     var found = (Strips) stepByStep(counting);
     assert counting.finding("safe").steps() == 6 && found.terms(2, 0).equals(List.of(1)) && found.terms(4, 1).equals(List.of(2))

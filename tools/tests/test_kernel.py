@@ -103,6 +103,55 @@ class KernelCase(unittest.TestCase):
         return output
 
 
+class RuleSwitch(KernelCase):
+    GATE = """class Gate { int pass(int n) {
+        if (n > 5) return 5;        // RULE 1: <b>at most five</b>
+        int left = n;               // RULE 2
+        while (left > 0) {
+            left--;                 // RULE 3
+        }
+        if (n == 0) return 0;       // RULE 11
+        return n * n / n + "// RULE 4".length() * left;
+    } }"""
+
+    def test_subclasses_and_variables_lose_the_rule_and_follow_edits(self) -> None:
+        self.cell(self.GATE + "\nclass Door extends Gate {}\nint[] guests = {7};\nguests[0] = 9;")
+        call = 'ruleSwitch(1, () -> new Door().pass(guests[0])).check("few", n -> n < 6)'
+        output = self.cell(call)
+        self.assertIn("Rule off: ✗ violated: few\n9\n\nRule on: ✓ holds: few\n5\n", output.value)
+        self.assertNotIn("<b>at most", output.shown[-1]["text/html"])
+        self.cell(self.GATE.replace("return 5", "return 6"))
+        self.assertIn("Rule on: ✗ violated: few\n6\n", self.cell(call).value)
+        self.cell(self.GATE.replace("if (n > 5)", "// if (n > 5)"))
+        self.assertIn("No line that this scenario uses is marked // RULE 1:", self.cell(call).value)
+
+    @slow
+    def test_unusual_scenarios_and_limits(self) -> None:
+        self.cell(self.GATE + """
+            Gate madeGate = new Gate();
+            Supplier<Gate> gates = Gate::new;
+            class Porter extends Node<Integer> {
+                protected void start() { broadcast(new Gate().pass(3)); }
+                protected void receive(NodeId from, Integer n) {}
+            }
+            record Poster(String text, String html) implements Shown {}""")
+        for rule, scenario, expected in [
+            (1, "gates.get().pass(9)", "Rule off: \n9"),
+            (1, "madeGate.pass(9)", "The variable madeGate holds an object"),
+            (2, "new Gate()", "Gate does not compile without rule 2 (cannot find symbol: variable left)."),
+            (4, "new Gate()", "No line"),
+            (11, "new Gate().pass(0)", "✗ throws ArithmeticException"),
+            (3, "cluster(2, Porter::new).run()", "the scenario passes; without the rule, it fails"),
+            (1, "cluster(1, Porter::new).run()", "The two runs have the same events."),
+            (1, "cluster(30, Porter::new).run()", "passes even without rule 1"),
+            (1, 'new Poster("", "x".repeat(20_000 * new Gate().pass(9)))', "too large for one output"),
+        ]:
+            with self.subTest(scenario):
+                output = self.cell(f"ruleSwitch({rule}, () -> {scenario})")
+                self.assertEqual(output.error, "")
+                self.assertIn(expected, output.value + output.shown[-1]["text/html"])
+
+
 class Definitions(KernelCase):
     def test_a_typo_in_a_class_is_noted_at_once_and_named_at_use(self) -> None:
         source = "class Typo implements distsys.algo.counter.MessageCount { int clock;\npublic int perAddition() { return clok; } }"

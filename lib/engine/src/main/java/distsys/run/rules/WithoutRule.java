@@ -1,6 +1,6 @@
 package distsys.run.rules;
 
-import distsys.run.CellSources;
+import distsys.run.slips.Slips;
 import distsys.run.tape.CellCode;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class WithoutRule extends ClassLoader {
 
-    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+");
+    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+"), NO_CODE = Pattern.compile(Slips.NO_CODE);
 
     /** A line that was removed, and what its comment says after the number. */
     public record Line(String code, String name) {}
@@ -95,7 +95,7 @@ public final class WithoutRule extends ClassLoader {
         String[] unit = wrapped == null ? null : wrapped.split("\n", -1);
         for (Source source : Sources.ofCell(wrapper)) {
             String[] lines = source.text().split("\n", -1);
-            for (Matcher comment = CellSources.NO_CODE.matcher(source.text()); unit != null && comment.find(); ) {
+            for (Matcher comment = NO_CODE.matcher(source.text()); unit != null && comment.find(); ) {
                 Matcher marked = mark.matcher(comment.group());
                 if (!marked.matches()) continue;
                 String[] before = source.text().substring(0, comment.start()).split("\n", -1);
