@@ -189,7 +189,7 @@ class TwoPC extends Site {
 // need not read them.)
 
 // %% jupyter={"source_hidden": true}
-// Helpers: torn(nodes), sale(protocol), outcome(run), cards(view), phases(run), messages(run)
+// Helpers: torn(nodes), sale(protocol), outcome(run), cards(view), messages(run)
 boolean torn(List<? extends Site> nodes) {
     var phases = nodes.stream().map(node -> node.phase).toList();
     return phases.contains(Site.Phase.COMMITTED) && phases.contains(Site.Phase.ABORTED);
@@ -209,7 +209,6 @@ distsys.ClusterView cards(distsys.ClusterView view) {
             .label("Prepare", "prepare").label("Vote", "{yes?yes:no}").label("Decision", "{commit?commit:abort}")
             .label("Question", "decided yet?");
 }
-distsys.see.Shown phases(Run<Site> run) { return run.timeline("phase").title(outcome(run)); }
 distsys.see.SpaceTime messages(Run<Site> run) {
     return run.spaceTime().byStep().fields("phase").title(outcome(run)).saying(m -> switch (m) {
         case "Vote(yes=true)" -> "yes";
@@ -264,7 +263,7 @@ search(TellsFirst::new).verdict(view -> cards(view))
 var promise = ruleSwitch(1,
         () -> sale(TwoPC::new).crash(1, ms(22), ms(60)).run(ms(240)))
     .check("all or nothing", run -> !torn(run.nodes()))
-    .show(run -> phases(run));
+    .show(run -> run.timeline("phase").between(ms(0), ms(240)).title(outcome(run)));
 promise
 
 // %% [markdown]
@@ -291,7 +290,7 @@ anyFault
 
 // %%
 var stuck = sale(TwoPC::new).crash(0, ms(18), ms(400)).run(ms(500));
-stuck.timeline("phase")
+stuck.timeline("phase").between(ms(0), ms(500))
 
 // %% [markdown]
 // Each bar shows a node's state. For nearly 400 ms both banks are in doubt, and both accounts stay locked.

@@ -86,7 +86,7 @@ record Strips(String title, List<Panel> panels) implements distsys.see.Shown {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the logs of a simulated run as strips; beforeAndAfter(run)
+// Helpers: the logs of a simulated run as strips; beforeAndAfter(run) counts deleted entries; alignedLogs(run) draws the repair
 final int LAST = -1;   // tells a view to draw the last request
 Panel logsAt(String caption, distsys.trace.Trace trace, long nanos) {
     var past = trace.events().stream().filter(e -> e.time() <= nanos).toList();
@@ -110,6 +110,11 @@ Strips beforeAndAfter(Run<?> run) {
     }
     return new Strips("Entries deleted from disks: " + gone, List.of(before, after));
 }
+Shown alignedLogs(Run<?> run) {
+    var elected = run.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst();
+    return run.logs("log").terms().asBlocks().at(elected.orElse(ms(0))).title(beforeAndAfter(run).title())
+            .subtitle("the logs before their repair; ≠ marks entries that differ from the leader’s");
+}
 
 // %%
 String[] names = {"leader", "a", "b", "c", "d", "e", "f"};
@@ -122,11 +127,12 @@ var repaired = week.client("client", c -> {
     c.pause(ms(240));
     new RaftClient(c, logs.length).put("x", 11);
 }).run(ms(500));
-beforeAndAfter(repaired)
+alignedLogs(repaired)
 
 // %% [markdown]
-// These are the logs of figure 7 in the Raft paper. Servers a and b were missing entries, c and d had extra ones, and e and f had both
-// problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. It has now lost all eight.
+// These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones, and e and f have both
+// problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. Press **Play**: every log
+// ends up equal to the leader's, and f loses all eight of those entries.
 // Yet no client can have been told that any of the thirteen deleted writes had succeeded.
 //
 // So which entries may vanish, and which never do? Make a guess now; section 4 settles it.
@@ -411,12 +417,18 @@ Strips attempts(Replica leader, Replica follower) {
     return new Strips("After request %d, the log of %s %s the leader's".formatted(rows.size() - 2, follower.name, result),
             List.of(new Panel("one row per request; the frame is at prevLogIndex", rows)));
 }
-Strips result(Strips repair) {
+List<Strip> ends(Strips repair) {
     var rows = repair.panels().getFirst().rows();
-    var ends = Stream.of(rows.getFirst(), rows.getLast()).map(row -> new Strip(row.name(), row.terms(), 0, "")).toList();
-    return new Strips(repair.title(), List.of(new Panel("after the repair", ends)));
+    return List.of(rows.getFirst(), rows.getLast());
 }
-boolean endsEqual(Strips repair) { return result(repair).terms(0, 0).equals(result(repair).terms(0, 1)); }
+boolean endsEqual(Strips repair) { return ends(repair).getFirst().terms().equals(ends(repair).getLast().terms()); }
+Shown result(Strips repair) {
+    var rows = ends(repair).stream().map(row -> new distsys.see.blocks.Copies.Row(row.name(), "",
+            row.note().startsWith("leads") ? distsys.see.blocks.Copies.Status.LEADS : distsys.see.blocks.Copies.Status.UP,
+            row.terms().stream().map(t -> new distsys.see.blocks.Copies.Block("term " + t, "term " + t, 0)).toList(), 0, false)).toList();
+    var scene = new distsys.see.blocks.BlocksScene(List.of(new distsys.see.blocks.Copies("after the repair", rows, List.of())), 0, 1);
+    return new distsys.see.scene.Flipbook(scene, distsys.see.blocks.BlocksScene.SHEET, repair.title(), "the two logs after the repair");
+}
 String possibleWinners(Replica[] all) {
     var winners = Stream.of(all).skip(1).filter(r -> canWin(r, all)).map(r -> r.name).toList();
     return winners.size() == all.length - 1 ? "any of them" : String.join(", ", winners).replaceFirst(", (\\w+)$", " and $1");

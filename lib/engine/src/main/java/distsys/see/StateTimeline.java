@@ -77,7 +77,7 @@ public final class StateTimeline implements Shown {
         return new StateTimeline(trace, fields, title, whatWasRun, rows, plan);
     }
 
-    /** Shows only this part of the run. */
+    /** Shows only this part of the run. Past its last event, a running node keeps its last state. */
     public StateTimeline between(Duration begin, Duration end) {
         if (begin.compareTo(end) >= 0) throw new IllegalArgumentException("between(from, to) needs a beginning that is before its end");
         long from = begin.toNanos(), to = end.toNanos();

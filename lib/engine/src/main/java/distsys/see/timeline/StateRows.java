@@ -106,8 +106,12 @@ public final class StateRows {
             if (right > left && isCutOff(cut, node)) canvas.rectangle("slow", left, y - 6, right - left, BAR + 12, 0);
         }
         int free = LEFT;
-        for (Span span : of(node)) {
-            int left = Math.max(free, x(span.from().toNanos())), right = x(span.to().toNanos());
+        List<Span> own = of(node);
+        boolean endsUp = !trace.isCutOff() && Down.of(trace, node).stream().noneMatch(down -> down.to() >= trace.end());
+        for (Span span : own) {
+            // A trace ends with its last event, so the state which that event brings about would otherwise have no width.
+            boolean remains = endsUp && span == own.getLast() && span.to().toNanos() == trace.end();
+            int left = Math.max(free, x(span.from().toNanos())), right = x(remains ? to : span.to().toNanos());
             // A brief state keeps a visible sliver, but slivers must not push the row away from the time axis.
             if (right < left || left > x(span.from().toNanos()) + NARROWEST) continue;
             free = Math.max(right, left + NARROWEST);
