@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 10, length = 3, nodes = 2), submission = @Runs(seeds = 150, length = 3, nodes = 2))
 @Stage(id = "one-at-a-time", title = "No conflicts", in = WoundWaitStages.class, seeds = 1,
         checks = {"inTurn"},
-        task = "Transactions take turns, so you need no locks yet. Make `start()` empty. In `receive`, answer `Read` with the "
+        task = "Transactions take turns, so you need no locks yet. Delete `start()`'s stub. In `receive`, answer `Read` with the "
                 + "committed value and `Prepare` with `Prepared`. Apply the prepared writes on `Commit`; drop them on `Abort`.",
         calls = {"case Read(Txn txn, String key, boolean forUpdate) ->: matches a message in switch (msg), which also needs a default",
                 "send(txn.client(), new Value(txn, key, value)): answers a Read",

@@ -25,7 +25,7 @@ final class WoundWaitStages {
                     + "Commit or Abort, the attempt is in nobody's way: if you keep locks already, both must release them.",
             "Check that a `Read` gets the stored value, such as `disk().read(\"value \" + key, 0L)`, that a `Prepare` goes into `prepared` "
                     + "and gets `Prepared`, and that `Commit` stores its `writes()`. Both `Commit` and `Abort` remove the attempt from "
-                    + "`prepared`, and any locks that it has from `locks`. This stage needs nothing in `start()`."})
+                    + "`prepared`, and any locks that it has from `locks`."})
     @DisplayName("A read sees the writes of a committed attempt, but not those of an aborted one")
     void inTurn(Trials<Shard> trials) {
         play(trials, oldest().updates(5, "x").finishes(15).client().reads(35, "x").finishes(45),
