@@ -42,6 +42,10 @@ record RuleCard(int rule, List<Line> lines, Side off, Side on, String difference
         @Override public String html() {
             return HtmlCard.sentence(text);
         }
+
+        @Override public String toString() {
+            return text;
+        }
     }
 
     private String title() {
@@ -97,6 +101,10 @@ record RuleCard(int rule, List<Line> lines, Side off, Side on, String difference
         var parts = List.of(part("Rule off", off), part("Rule on", on));
         if (parts.stream().allMatch(part -> part.png() == null)) return null;
         return StackedPng.of(title(), subtitle() + " The line: " + code(" "), parts);
+    }
+
+    @Override public String toString() {
+        return text();
     }
 
     private static StackedPng.Part part(String name, Side side) {
