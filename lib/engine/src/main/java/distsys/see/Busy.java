@@ -9,6 +9,7 @@ import distsys.see.canvas.Canvas;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.scene.Flipbook;
 import distsys.see.text.Words;
 import distsys.trace.Times;
 import distsys.trace.Trace;
@@ -106,7 +107,7 @@ public final class Busy implements Shown {
         return new Busy(trace, uses, names, title, subtitle, from, to, end, true);
     }
 
-    private Shown rows() {
+    private Flipbook rows() {
         boolean warns = trace.isCutOff() && subtitle.equals(Words.plan(trace));
         return TaskRows.of(content, uses, end, title,
                 warns ? Words.both(subtitle, "the trace is cut off, so crashes may be missing") : subtitle);

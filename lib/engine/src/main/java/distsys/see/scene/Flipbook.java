@@ -1,6 +1,5 @@
 package distsys.see.scene;
 
-import distsys.see.Shown;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
@@ -11,7 +10,7 @@ import distsys.see.html.Sizes;
 import distsys.see.text.Hash;
 
 /** Shows a scene's key frame as a still. Where scripts run, a scene with several frames also gets Play, a slider and "Key moment". */
-public final class Flipbook implements Shown {
+public final class Flipbook {
 
     /** Where a drawing begins in a page, and the room below it, in pixels. */
     static final int PADDING = 4;
@@ -40,7 +39,8 @@ public final class Flipbook implements Shown {
         return words.isEmpty() ? "" : words + (".?!".indexOf(words.charAt(words.length() - 1)) < 0 ? ". " : " ");
     }
 
-    @Override public String text() {
+    /** This and the next two methods are for the {@code Shown} that owns the flipbook. */
+    public String text() {
         if (text == null) {
             var canvas = new SvgCanvas(sheet);
             still(canvas, Sizes.WIDE, PADDING);
@@ -53,7 +53,7 @@ public final class Flipbook implements Shown {
         return scene.draw(canvas, width, top, scene.keyFrame()) + PADDING;
     }
 
-    @Override public String html() {
+    public String html() {
         boolean plays = scene.frames() > 1;
         String stills = new Sizes(sheet, title, description(), plays ? STILLS : PAGE,
                 width -> new Sizes.Fitted(width, canvas -> still(canvas, width, PADDING))).html(text());
@@ -65,7 +65,7 @@ public final class Flipbook implements Shown {
         return card.add(stills).add(frames.isEmpty() ? "" : PLAYER.element(id, frames, "0")).html();
     }
 
-    @Override public byte[] png() {
+    public byte[] png() {
         int top = subtitle.isEmpty() ? 54 : 74, height = still(new SvgCanvas(sheet), Sizes.WIDE, top) + 12;
         return PixelCanvas.longPng(sheet, 1_000, canvas -> {
             HtmlCard.draw(canvas, title, subtitle, height);

@@ -3,7 +3,7 @@ package distsys.see.scene;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.html.Sizes;
-import distsys.see.view.Json;
+import distsys.see.text.Json;
 import distsys.trace.Packed;
 import java.util.ArrayList;
 import java.util.HashMap;

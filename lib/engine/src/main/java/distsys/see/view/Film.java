@@ -1,12 +1,13 @@
 package distsys.see.view;
 
-import static distsys.see.view.Json.columns;
+import static distsys.see.text.Json.columns;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Legend;
 import distsys.see.canvas.SvgCanvas;
-import distsys.see.view.Json.Index;
+import distsys.see.text.Json;
+import distsys.see.text.Json.Index;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;

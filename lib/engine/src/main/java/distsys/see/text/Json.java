@@ -1,6 +1,5 @@
-package distsys.see.view;
+package distsys.see.text;
 
-import distsys.see.text.Markup;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +10,14 @@ import java.util.stream.IntStream;
 public final class Json {
 
     /** Numbers things in the order in which they first occur. */
-    static final class Index<T> {
+    public static final class Index<T> {
         private final Map<T, Integer> numbers = new LinkedHashMap<>();
 
-        int of(T thing) {
+        public int of(T thing) {
             return numbers.computeIfAbsent(thing, _ -> numbers.size());
         }
 
-        <R> List<R> map(Function<T, R> how) {
+        public <R> List<R> map(Function<T, R> how) {
             return numbers.keySet().stream().map(how).toList();
         }
     }
@@ -26,7 +25,7 @@ public final class Json {
     private Json() {}
 
     /** A table by columns, in which like numbers are neighbours. */
-    static List<?> columns(List<List<?>> rows) {
+    public static List<?> columns(List<List<?>> rows) {
         return IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size()).mapToObj(i -> rows.stream().map(row -> row.get(i)).toList())
                 .toList();
     }

@@ -1,4 +1,4 @@
-package distsys.see.view;
+package distsys.see.touch;
 
 import distsys.see.Shown;
 import java.util.HashMap;
