@@ -68,7 +68,7 @@ function show() {
     ...run.failure ? [run.failure] : [], ...run.isCutShort ? ["The run was stopped because it did not end."] : []];
   summary.replaceChildren(...isChanged ? [make("p", {}, make("b", {}, "You " + run.deeds.join(", then ") + ".")),
     ...verdicts.map(verdict => make("p", {}, verdict))] : []);
-  java.replaceChildren(...isChanged && run.java ? ["In Java: ", make("code", {}, run.java)] : isChanged ? [] : [INVITATION]);
+  java.replaceChildren(...isChanged && run.java ? ["In Java: ", make("code", {}, run.java)] : isChanged ? [] : [invitation()]);
   buttons.hidden = !isChanged;
   if (hadFocus && !document.activeElement.checkVisibility?.() || hadFocus && !root.contains(document.activeElement)) {
     root.querySelector(".ds-play").focus({preventScroll: true});
@@ -85,7 +85,11 @@ async function drawStill(still) {
   if (answer && run === tried.at(-1)) still.replaceChildren(...run.still);
 }
 
-const INVITATION = "Click a node to crash, restart or isolate it, or a message to lose it.";
+/** A check's own picture has nothing to click, so the reader has to leave it first. */
+function invitation() {
+  return (root.querySelector(".ds-overview") ? "While you step through the run, click" : "Click")
+    + " a node to crash, restart or isolate it, or a message to lose it.";
+}
 
 /** Gives the film of the current run its recording. The debugger's script comes with the first one. */
 async function fetchCode(film) {
@@ -110,7 +114,7 @@ function offerChanges() {
     buttons: (choice, step) => offers(choice, step).map(([label, ...how]) => button(label, () => change(...how)))};
   // On a phone, the buttons for what has been clicked may be a screen further down.
   root.querySelector(".ds-film").addEventListener("click", () => root.querySelector(".ds-panel > *")?.scrollIntoView({block: "nearest"}));
-  java.textContent = INVITATION;
+  java.textContent = invitation();
   buttons.hidden = true;
   root.append(make("div", {"class": "ds-changes"}, summary, buttons, java, status));
   root.player.refresh();
