@@ -85,6 +85,10 @@ class LogBlocksTest {
         says(logs(2, n -> List.of(new Line(n + 1, "tea"))).asBlocks().alignedBy("number").label("item"), "n0: tea, missing. n1: gap, tea.");
     }
 
+    @Test void aMisspelledComponentIsRefused() {
+        refuses(() -> logs(2, _ -> List.of(new Line(1, "tea"))).asBlocks().label("{number}: {itme}"), "\"itme\"; choose from item, number");
+    }
+
     @Test void aRetryIsADuplicateWithItsOwnReply() {
         RunStory story = orders(2, List.of("tea", "tea")).logs("disk.copy");
         LogBlocks picture = story.asBlocks().replies("Saved", "Refused");

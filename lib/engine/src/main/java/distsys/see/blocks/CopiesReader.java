@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Replays a trace, and keeps a frame for each event that changes a log, a role or what a client knows. */
@@ -44,7 +45,8 @@ public final class CopiesReader {
     /** By the event in which a client's request arrived. */
     private final TreeMap<Long, Remark> requests = new TreeMap<>();
     private final int[] reads = new int[MOST_BLOCKS];
-    private boolean hasTerms;
+    private final Set<String> components = new TreeSet<>();
+    private boolean hasTerms, hasLabels;
 
     public CopiesReader(Trace trace, StoryOptions story, Settings settings) {
         this.trace = trace;
@@ -66,9 +68,17 @@ public final class CopiesReader {
             else if (!now.rows().equals(last.rows()) || !now.remarks().equals(last.remarks())) frames.add(now);
             if (still != null && e.seq() <= still.seq()) key = frames.size() - 1;
         }
+        if (settings.label() != null && !hasLabels && !components.isEmpty()) checkLabel();
         int stride = Math.ceilDiv(frames.size(), MOST_FRAMES), chosen = key, end = frames.size() - 1;
         List<Integer> kept = IntStream.rangeClosed(0, end).filter(i -> i % stride == 0 || i == chosen || i == end).boxed().toList();
         return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), hasTerms || settings.position() != null ? 1 : 0);
+    }
+
+    private void checkLabel() {
+        for (Template.Path path : settings.label().paths()) {
+            require(components.contains(path.field()),
+                    "no entry has a component \"" + path.field() + "\"; choose from " + String.join(", ", components));
+        }
     }
 
     private void findRows() {
@@ -137,6 +147,8 @@ public final class CopiesReader {
         Log.Entry entry = Log.entry(value);
         String words = settings.label() != null ? settings.label().sentence(value) : story.entries().apply(entry.words());
         if (words == null || words.isEmpty()) words = entry.words();
+        else hasLabels = true;
+        value.parts().stream().map(Value.Part::name).filter(name -> !name.isEmpty()).forEach(components::add);
         if (entry.term() < 0) return new Block(value.text(), words, e.seq());
         hasTerms = true;
         // A command may well be repeated within a term, so entries with terms all count as one write.
