@@ -457,8 +457,8 @@ drawEvening(proofEvening(false))
 }
 
 // %% [markdown]
-// They are the same, so Ann gets the same answer on both evenings, and on one it is wrong. The argument
-// works for any protocol.
+// On Ann's side the messages are identical, so she gets the same answer on both evenings, and on the first it is wrong. The argument works
+// for any protocol.
 //
 // Suppose that some store guarantees both C and A. Put Ann and Bob on opposite sides of a lasting partition, and compare two evenings:
 //

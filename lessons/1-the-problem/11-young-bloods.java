@@ -602,10 +602,10 @@ Chart.tail("The same server, measured in two ways").y("response time (ms)")
         .tail("test program", closedLoop).tail("users", openLoop)
 
 // %% [markdown]
-// The chart sorts the requests from left to right, and stretches the slow end.
-// The test program reports a p99 of 4 ms; the users get about 900 ms. Each freeze delays fifty of the users' requests, but only one of the
-// test program's, because it stops sending exactly when the server is slow. This flaw is called **coordinated omission**. To avoid it, send
-// requests on a schedule, and measure from the time at which each was due.
+// The chart sorts the requests from fastest to slowest, and stretches the slow end. The test program reports a p99 of 4 ms; the users get
+// about 900 ms. Each freeze delays fifty of the users' requests, but only one of the test program's, because it stops sending exactly when
+// the server is slow. This flaw is called **coordinated omission**. To avoid it, send requests on a schedule, and measure from the time at
+// which each was due.
 
 // %% tags=["check"]
 {

@@ -230,7 +230,7 @@ class Balancer extends Node<Object> {
 
 // %% [markdown]
 // Here one balancer keeps three servers 90% busy. Each request joins the shorter of two queues, so no queue gets far ahead. Press **Play**
-// to watch them grow and shrink together. *Try it:* change the 2 choices to 1.
+// to watch them grow and shrink together. *Try it:* give the balancer only one choice: `Balancer(1, 27)`.
 
 // %%
 cluster(3, Server::new).with(1, () -> new Balancer(2, 27)).run(seconds(6))
@@ -301,7 +301,7 @@ queuesOf(herds, 10)
 // %% [markdown]
 // With best of 10, one server looks quiet in some report, and every balancer sends it requests until the next one, long after it has
 // stopped being quiet. Then it looks busy and gets nothing, while the crowd moves on to another server. Press **Play** to follow it. This
-// is **herding**. Each figure was true when it was measured; acting on it made it false. Here are two choices, with equally old figures:
+// is **herding**. Each figure was true when it was measured; acting on it made it false. Here is best of 2, with equally stale figures:
 
 // %%
 queuesOf(herds, 2)
@@ -471,9 +471,9 @@ errorChart(bugTime, databaseTime, Map.of(
         "ejection and panic", () -> new Ejecting(400, 5)))
 
 // %% [markdown]
-// Ejection removes the black hole within moments. But in the second outage it is worse than doing nothing. Every server soon has five
-// errors in a row, and the balancer ejects them one after another until none is left. Now *all* requests fail, including the 40% that
-// need no database. Overload can start the same spiral: each ejection gives the remaining servers more work, so they fail too.
+// When one server is broken, ejection removes the black hole. But when the database is down, it is worse than doing nothing. Every server
+// soon has five errors in a row, and the balancer ejects them one after another until none is left. Now *all* requests fail, including the
+// 40% that need no database. Overload can start the same spiral: each ejection gives the remaining servers more work, so they fail too.
 //
 // Ejection assumes that the other servers are better, and have room. Rule 2 drops that assumption when fewer than half look healthy. In
 // this **panic mode**, also called *failing open*, the balancer ignores health and uses all servers. It cures nothing, but the balancer no

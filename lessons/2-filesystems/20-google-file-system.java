@@ -603,8 +603,7 @@ reveal(question, seen.containsKey("inconsistent") ? "or one of each, depending o
 // replicas then extend past it, so even a new primary will put later appends after it.
 //
 // The next picture is one append in the library's simplest model, which has no master and no separate data flow. Its `Put` and `Stored` are
-// our `Apply` and `Applied`. The primary sends both `Put` messages in one step, drawn as one dot, but a crash can interrupt a step.
-// Click a message to crash its sender at that point.
+// our `Apply` and `Applied`. Each dot is one step, and a crash can interrupt a step. Click a message to crash its sender at that point.
 
 // %%
 var once = annAlone().run(ms(200));                  // one append; n0 is the primary
@@ -620,7 +619,7 @@ once.touch().title("No disk fails here. Can one crash make the replicas differ?"
 // Yes: if the primary crashes between its two `Put` messages, n1 has the record and n2 doesn't. But then Ann receives no `Done`.
 // </details>
 //
-// To look inside that dot, choose how many `Put` messages the primary sends before it crashes.
+// To see what each replica is left with, choose how many `Put` messages the primary sends before it crashes.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the replicas after a crash in the middle of the primary's step

@@ -76,8 +76,9 @@ tasks(alone)
 
 // %% [markdown]
 // Each row is a machine that works through several tasks in turn; in the gaps it waits for data or for the network. In the amber
-// area, 59 machines wait for one. A job is not finished until its last task is. MapReduce has one remedy for both slow machines and dead
-// ones, which is to **run the task again somewhere else**. Much of its design serves to make that safe.
+// area it has finished, and after the dashed line, 59 machines wait for one. A job is not finished until its last task is. MapReduce has
+// one remedy for both slow machines and dead ones, which is to **run the task again somewhere else**. Much of its design serves to make
+// that safe.
 //
 // ## 2 · How it works
 //
@@ -490,7 +491,7 @@ crashes.stream().filter(run -> countsAreRight(run)).count() + " of " + crashes.s
         + " runs give the same output as a sequential run"
 
 // %% [markdown]
-// Here is every step of a smaller job, with two map tasks and one reduce task. Decide first, and then crash a worker to check.
+// Here are the main steps of a smaller job, with two map tasks and one reduce task. Decide first, and then crash a worker to check.
 
 // %%
 var twoTexts = mapReduce(Count::new, texts.stream().limit(2).toList(), 1, 2).run();

@@ -489,7 +489,7 @@ cluster(1_000, () -> new Member(1)).withoutFields()
         .title("News of a crash spreads inside pings and acks")
 
 // %% [markdown]
-// How does that time depend on the size of the cluster?
+// How much longer does the news take to spread in a larger cluster?
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the percentage of nodes that know of n0's crash, every 0.2 s from the first suspicion on, and a chart of it

@@ -268,8 +268,8 @@ promise
 
 // %% [markdown]
 // Without rule 1, bankA forgets its promise and aborts a sale that the others have committed. With it, bankA restarts as prepared and asks
-// the shop. The other rules need other faults, which the model checker finds for us. *Try it:* guess what goes wrong without rule 3, and
-// then change the number.
+// the shop. For the other rules, we let the model checker find a run that goes wrong. *Try it:* guess what goes wrong without rule 3, and
+// then change the 2 below to 3.
 
 // %%
 var anyFault = ruleSwitch(2, () -> search(TwoPC::new))

@@ -130,10 +130,10 @@ var repaired = week.client("client", c -> {
 alignedLogs(repaired)
 
 // %% [markdown]
-// These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones, and e and f have both
-// problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. Press **Play**: every log
-// ends up equal to the leader's, and f loses all eight of those entries.
-// Yet no client can have been told that any of the thirteen deleted writes had succeeded.
+// These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones after index 10, and e and
+// f have both problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. Press **Play**:
+// every log ends up equal to the leader's, and f loses all eight of those entries. Yet no client can have been told that any of the
+// thirteen deleted writes had succeeded.
 //
 // So which entries may vanish, and which never do? Make a guess now; section 4 settles it.
 
@@ -579,8 +579,8 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
         : "no: some server of every later majority has it")
 
 // %% [markdown]
-// In (d), S5 wins and overwrites index 2 everywhere, including on S1 once that is back. Had S1 committed
-// that entry in (c), it would have applied and acknowledged a write that is now gone.
+// In (d), S5 wins and overwrites index 2 everywhere, including on S1 once it has restarted. Had S1 committed that entry in (c), it would
+// have applied and acknowledged a write that is now gone.
 //
 // The majorities did overlap: S2 and S3 had the entry, and voted for S5 anyway. **Voters compare only last entries.** Theirs was from term
 // 2 and S5's from term 3, so S5 looked more up to date. An entry keeps its original term when it is copied, so nothing in their logs shows

@@ -244,8 +244,8 @@ var queue = bank(Locking::new,
 locks(queue)
 
 // %% [markdown]
-// Bob's read of x gets no reply until Ann's `Commit` arrives. Our model leaves out replication, disks and crashed clients, and its links
-// keep messages in order. Reads name their keys, so there are no searches and no phantoms.
+// Bob waits for x until Ann's `Commit` releases her locks. Our model leaves out replication, disks and crashed clients, and its links keep
+// messages in order. Reads name their keys, so there are no searches and no phantoms.
 //
 // ## 3 · The deadlock that no server can see
 //
@@ -271,7 +271,7 @@ var hung = bank(Locking::new, "update x, update y", "update y, update x")
 locks(hung).withWaitGraph().subtitle(waits(hung))
 
 // %% [markdown]
-// After 3 ms, nothing happens again. Each shard has one arrow, and the cycle exists only in their union: a **distributed deadlock**.
+// After 3 ms, nothing more happens. Each shard sees only one arrow, and the cycle exists only in their union: a **distributed deadlock**.
 // *Try it:* give both clients the plan `"read x, update x"`. Which shard sees a cycle now?
 
 // %% jupyter={"source_hidden": true}
@@ -317,9 +317,9 @@ var restless = bank(() -> new Impatient(20, 20),      // try 10, 30
 locks(restless).between(ms(0), ms(70))
 
 // %% [markdown]
-// The picture shows the first 70 ms.
-// Both time out together, retry together and collide again: a **livelock**, in which all are busy and none finishes. Random timeouts
-// break the tie. But a short timeout still aborts transactions that were merely queueing, and a long one leaves the keys blocked.
+// The picture shows the first 70 ms; its title counts the whole second. Both transactions time out together, retry together and collide
+// again: a **livelock**, in which all are busy and none finishes. Random timeouts break the tie. But a short timeout still aborts
+// transactions that were merely queueing, and a long one leaves the keys blocked.
 //
 // ## 4 · The fourth way: wound-wait
 //

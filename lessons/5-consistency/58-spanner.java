@@ -97,9 +97,9 @@ naive.touch().title("Does the later payment get the larger timestamp?").between(
         .check("the report includes the card", run -> hasCard(run))
 
 // %% [markdown]
-// Follow the arrows from the left; @ marks a timestamp, in ms.
-// The card is sold first, but gets the timestamp 17; the payment gets 14. So Bob's report finds nothing:
-// according to the database, he has paid with a card that had not been sold. No server has failed, and no message was lost.
+// Follow the arrows from the left; @ marks a timestamp in ms, and the replies labelled "committed" are the receipts. The card is sold
+// first, but gets the timestamp 17; the payment gets 14. So Bob's report finds nothing: according to the database, he has paid with a card
+// that had not been sold. No server has failed, and no message was lost.
 //
 // Can one slow message make the report right? Click a message to delay it.
 //
