@@ -118,10 +118,10 @@ class RuleSwitch(KernelCase):
         self.cell(self.GATE + "\nclass Door extends Gate {}\nint[] guests = {7};\nguests[0] = 9;")
         call = 'ruleSwitch(1, () -> new Door().pass(guests[0])).check("few", n -> n < 6)'
         output = self.cell(call)
-        self.assertIn("Rule off: ✗ violated: few\n9\n\nRule on: ✓ holds: few\n5\n", output.value)
+        self.assertIn("Rule off: ✗ “few” fails\n9\n\nRule on: ✓ “few” holds\n5\n", output.value)
         self.assertNotIn("<b>at most", output.shown[-1]["text/html"])
         self.cell(self.GATE.replace("return 5", "return 6"))
-        self.assertIn("Rule on: ✗ violated: few\n6\n", self.cell(call).value)
+        self.assertIn("Rule on: ✗ “few” fails\n6\n", self.cell(call).value)
         self.cell(self.GATE.replace("if (n > 5)", "// if (n > 5)"))
         self.assertIn("No line that this scenario uses is marked // RULE 1:", self.cell(call).value)
 

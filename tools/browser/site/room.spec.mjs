@@ -1,6 +1,7 @@
 // Plays an incident on its page. comm.mjs takes an action in a notebook.
 import { expect, expectAccessible, test } from '../fixtures.mjs';
 import { press, reach, savingData } from '../touching.mjs';
+import { leaveExercise, verdictOf } from './lesson-page.mjs';
 
 /** For the seed without a name. */
 const CURE = ['pause cell-1', 'add-capacity meta-1', 'resume cell-1'], CAUSES = ['garbage collection', 'been shortened', 'Retries kept'];
@@ -50,6 +51,8 @@ test('a reader plays an incident from the alert to the debriefing', async ({ pag
     await answer.locator('.cm-focused .cm-content').press('ControlOrMeta+a');
     await page.keyboard.insertText(starter);
     await page.keyboard.press('Shift+Enter');
+    await expect(verdictOf(page)).toContainText('6 of 10 points');
+    await leaveExercise(page);
     await expect(page.getByText('Your best result: 6 of 10')).toBeVisible();
   });
 

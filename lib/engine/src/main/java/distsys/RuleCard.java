@@ -21,7 +21,7 @@ record RuleCard(int rule, List<Line> lines, Side off, Side on, String difference
     /** One outcome. {@code holds} is null if it is unknown, and {@code result} is a picture or any other value. */
     record Side(Boolean holds, String claim, String words, Object result) {
         static Side judged(Boolean holds, String claim, Object result) {
-            return new Side(holds, claim, (holds == null ? "unknown: " : holds ? "holds: " : "violated: ") + claim, result);
+            return new Side(holds, claim, "“" + claim + (holds == null ? "” is unknown" : holds ? "” holds" : "” fails"), result);
         }
 
         String verdict() {

@@ -164,8 +164,8 @@ final class Town {
 
     /** The grader has hints for this headline. */
     static Violation cutShort(Trace trace) {
-        return Violation.broken("The run had too many events to finish.", "Your nodes sent so many messages, or set so many timers, "
-                + "that the check stopped before the client could read the values.").beginning(trace, 200);
+        return Violation.broken("The run had too many events to finish.", "Your nodes kept sending messages or setting timers, "
+                + "and the check stopped before the client could read the values.").beginning(trace, 200);
     }
 
     /**

@@ -64,7 +64,7 @@ public final class WithoutRule extends ClassLoader {
     }
 
     private void refuseToCopy(String variable) {
-        refuse(variable + " holds an object that was made with the rule on: create it inside the scenario, or in a method.");
+        refuse(variable + " cannot be copied to the run without the rule: create it inside the scenario, or in a method.");
     }
 
     private void refuse(String sentence) {

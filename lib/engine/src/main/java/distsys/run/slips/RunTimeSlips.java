@@ -9,7 +9,8 @@ public final class RunTimeSlips {
 
     /** The JVM names what was null only in its message: https://openjdk.org/jeps/358. */
     private static final Pattern NULL = Pattern.compile("because (the return value of )?\"([^\"(]+)(\\(.*\\))?\" is null");
-    private static final Pattern WHEN_NULL = Pattern.compile("(?:^|[;.] )[Nn]ull ((?:while|if|until|unless|as long as) .+?)(?:[;.] |\\.?$)");
+    private static final Pattern WHEN_NULL =
+            Pattern.compile("(?:^|[;.] )[Nn]ull ((?:while|if|until|unless|as long as) .+?)(?:[;.] |\\.?$)");
 
     private RunTimeSlips() {}
 
