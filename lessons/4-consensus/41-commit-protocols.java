@@ -779,7 +779,7 @@ specification.states() + " states"
     assert search(TellsFirst::new).hasViolation() && !mayCommit && !mayAbort : "a broken variant passes";
     for (var both : List.of(promise, anyFault, thirdPhase)) assert both.text().contains("holds; without the rule, it fails") : both;
     assert promise.text().contains("bankA has aborted and bankB has committed") : promise;
-    for (int rule : List.of(1, 3)) assert ruleSwitch(rule, () -> search(TwoPC::new)).text().contains("Rule off: ✗ violated") : rule;
+    for (int rule : List.of(1, 3)) assert ruleSwitch(rule, () -> search(TwoPC::new)).text().contains("Rule off: ✗ “") : rule;
     assert refused.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(refused);
     assert stuck.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(stuck);
     assert inDoubtMillis(stuck) > 380 && inDoubtMillis(stuck) < 400 : inDoubtMillis(stuck);

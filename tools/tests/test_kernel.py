@@ -137,7 +137,7 @@ class RuleSwitch(KernelCase):
             record Poster(String text, String html) implements Shown {}""")
         for rule, scenario, expected in [
             (1, "gates.get().pass(9)", "Rule off: \n9"),
-            (1, "madeGate.pass(9)", "The variable madeGate holds an object"),
+            (1, "madeGate.pass(9)", "The variable madeGate cannot be copied"),
             (2, "new Gate()", "Gate does not compile without rule 2 (cannot find symbol: variable left)."),
             (4, "new Gate()", "No line"),
             (11, "new Gate().pass(0)", "✗ throws ArithmeticException"),
