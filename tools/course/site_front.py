@@ -8,7 +8,7 @@ import zlib
 from pathlib import Path
 from typing import Any
 
-from . import library
+from . import jdk, library
 from .failure import Failure
 from .merge import text
 from .paths import NOTEBOOKS, STATE, WEB
@@ -41,7 +41,7 @@ def compute() -> None:
     notebook = new_notebook(cells=[new_code_cell(source) for source in [*cells, (CELLS / "crashes.jsh").read_text(encoding="utf-8")]])
     with tempfile.TemporaryDirectory() as folder:
         try:
-            execute(notebook, Path(folder))
+            execute(notebook, Path(folder), jvm_options=jdk.batch_options())
         except CellFailure as problem:
             raise Failure(f"site: the front page's cluster (web/front/, with the classes of lesson 44) failed: {problem}") from None
         computed = json.loads(Path(folder, "front.json").read_text(encoding="utf-8"))

@@ -74,7 +74,7 @@ def running(*jvm_options: str, name: str = "distsys", variables: dict[str, str] 
 
 @cache
 def shared_kernel() -> tuple:
-    return unittest.enterModuleContext(running(jdk.SHORT_LIVED, "-Xmx384m"))  # a heap that a test can fill
+    return unittest.enterModuleContext(running(*jdk.batch_options(), "-Xmx384m"))  # a heap that a test can fill
 
 
 @unittest.skipIf(MISSING, MISSING)
@@ -561,7 +561,7 @@ class Shown(KernelCase):
         # Other tests leave a rejected class behind, which triggers a bug in JShell: SnippetMaps.fullClassNameAndPackageToClass throws a
         # NullPointerException, and ExpressionToTypeInfo.varTypeName falls back to Object. The anonymous class below would then be
         # compiled as "implements Object", and fail with "interface expected here".
-        cls.manager, cls.client = cls.enterClassContext(running(jdk.SHORT_LIVED))
+        cls.manager, cls.client = cls.enterClassContext(running(*jdk.batch_options()))
 
     def test_every_representation_is_sent(self) -> None:
         output = self.cell("""
@@ -697,7 +697,7 @@ class OnAHub(KernelCase):
             environment.use_current_python()
             variables = {name: value for name, value in os.environ.items() if name != "DISTSYS_DESK"} | environment.for_kernels()
         variables["JPY_SESSION_NAME"] = str(cls.desk / "0-start-here/00-start-here.ipynb")
-        cls.manager, cls.client = cls.enterClassContext(running(jdk.SHORT_LIVED, variables=variables))
+        cls.manager, cls.client = cls.enterClassContext(running(*jdk.batch_options(), variables=variables))
 
     def test_progress_is_recorded(self) -> None:
         self.cell('predict("How many?", "two", "one", "two")')
@@ -717,7 +717,7 @@ class Offer(unittest.TestCase):
 @unittest.skipIf(MISSING, MISSING)
 class Exit(unittest.TestCase):
     def test_a_kernel_that_is_shut_down_ends_by_itself(self) -> None:
-        with running(jdk.SHORT_LIVED) as (manager, client):
+        with running(*jdk.batch_options()) as (manager, client):
             client.shutdown()
             self.assertEqual(manager.provisioner.process.wait(timeout=120), 0)
 

@@ -28,9 +28,14 @@ class ReferenceAnswersTest {
     /** On two seeds, one of their properties finds nothing to judge, and so fails: see {@code Trials.ifNever}. */
     private static final Set<String> NEED_MORE_SEEDS = Set.of("02-protocol", "20-append", "58-commit-wait", "59b-chain-repair");
 
+    /** Below full depth, the last part of a lab stands for its earlier parts, and two incidents stand for the others. */
+    private static final Set<String> ONLY_AT_FULL_DEPTH = Set.of("46-raft-election", "46-raft-log", "46-raft-persistence",
+            "60-kv-once", "60-kv-reads", "82-app-will-not-load", "83-slow-pages", "84-cannot-connect", "85-failing-writes",
+            "86-wrong-answers", "87-errors-in-waves");
+
     @TestFactory
     List<DynamicTest> fullPoints(@TempDir Path place) throws Exception {
-        List<String> ids = CHOSEN.isEmpty() ? Exercises.ids() : List.of(CHOSEN.split(","));
+        List<String> ids = CHOSEN.isEmpty() ? idsAtThisDepth() : List.of(CHOSEN.split(","));
         var results = new ArrayList<Result>();
         for (var batch : ids.stream().collect(Collectors.groupingBy(ReferenceAnswersTest::seeds)).entrySet()) {
             results.addAll(graded(place.resolve(batch.getKey() + "-seeds"), batch.getValue(), batch.getKey()));
@@ -40,6 +45,10 @@ class ReferenceAnswersTest {
             assertEquals(Verdict.PASS, result.verdict(), result::why);
             assertEquals(result.outOf(), result.points(), result::why);
         })).toList();
+    }
+
+    private static List<String> idsAtThisDepth() {
+        return Exercises.ids().stream().filter(id -> Depth.isFull() || !ONLY_AT_FULL_DEPTH.contains(id)).toList();
     }
 
     private static int seeds(String id) {
