@@ -95,8 +95,10 @@ for (int routers : List.of(10, 9, 8)) {
 // Press **Play** to watch the queue come and go.
 
 // %%
-cluster(1, () -> new Router(0.85)).names("router").run(ms(120)).queues()
-        .subtitle("response time = waiting + service")
+int percentBusy = 85;
+cluster(1, () -> new Router(percentBusy / 100.0)).names("router").run(ms(120)).queues()
+        .subtitle("the router is " + percentBusy + "% busy in the long run, "
+                + "but requests arrive at random")
 
 // %% [markdown]
 // | symbol | name | meaning | one of the ten routers |

@@ -113,7 +113,7 @@ Strips beforeAndAfter(Run<?> run) {
 Shown alignedLogs(Run<?> run) {
     var elected = run.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst();
     return run.logs("log").terms().asBlocks().at(elected.orElse(ms(0))).title(beforeAndAfter(run).title())
-            .subtitle("the logs before their repair; ≠ marks entries that differ from the leader’s");
+            .subtitle("the logs before their repair, which deletes the entries that the leader does not have");
 }
 
 // %%

@@ -62,7 +62,8 @@ String prices(Run<?> run) {
     return database == index ? "Both stores end at " + index : "The database ends at " + database + ", but the index at " + index;
 }
 StateTimeline stores(Run<?> run) {
-    return run.timeline().states("price {price}").message("Put", "set {price}").tone("work", "price 12", "set 12").title(prices(run));
+    return run.timeline().states("price {price}").message("Put", "set {price}").tone("work", "price 12", "set 12")
+            .tone("wait", "price 10", "set 10").title(prices(run));
 }
 
 // %% [markdown]
@@ -75,7 +76,7 @@ var race = cluster(2, Register::new)
         .names("database", "index", "Ann", "Bob")
         .latency(constant(ms(2))).distance(ms(1), 3)   // Bob is a little further away
         .fault(new Fault.Pause(ms(3), ms(3 + pause), 2)).run();
-stores(race).rows("Ann", "database", "index", "Bob")
+stores(race).rows("database", "Ann", "Bob", "index")
 
 // %% [markdown]
 // Time runs from left to right. The database receives 10 and then 12; the index receives 12 and then 10. All four calls succeed, so there

@@ -81,6 +81,12 @@ class LogBlocksTest {
                 .committed("settled"), "n1: term 1 × 2, term 2 (different); 2 committed. n2: term 1 × 2, term 3;");
     }
 
+    @Test void marksEntriesBeyondTheEndOfTheLeadersLog() {
+        LogBlocks picture = logs(2, n -> n == 0 ? List.of("tea", "jam") : List.of("tea")).asBlocks();
+        says(picture, "n0: tea, jam (extra). n1: tea.");
+        assertTrue(picture.html().contains(">+ extra<"));
+    }
+
     @Test void aSkippedNumberLeavesAGap() {
         says(logs(2, n -> List.of(new Line(n + 1, "tea"))).asBlocks().alignedBy("number").label("item"), "n0: tea, missing. n1: gap, tea.");
     }

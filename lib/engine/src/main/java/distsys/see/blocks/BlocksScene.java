@@ -123,7 +123,8 @@ public final class BlocksScene implements Scene {
         String part = shown == length ? "" : " · " + shown + " of " + length + " entries";
         boolean differs = marked(frame).anyMatch(p -> p.mark() == Mark.DIFFERENT);
         String others = now.rows().stream().anyMatch(row -> row.status() == Status.LEADS) ? "the leader" : "another copy";
-        String footer = now.clock() + part + (differs ? " · ≠ differs from " + others : "");
+        String footer = now.clock() + part + (differs ? " · ≠ differs from " + others : "")
+                + (marked(frame).anyMatch(p -> p.mark() == Mark.EXTRA) ? " · + extra" : "");
         canvas.text("axis", Canvas.MARGIN, y - 2, SHEET.fit("axis", footer, room + NAMES));
         return y + 2;
     }
@@ -141,7 +142,7 @@ public final class BlocksScene implements Scene {
 
     private static void row(Canvas canvas, Window window, Row row, List<Piece> pieces, int y) {
         boolean isDown = row.status() == Status.CRASHED;
-        String role = isDown && !row.isReader() ? "crashed" : row.role();
+        String role = isDown && !row.isReader() ? "crashed" : row.role().equals(row.name()) ? "" : row.role();
         canvas.text("who", Canvas.MARGIN, y + (role.isEmpty() ? 22 : 14), SHEET.fit("who", row.name(), NAMES - 4));
         canvas.text("axis", Canvas.MARGIN, y + 30, SHEET.fit("axis", role, NAMES - 4));
         int right = window.x(window.to()) - 2, end = window.x(row.blocks().size());
@@ -159,15 +160,35 @@ public final class BlocksScene implements Scene {
     private static void piece(Canvas canvas, Window window, Piece piece, boolean isDown, int y) {
         int x = window.x(piece.from()), width = window.x(piece.to()) - x - 2;
         if (width <= 0) return;
-        boolean differs = piece.mark() == Mark.DIFFERENT, repeats = piece.mark() == Mark.DUPLICATE;
-        String tone = differs || piece.mark() == Mark.GAP ? "harm" : piece.mark() == Mark.MISSING ? "wait" : isDown ? "down" : "work";
+        if (piece.mark() == Mark.DIFFERENT || piece.mark() == Mark.EXTRA) {
+            mismatch(canvas, window, piece, y);
+            return;
+        }
+        boolean repeats = piece.mark() == Mark.DUPLICATE;
+        String tone = piece.mark() == Mark.GAP ? "harm" : piece.mark() == Mark.MISSING ? "wait" : isDown ? "down" : "work";
         canvas.open("t", tone, x, y, Map.of());
-        canvas.rectangle(piece.block() == null ? "hole" : differs ? "box" : repeats ? "solid" : "tint", 0, 0, width, HEIGHT, 5);
+        canvas.rectangle(piece.block() == null ? "hole" : repeats ? "solid" : "tint", 0, 0, width, HEIGHT, 5);
         for (int at = window.cell() - 1; at < width; at += window.cell()) canvas.line("notch", at, HEIGHT - 7, at, HEIGHT - 1);
-        String sign = differs ? "≠" : "", label = (sign + " " + piece.label()).strip();
-        if (SHEET.width("word", label) > width - 2) label = piece.block() == null ? "–" : sign + brief(piece.label());
+        String label = piece.label().strip();
+        if (SHEET.width("word", label) > width - 2) label = piece.block() == null ? "–" : brief(piece.label());
         canvas.text(repeats ? "white-mid" : "word-mid", width / 2, 22, SHEET.fit("word", label, width));
         canvas.close();
+    }
+
+    /** One box per entry if the label fits, so that they can be counted. The sign has its own line: before a label it reads as "not". */
+    private static void mismatch(Canvas canvas, Window window, Piece piece, int y) {
+        int step = SHEET.width("word", brief(piece.label())) <= window.cell() - 4 ? 1 : piece.to() - piece.from();
+        String verdict = piece.mark() == Mark.EXTRA ? "+ extra" : "≠ differs";
+        for (int i = piece.from(); i < piece.to(); i += step) {
+            int width = window.x(i + step) - window.x(i) - 2;
+            if (width <= 0) continue;
+            String label = SHEET.width("word", piece.label()) > width - 2 ? brief(piece.label()) : piece.label();
+            canvas.open("t", "harm", window.x(i), y, Map.of());
+            canvas.rectangle("box", 0, 0, width, HEIGHT, 5);
+            canvas.text("word-mid", width / 2, LINE, SHEET.fit("word", label, width));
+            canvas.text("word-mid", width / 2, 2 * LINE - 1, SHEET.width("word", verdict) > width - 2 ? verdict.substring(0, 1) : verdict);
+            canvas.close();
+        }
     }
 
     /** "4" for "term 4". */

@@ -26,7 +26,7 @@ public record Copies(String clock, List<Row> rows, List<Remark> remarks) {
     /** Words below a range of positions. */
     public record Remark(int from, int to, String tone, String words) {}
 
-    enum Mark { NONE, MISSING, GAP, DIFFERENT, DUPLICATE }
+    enum Mark { NONE, MISSING, GAP, DIFFERENT, EXTRA, DUPLICATE }
 
     /** Neighbouring blocks that are drawn as one. */
     record Piece(int from, int to, Block block, Mark mark) {
@@ -74,6 +74,7 @@ public record Copies(String clock, List<Row> rows, List<Remark> remarks) {
         if (row.isReader()) return remarks.stream().anyMatch(remark -> remark.from() == position) ? Mark.DUPLICATE : Mark.NONE;
         if (block == Block.SNAPSHOT) return Mark.NONE;
         if (expected != null && !expected.isEmpty() && !expected.equals(block.value())) return Mark.DIFFERENT;
+        if (rows.stream().anyMatch(other -> other.status() == Status.LEADS && position >= other.blocks().size())) return Mark.EXTRA;
         for (Block other : row.blocks()) {
             if (other != null && other.write() != block.write() && other.value().equals(block.value())) return Mark.DUPLICATE;
         }
