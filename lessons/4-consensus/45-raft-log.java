@@ -427,7 +427,12 @@ Shown result(Strips repair) {
             row.note().startsWith("leads") ? distsys.see.blocks.Copies.Status.LEADS : distsys.see.blocks.Copies.Status.UP,
             row.terms().stream().map(t -> new distsys.see.blocks.Copies.Block("term " + t, "term " + t, 0)).toList(), 0, false)).toList();
     var scene = new distsys.see.blocks.BlocksScene(List.of(new distsys.see.blocks.Copies("after the repair", rows, List.of())), 0, 1);
-    return new distsys.see.scene.Flipbook(scene, distsys.see.blocks.BlocksScene.SHEET, repair.title(), "the two logs after the repair");
+    var book = new distsys.see.scene.Flipbook(scene, distsys.see.blocks.BlocksScene.SHEET, repair.title(), "the two logs after the repair");
+    return new Shown() {
+        @Override public String text() { return book.text(); }
+        @Override public String html() { return book.html(); }
+        @Override public byte[] png() { return book.png(); }
+    };
 }
 String possibleWinners(Replica[] all) {
     var winners = Stream.of(all).skip(1).filter(r -> canWin(r, all)).map(r -> r.name).toList();

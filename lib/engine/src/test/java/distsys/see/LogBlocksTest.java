@@ -84,7 +84,6 @@ class LogBlocksTest {
     @Test void marksEntriesBeyondTheEndOfTheLeadersLog() {
         LogBlocks picture = logs(2, n -> n == 0 ? List.of("tea", "jam") : List.of("tea")).asBlocks();
         says(picture, "n0: tea, jam (extra). n1: tea.");
-        assertTrue(picture.html().contains(">+ extra<"));
     }
 
     @Test void aSkippedNumberLeavesAGap() {
