@@ -422,18 +422,7 @@ List<Strip> ends(Strips repair) {
     return List.of(rows.getFirst(), rows.getLast());
 }
 boolean endsEqual(Strips repair) { return ends(repair).getFirst().terms().equals(ends(repair).getLast().terms()); }
-Shown result(Strips repair) {
-    var rows = ends(repair).stream().map(row -> new distsys.see.blocks.Copies.Row(row.name(), "",
-            row.note().startsWith("leads") ? distsys.see.blocks.Copies.Status.LEADS : distsys.see.blocks.Copies.Status.UP,
-            row.terms().stream().map(t -> new distsys.see.blocks.Copies.Block("term " + t, "term " + t, 0)).toList(), 0, false)).toList();
-    var scene = new distsys.see.blocks.BlocksScene(List.of(new distsys.see.blocks.Copies("after the repair", rows, List.of())), 0, 1);
-    var book = new distsys.see.scene.Flipbook(scene, distsys.see.blocks.BlocksScene.SHEET, repair.title(), "the two logs after the repair");
-    return new Shown() {
-        @Override public String text() { return book.text(); }
-        @Override public String html() { return book.html(); }
-        @Override public byte[] png() { return book.png(); }
-    };
-}
+Strips result(Strips repair) { return new Strips(repair.title(), List.of(new Panel("the two logs after the repair", ends(repair)))); }
 String possibleWinners(Replica[] all) {
     var winners = Stream.of(all).skip(1).filter(r -> canWin(r, all)).map(r -> r.name).toList();
     return winners.size() == all.length - 1 ? "any of them" : String.join(", ", winners).replaceFirst(", (\\w+)$", " and $1");

@@ -671,7 +671,8 @@ class DuringGame extends Server {
 var game = cluster(3, DuringGame::new)
         .with(1, () -> new Reader(30, Need.NOTHING, List.of(1, 2)))
         .names("primary", "A", "B", "fan").latency(constant(ms(2))).run();
-game.touch().measure("the fan reads", run -> "" + scoreOf(run))
+game.touch().label("Update", "v{version}").label("Read", "read").label("Reply", "reply")
+        .measure("the fan reads", run -> "" + scoreOf(run))
         .check("it is not 1-5", run -> !new Score(1, 5).equals(scoreOf(run)))
         .title("Can one late update make the fan read 1-5?")
 

@@ -30,7 +30,7 @@ class ReportPictureTest {
     @Test @DisplayName("says in words how many runs failed, on white in any theme")
     void table() {
         String html = REPORT.html();
-        assertTrue(html.matches("(?s).*>fails in \\d+ of 20 runs<.*>all 20 runs<.*"), "the runs");
+        assertTrue(html.matches("(?s).*>fails in \\d+ of 20 runs · .*>all 20 runs · .*"), "the runs");
         assertFalse(html.contains("<tr>"), "a row takes its colour from the notebook's theme");
     }
 }

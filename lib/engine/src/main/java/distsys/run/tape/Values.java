@@ -117,9 +117,7 @@ final class Values {
         if (value == null) return "null";
         if (parts > MAX_PARTS || enclosing.size() > MAX_DEPTH) return "…";
         if (value instanceof CharSequence text && isJdk(value.getClass())) {
-            String quoted = Canon.text(text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString());
-            // Only a trace file needs its bars escaped.
-            return shorten(quoted.contains("\\\\") ? quoted : quoted.replace("\\u007c", "|"));
+            return shorten(Canon.text(text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString()));
         }
         if (value instanceof BigInteger n && n.bitLength() > MAX_PARTS || value instanceof BitSet b && b.cardinality() > MAX_PARTS) {
             return opaque(value);
