@@ -76,6 +76,7 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await page.goto(SCREEN);
   await write(page, 'class Careful { int right; }');
   await press(page, 'Check stage 1');
+  await expect(verdictOf(page)).toContainText('Passed');
   await expect(page.locator('.ex-stages').getByLabel('passed')).toHaveCount(1);
 
   await write(page, `class Careful { } // ${MARKUP}`);
