@@ -232,6 +232,7 @@ export class Screen {
     Object.assign(this, { progress: await progress(), result, row: null, isBusy: false, checkedStage: stage });
     if (this.onward.contains(document.activeElement)) this.verdict.focus();
     for (const one of [this.rows, this.onward, this.hints]) one.replaceChildren();
+    this.run.clear();  // the learner may have opened a row of the previous verdict meanwhile
     this.messages.replaceChildren(...[...cell.outputs.children].filter(one => !cell.isStopped && !one.querySelector('script'))
       .map(one => one.cloneNode(true)));
     if (result) this.showResult();
