@@ -372,7 +372,7 @@ export class Screen {
 
   offerSolution() {
     const { row, stage } = this;
-    const hasNoHintsLeft = row && row.state !== 'passed' && row.hints.length === row.allHints;
+    const hasNoHintsLeft = stage === this.checkedStage && row && row.state !== 'passed' && row.hints.length === row.allHints;
     if (hasNoHintsLeft || this.isDone(stage) || this.saved.solutions?.[stage.id]) return this.showSolution(stage);
     const anyway = button('Show it anyway', () => this.showSolution(stage));
     this.tell('There are hints that you have not seen. Your progress will note that you saw the solution.', anyway);
