@@ -51,8 +51,10 @@ export class Drafts {
     this.onCells(this.cells);
   }
 
-  /** Adds a cell's present code to `otherVersions`. */
+  /** Adds a cell's present code to `otherVersions`, unless it is there already. */
   keepVersion(id) {
+    const present = this.cells.find(cell => cell.id === id);
+    if (this.otherVersions.some(one => one.owner === id && one.source === text(present))) return;
     const copyOf = cell => setAside({ ...cell, id: `${id}-kept-${Date.now()}` }, text(cell));
     this.cells = this.cells.flatMap(cell => cell.id === id ? [copyOf(cell), cell] : [cell]);
     this.copy.changed();

@@ -403,10 +403,8 @@ export class Screen {
   }
 
   useSolution(source) {
-    const { cell } = this;
-    if (![cell.original, source].includes(cell.source)) cell.lesson.keepVersion(cell.id);
     this.closeSolution();
-    this.replaceCode(source, cell.source);
+    this.replaceCode(source, this.cell.source);
   }
 
   restore() {
@@ -414,7 +412,9 @@ export class Screen {
     else this.replaceCode(this.replaced, null);
   }
 
+  /** Undo does not survive a reload, so the `replaced` code is also saved as another version. */
   replaceCode(source, replaced) {
+    if (![null, this.cell.original, source].includes(replaced)) this.cell.lesson.keepVersion(this.cell.id);
     this.cell.edited(source);
     this.cell.editor.show(source);
     this.replaced = replaced;

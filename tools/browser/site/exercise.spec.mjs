@@ -93,6 +93,7 @@ test('each failure has its run and hints, and neither Restore nor a solution los
 
   await press(page, 'Restore stage 1');
   await expect(editorOf(page)).toContainText('int right;');
+  await expect(page.getByText('This page has 1 other version')).toBeVisible();
   await press(page, 'Undo');
   await press(page, 'Show a solution');
   await expect(page.locator('.cm-deletedChunk')).toContainText(MARKUP);
