@@ -304,7 +304,7 @@ class Drafts(KernelCase):
         self.assertIn("10 of 10", self.cell(answer.format(";") + grade).value)
         self.assertIn("line 1: a semicolon is missing", self.cell(answer.format("")).error)
         self.assertIn("10 of 10", self.cell(answer.format(";") + grade).value, "a good version and its verdict in one cell")
-        self.assertIn("';' expected", self.cell(helper.format("")).error)
+        self.assertIn("line 1: a semicolon is missing", self.cell(helper.format("")).error)
         self.assertIn("Your last version of Step, which Mine uses, did not compile", self.cell(grade).value)
         self.assertIn("10 of 10", self.cell(helper.format(";") + grade).value)
 

@@ -30,7 +30,10 @@ test('every picture is drawn, and every widget goes live', async ({ page }) => {
       // The view in a grader's report shows its stage; another may begin with its still picture.
       await expect(output.locator(hasDiagram ? 'svg.ds-stage' : 'svg.ds-stage:visible, img:visible').first()).toBeVisible();
     }
-    if (!hasDiagram && !hasView) await expectImages(output.locator('img'));
+    // A scene's player takes the place of its still.
+    if (html(cell).includes('class="ds-scene ') && html(cell).includes('<script>')) {
+      await expect(output.locator('svg.ds-frame text').first()).toBeVisible();
+    } else if (!hasDiagram && !hasView) await expectImages(output.locator('img'));
   }
   await expect(page.locator('.ds-trace:not(:has(svg))')).toHaveCount(0);
 });
