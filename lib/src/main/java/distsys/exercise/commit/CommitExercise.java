@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Order;
                 + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
                 + "twice.",
         calls = {"tell(new Prepare()), tell(new Decision(commit)): sends it to all participants except this node",
-                "send(coordinator(), new Vote(yes)): sends a participant's vote",
+                "send(coordinator(), new Vote(true)): votes yes; false votes no",
                 "possible(): whether this participant can vote yes",
                 "participants(): all nodes except the coordinator, which does not vote",
                 "finish(commit): commits or aborts this node's part, and saves the outcome on its disk",
