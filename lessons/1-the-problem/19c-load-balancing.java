@@ -282,6 +282,7 @@ double failedPercent(Run<?> run, double from, double to) {
 }
 distsys.see.Queues queuesOf(Map<Integer, Run<?>> byChoices, int k) {
     var run = byChoices.get(k);
+    if (run == null) throw new IllegalArgumentException("there is no run for best of " + k + "; choose from " + byChoices.keySet());
     return run.queues().upTo(100).title("Best of %d: a request takes %.0f ms on average".formatted(k, meanMs(run)))
             .subtitle("five balancers act on the same reports; each server works on up to eight requests at a time");
 }
