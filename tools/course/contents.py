@@ -7,6 +7,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import takewhile
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -16,6 +17,11 @@ from .predictions import asked_by, first_wordings, wording
 GRADED = re.compile(r'grade\("([\w-]+)",\s*(\w+)\.class\)')
 PREDICTION = re.compile(r"^[^/\"]*\bpredict\(", re.M)  # not in a comment or a text
 HEADING = re.compile(r"^(#+) +(.+?) *$", re.M)
+DIVIDER = "## Going further"
+QUESTION = re.compile(r"^\*\*([^*]+\?)\*\*$", re.M)
+NEEDS = re.compile(r"^(?:// )?\| \*\*Needs\*\* \|(.*)$", re.M)  # in a notebook, or in a lesson's text
+NUMBER = r"\d\d[a-z]?\b"
+NEEDED = re.compile(rf"\]\((?:[\w.-]+/)*({NUMBER})[\w.-]*\.ipynb|\blesson ({NUMBER})|\blessons ({NUMBER}(?:(?:,|,? and) {NUMBER})*)", re.I)
 
 
 @dataclass(frozen=True)
@@ -32,6 +38,13 @@ class Lesson:
     # What finishes it, in order: a `kind` (guess, exercise or end), a `name` and a `cell`. A reworded question has its `first` name.
     tasks: tuple[dict[str, str], ...] = field(default=(), compare=False)
     stages: dict[str, list[dict[str, str]]] = field(default_factory=dict, compare=False)  # by exercise, if it has some: `id` and `title`
+    further_exercises: tuple[str, ...] = ()  # those of `exercises` that are only under "Going further"
+    question: str = ""  # the one in bold below its title, if any
+    needs: tuple[str, ...] = ()  # the numbers of the lessons that its Needs row names
+
+    @property
+    def core_exercises(self) -> tuple[str, ...]:
+        return tuple(exercise for exercise in self.exercises if exercise not in self.further_exercises)
 
 
 class Cell(NamedTuple):
@@ -97,16 +110,28 @@ def stages(exercise: str) -> list[dict[str, str]]:
         return []
 
 
+def needs(text: str) -> tuple[str, ...]:
+    """The numbers of the lessons that the Needs row links to, or names as in "lesson 13" and "lessons 04 and 05"."""
+    row = NEEDS.search(text)
+    return tuple(dict.fromkeys(number for named in NEEDED.findall(row[1] if row else "") for number in re.findall(NUMBER, "".join(named))))
+
+
 def lesson(file: Path) -> Lesson:
     found = cells(file)
     title = next((match[2] for cell in found if cell.kind == "markdown" and (match := HEADING.search(cell.text))), file.stem)
     code = [cell for cell in found if cell.kind == "code"]
     exercises = [match[1] for cell in code if (match := GRADED.fullmatch(cell.text.strip()))]
+    core = takewhile(lambda cell: cell.text.strip() != DIVIDER, found)
+    in_core = {match[1] for cell in core if (match := GRADED.fullmatch(cell.text.strip()))}
+    prose = [cell.text for cell in found if cell.kind == "markdown"]
+    question = QUESTION.search(prose[0]) if prose else None
     number, _, name = file.parent.name.partition("-")
     return Lesson(name=file.stem, part=f"{number} · {name.replace('-', ' ').capitalize()}", title=title,
                   notebook=f"{file.parent.name}/{file.name}", predictions=sum(len(PREDICTION.findall(cell.text)) for cell in code),
                   exercises=tuple(dict.fromkeys(exercises)), last=code[-1].first_line if code else "", tasks=tuple(tasks(code)),
-                  stages={exercise: own for exercise in exercises if (own := stages(exercise))})
+                  stages={exercise: own for exercise in exercises if (own := stages(exercise))},
+                  further_exercises=tuple(exercise for exercise in dict.fromkeys(exercises) if exercise not in in_core),
+                  question=" ".join(question[1].split()) if question else "", needs=needs("\n".join(prose)))
 
 
 def lessons(folder: Path = NOTEBOOKS) -> list[Lesson]:

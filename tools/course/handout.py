@@ -49,8 +49,9 @@ def allowed() -> list[Path]:
 
 def settings() -> bytes:
     """course.toml without the instructor's comments. JSON's strings are also TOML's: https://toml.io/en/v1.0.0#string"""
-    return "".join(f"{key} = {json.dumps(getattr(syllabus.current(), key), ensure_ascii=False)}\n"
-                   for key in ("title", "description", "language", "lessons")).encode()
+    course = syllabus.current()
+    lines = [f"{key} = {json.dumps(getattr(course, key), ensure_ascii=False)}\n" for key in ("title", "description", "language", "lessons")]
+    return "".join([*lines, *(route.toml() for route in course.routes)]).encode()
 
 
 def written_before(folder: Path) -> list[Path]:

@@ -1,4 +1,4 @@
-"""course.toml: a course's title, and the lessons that it borrows from ours. See docs/own-course.md."""
+"""course.toml: a course's title, its routes, and the lessons that it borrows from ours. See docs/own-course.md."""
 
 import re
 import tomllib
@@ -7,12 +7,14 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from . import route_format
 from .failure import WRONG_USE, Failure
 from .paths import COURSE, SYLLABUS, shown
 from .text_files import read_text
 
 KINDS = {"title": (str, "text in quotes"), "description": (str, "text in quotes"), "pattern": (bool, "true or false"),
-         "lessons": (list, 'a list such as ["00", "15", "45b"]'), "language": (str, 'a language tag such as "de" or "pt-BR"')}
+         "lessons": (list, 'a list such as ["00", "15", "45b"]'), "language": (str, 'a language tag such as "de" or "pt-BR"'),
+         "routes": (list, "tables headed [[routes]], with two pairs of brackets")}
 LANGUAGE = re.compile(r"[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8})*")  # https://www.rfc-editor.org/rfc/rfc5646#section-2.1
 
 
@@ -23,6 +25,7 @@ class Syllabus:
     lessons: tuple[str, ...] = ()  # the numbers or names of those that are borrowed
     pattern: bool = False  # whether the build enforces docs/lessons.md's pattern
     language: str = "en"  # of the course's own lessons
+    routes: tuple[route_format.Route, ...] = ()
 
 
 def read(file: Path) -> Syllabus:
@@ -37,6 +40,10 @@ def read(file: Path) -> Syllabus:
             raise Failure(f"in {shown(file)}, {key} must be {KINDS[key][1]}.", WRONG_USE)
     if not found.get("title", "").strip():
         raise Failure(f'{shown(file)} needs a line such as title = "Distributed Systems".', WRONG_USE)
+    try:
+        found["routes"] = route_format.parse(found.get("routes", ()))
+    except ValueError as problem:
+        raise Failure(f"in {shown(file)}, {problem}.", WRONG_USE) from None
     return Syllabus(**found | {"lessons": tuple(str(name).zfill(2) for name in found.get("lessons", ()))})
 
 
