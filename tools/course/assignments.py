@@ -17,7 +17,7 @@ from pathlib import Path
 import nbformat
 from nbformat import NotebookNode
 
-from . import attachments, kernel, library, nbgrader, worked
+from . import attachments, kernel, library, nbgrader, recordings, worked
 from .check_cells import without_checks
 from .contents import GRADED
 from .copies import WRITTEN
@@ -59,7 +59,8 @@ class Assignment:
 
 
 def cut(lesson: Path, worth: dict[str, int], stages: dict[str, list[dict[str, str]]] | None = None) -> Iterator[Assignment]:
-    cells = without_checks(parsed(lesson).cells)
+    note = f"*The recorded run is in [the lesson]({lesson.stem}.ipynb).*"
+    cells = [nbformat.v4.new_markdown_cell(note) if recordings.is_recorded(cell) else cell for cell in without_checks(parsed(lesson).cells)]
     for cell in cells:
         if cell.cell_type == "markdown":  # an assignment is in a different folder from its lesson
             cell.source = LESSON_LINK.sub(lambda link: f"](../../notebooks/{link[1] or lesson.parent.name}/{link[2]}", expanded(cell.source))
@@ -69,12 +70,14 @@ def cut(lesson: Path, worth: dict[str, int], stages: dict[str, list[dict[str, st
         written = next((match[1] for tag in tags(cell) if (match := WRITTEN.fullmatch(tag))), None)
         if graded:
             identity, name = graded.groups()
+            if any(later.source.strip() == graded[0] for later in cells[index + 1:]):
+                continue  # the lesson checks it again after a later stage
             at = answer_above(lesson, cells, index, name)
             where = f"{shown(lesson)}, cell {index + 1}"
             if identity not in worth:
                 raise Failure(f"{where}: the library has no exercise {identity}; it has {', '.join(worth)}.")
             parts = coded(identity, name, setup, with_helpers(cells, at), cells[at], later_parts(cells[at + 1:index + 1], name),
-                          own_run(identity, cells[index + 1:]), worth[identity])
+                          own_run(identity, cells[at + 1:]), worth[identity])
             answer = with_solutions(cells[at].source)
         elif written:
             identity, answer = written, ""

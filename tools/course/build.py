@@ -55,7 +55,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     """Builds one lesson; with `check` or `solutions` nothing is written."""
     import nbformat
 
-    from . import assignments, check_cells, pattern, references, samples
+    from . import assignments, check_cells, pattern, recordings, references, samples, times
     from .compare import differences, keep_pictures, outputs
     from .execute import CellFailure, execute
     from .inspection import complaints, undeserved
@@ -64,10 +64,12 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     from .scripts import keep_first_copies
     outcome, start = Outcome(lesson), time.monotonic()
     target = lessons.notebook_of(lesson)
+    committed = nbformat.read(target, as_version=4) if target.exists() else None
     try:
         outcome.problems += pattern.complaints(lessons.read(lesson).cells) if syllabus.current().pattern else []
         fresh = lessons.read(lesson, solutions)
-        checks, cells = check_cells.to_run(fresh.cells), check_cells.without_checks(fresh.cells)
+        checks = check_cells.to_run(fresh.cells, recordings.to_run(lessons.parsed(lesson).cells))
+        cells = check_cells.without_checks(fresh.cells)
         references.require_assignments(cells)
         if not OURS:
             assignments.require_marked_answers(lesson)
@@ -81,7 +83,8 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
             outcome.problems += references.problems(lesson, jvm_options)
         fresh.cells = cells + checks
         execute(fresh, target.parent, lambda cell, of: transient(f"{lesson.stem}: cell {cell} of {of}"), jvm_options, sampling)
-        fresh.cells = fresh.cells[:len(cells)]
+        fresh.cells, checks = fresh.cells[:len(cells)], fresh.cells[len(cells):]
+        recordings.show(fresh.cells, checks, committed.cells if committed else ())
         if solutions:
             outcome.problems += references.shortfalls(fresh.cells, exercises)
         sampled = samples.files(fresh, lesson)
@@ -89,13 +92,13 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
             samples.record(fresh, sampled)
             return build(lesson, check=check, redraw=redraw)  # without the progress notes of that run
         samples.show(normalise(fresh), sampled)
+        times.fill_in(fresh.cells)
     except (CellFailure, Failure) as failure:
         outcome.problems.append(str(failure))
         return outcome
     outcome.outputs = len(outputs(fresh))
     outcome.problems += complaints(fresh)
     keep_first_copies(fresh)  # after the complaints, because a learner who runs a cell gets the whole output
-    committed = nbformat.read(target, as_version=4) if target.exists() else None
     if solutions and committed is not None:
         outcome.problems += undeserved(fresh, committed)
     if outcome.ok and not solutions:

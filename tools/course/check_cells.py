@@ -1,6 +1,7 @@
 """Check cells hold a lesson's claims. The build runs them after all other cells, so no output can depend on them, and then drops them."""
 
 import re
+from collections.abc import Sequence
 
 from nbformat import NotebookNode
 from nbformat.v4 import new_code_cell
@@ -19,13 +20,13 @@ def without_checks(cells: list[NotebookNode]) -> list[NotebookNode]:
     return [cell for cell in cells if not is_check(cell)]
 
 
-def to_run(cells: list[NotebookNode]) -> list[NotebookNode]:
-    """What runs after the lesson: its plain checks, and then those that need a rule deleted, each after the edit that a learner makes.
+def to_run(cells: list[NotebookNode], recordings: Sequence[NotebookNode] = ()) -> list[NotebookNode]:
+    """What runs after the lesson: its plain checks, the `recordings`, and the checks that need a rule deleted, each after that edit.
 
     Defining a class again discards the runs that were made with it, which is why the plain checks come first.
     """
     checks, lesson = [cell for cell in cells if is_check(cell)], without_checks(cells)
-    planned = [cell for cell in checks if WITHOUT not in cell.metadata]
+    planned = [cell for cell in checks if WITHOUT not in cell.metadata] + list(recordings)
     changed: NotebookNode | None = None
     for check in checks:
         if WITHOUT not in check.metadata:

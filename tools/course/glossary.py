@@ -15,7 +15,7 @@ from .steps import write_atomically
 from .text_files import read_text
 
 FILE = COURSE / "docs" / "glossary.md"
-HEADING = re.compile(r"// ## (Words|Jargon)\s*")
+HEADING = re.compile(r"// ###? (Words|Jargon)\s*")
 ROW = re.compile(r"// \|(.*)\|\s*")
 RULE = re.compile(r"[\s|:-]*")
 BAR = re.compile(r"(?<!\\)\|")

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from . import contents, desk, lessons, worked
+from . import contents, desk, lessons, times, worked
 from .failure import Failure
 from .markers import is_marker
 from .merge import text
@@ -56,6 +56,11 @@ def inspect(files: Iterable[Path]) -> None:
             progress(f"  warning: students get {shown(file)}, which contains a reference answer of {lesson.stem}")
 
 
+def as_written(source: str) -> str:
+    """A cell without what the build fills in: the reading time, and a recording."""
+    return squeezed(times.ROW.sub("", source).partition('\nrecorded("')[0])
+
+
 def require_current_build() -> None:
     """An older build may still show what the author has hidden or deleted since."""
     from . import assignments, orphans
@@ -68,8 +73,8 @@ def require_current_build() -> None:
             progress(f"  warning: {shown(lesson)} has not been built, so it is left out")
             continue
         assignments.require_marked_answers(lesson)
-        wanted = [squeezed(cell.source) for cell in without_checks(lessons.read(lesson).cells)]
+        wanted = [as_written(cell.source) for cell in without_checks(lessons.read(lesson).cells)]
         stubs = {squeezed(cell.text) for name in contents.lesson(notebook).exercises
                  for cell in contents.cells(EXERCISES / name / f"{name}.ipynb") if cell.identity == f"{name}-answer"}
-        if wanted != [squeezed(cell.text) for cell in contents.cells(notebook)] or not stubs.issubset(wanted):
+        if wanted != [as_written(cell.text) for cell in contents.cells(notebook)] or not stubs.issubset(wanted):
             raise Failure(f"{shown(lesson)} has changed since it was built; run {COMMAND} build first.")

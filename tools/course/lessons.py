@@ -99,8 +99,12 @@ def parsed(lesson: Path):  # -> NotebookNode; nbformat exists only inside the en
 
 
 def read(lesson: Path, solutions: bool = False):  # -> NotebookNode
+    """The cells as they first run. A recorded cell has only its caption so far."""
+    from . import recordings
     notebook = parsed(lesson)
     strip = with_solutions if solutions else without_solutions
     for cell in notebook.cells:
         cell.source = strip(cell.source) if cell.cell_type == "code" else expanded(cell.source)
+        if recordings.is_recorded(cell):
+            cell.source = recordings.caption(cell)
     return notebook

@@ -5,12 +5,15 @@ from collections.abc import Iterator
 
 from nbformat import NotebookNode
 
+from . import cores
 from .check_cells import is_check
 from .java_text import declarations
 from .lessons import STUB
+from .recordings import is_recorded
 
 WIDTH, LENGTH = 88, 15  # of a visible cell, in columns and in lines that are not blank
-EXPLANATION = re.compile(r"^## (\d+ · )?How it works\b", re.M)
+EXPLANATION = re.compile(r"^## (\d+ · )?(How it works|What to remember)\b", re.M)
+SECTION = re.compile(r"^## ", re.M)
 ASSERTION = re.compile(r"(?:^|[;{)])\s*assert\b", re.M)
 EVENT_NUMBER = re.compile(r"\.(?:violation|select|losing|delaying|duplicating|crashingBefore|crashingAfter)\(\d+\s*[,)]")
 LITERAL_ANSWER = re.compile(r'\breveal\([^;]*,\s*"[^"]+"\s*\)\s*;?\s*$')
@@ -18,14 +21,19 @@ LITERAL_ANSWER = re.compile(r'\breveal\([^;]*,\s*"[^"]+"\s*\)\s*;?\s*$')
 
 def is_visible(cell: NotebookNode) -> bool:
     """Whether it is code that a learner is meant to read."""
-    is_collapsed = cell.metadata.get("jupyter", {}).get("source_hidden", False)
+    is_collapsed = cell.metadata.get("jupyter", {}).get("source_hidden", False) or is_recorded(cell)
     return cell.cell_type == "code" and not is_collapsed and not is_check(cell) and "setup" not in cell.metadata.get("tags", [])
 
 
 def complaints(cells: list[NotebookNode]) -> Iterator[str]:
     """`cells` has the check cells, and stubs in place of the solutions."""
     if not any(cell.cell_type == "markdown" and EXPLANATION.search(cell.source) for cell in cells):
-        yield 'there is no section "How it works"'
+        yield 'there is no section "How it works" or "What to remember"'
+    rest = cores.split(cells)[1]
+    if rest and rest[0]["source"].strip() != cores.DIVIDER:
+        yield f'"{cores.DIVIDER}" must be alone in its cell'
+    if any(cell["cell_type"] == "markdown" and SECTION.search(cell["source"]) for cell in rest[1:]):
+        yield f'a heading after "{cores.DIVIDER}" must start with ###, or JupyterLab will not fold its section'
     if not any(map(is_check, cells)):
         yield "there is no check cell, so nothing tests what the prose claims"
     for cell in cells:

@@ -23,6 +23,7 @@ import distsys.see.Shown;
 import distsys.see.Showpiece;
 import distsys.see.SideBySide;
 import distsys.see.SpaceTime;
+import distsys.see.html.Recording;
 import distsys.see.touch.Knob;
 import distsys.trace.History;
 import distsys.trace.Trace;
@@ -222,6 +223,15 @@ public final class Lab {
      */
     public static SpaceTime replay(String shared) {
         return SpaceTime.of(Trace.parse(shared));
+    }
+
+    /**
+     * A picture of a run that was recorded when the lesson was built. The build writes this call.
+     *
+     * @throws IllegalArgumentException if the text has been damaged
+     */
+    public static Shown recorded(String... packed) {
+        return Recording.of(String.join("", packed));
     }
 
     /** The cluster view of a trace, such as one that was saved: {@code view(Trace.parse(text))}. */
