@@ -761,7 +761,7 @@ String waited(int from, int until) {
 // out both of its timeouts. A replica that answered from its own copy would need only the first round trip, but it could be stale *even
 // without a partition*, because a write may not have reached it yet. Between continents, each round trip saved is worth 100 ms or so.
 //
-// *Latency* is how long one message takes. Here we mean *request latency*, the time from a request to its response.
+// *Latency* is the time that something takes. Here we mean *request latency*, the time from a request to its response.
 // Daniel Abadi summed up both trade-offs as **PACELC**: if there is a **P**artition, choose
 // between **A**vailability and **C**onsistency; **E**lse, choose between **L**atency and **C**onsistency.
 //
@@ -913,7 +913,7 @@ grade("01-policy", MyPolicy.class)
 // | CAP theorem | during a partition, a store cannot both behave like one copy and answer every request |
 // | availability | every request to a running node gets a response that is not a refusal |
 // | majority | more than half of all members, whether or not they can be reached |
-// | stale read | a read of a value that had been replaced before the read began |
+// | stale read | a read that misses a write that was acknowledged before the read began |
 // | converge | to hold the same value again on all replicas, some time after a partition has healed |
 // | PACELC | if there is a partition, availability or consistency; else, latency or consistency |
 //

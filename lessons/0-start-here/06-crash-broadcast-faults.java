@@ -79,8 +79,9 @@ predict(question, "", "immediately", "within 2 s",
 // the background. If it waited for its neighbours first, a partition would block the client.
 //
 // The price is that reads elsewhere may be *stale*, and that a value is lost if its only holder crashes before passing it on. Crashes
-// aside, we promise **eventual consistency**: once the network has healed, every accepted value eventually reaches every node. The two
-// sides cannot conflict, because values are only ever added. The right result is simply the union of their sets.
+// aside, we promise **eventual consistency**: once writes stop and the network has healed, all nodes converge on the same set, which holds
+// every accepted value. The two sides cannot conflict, because values are only ever added. The right result is simply the union of their
+// sets.
 //
 // So a lost value must be sent again, and some node must notice that. Either the *sender* remembers what has not been confirmed, and
 // **retries**. Or the *receiver* regularly asks what it has missed, which is called **anti-entropy** (section 6). We begin with retries.

@@ -242,9 +242,10 @@ sketch("One read through a large site", "Ann", "balancer", "app", "cache databas
 //
 // ### Shards and replicas: divide the data, and copy it
 //
-// When data or traffic outgrows one machine, we **partition** the data into **shards** and put them on different machines. A rule tells
-// every node where a key belongs; ours is the picture's number modulo the number of shards. No shard has to consult another, so each adds
-// capacity.
+// When data or traffic outgrows one machine, we divide the data into *shards* ([lesson 20](../2-filesystems/20-google-file-system.ipynb))
+// and put them on different machines. This is also called *data partitioning*, which has nothing to do with a network partition. A rule
+// tells every node where a key belongs; ours is the picture's number modulo the number of shards. No shard has to consult another, so each
+// adds capacity.
 //
 // But a shard on one machine is a **single point of failure**: a part whose loss stops the service, here for its share of the pictures. The
 // cure is **redundancy**. We keep copies, or **replicas**, on several machines, ideally in different places. If one fails, requests switch

@@ -101,9 +101,10 @@ drawTimes(seen)
 //
 // ### A service that expects to fail
 //
-// Our example is a search service. Its documents are divided into three parts, or **shards**, each on its own server. A **front end** asks
-// all three and combines their *hits*, the documents that match. Two rules, marked in the code, protect it: each search has a **deadline**
-// (rule 1), and each queue has a limit (rule 2). A search takes four steps:
+// Our example is a search service. Its documents are divided into three parts, or *shards*
+// ([lesson 20](../2-filesystems/20-google-file-system.ipynb)), each on its own server. A **front end** asks all three and combines their
+// *hits*, the documents that match. Two rules, marked in the code, protect it: each search has a **deadline** (rule 1), and each queue has
+// a limit (rule 2). A search takes four steps:
 //
 // 1. A user sends `Search` to the front end. It notes the search as open, sends `Query` to every shard, and sets a timer for the deadline.
 // 2. A shard works on one query at a time, for 10 ms, and replies `Hits`. Other queries wait in its queue.
@@ -286,9 +287,9 @@ drawQueue(limited.run(ms(1_800)))
 // cleared well before the deadline.
 //
 // Shedding is the server's half of what Hodges calls **backpressure**: an overloaded server says so, and its callers ease off. The callers'
-// half is to set timeouts, and to retry with **exponential backoff**: they double their pause after each failure, because immediate retries
-// would only add to the overload. A little randomness in the pause, or *jitter*, keeps them from all coming back at once. (Elsewhere in
-// this course, backpressure has its narrower meaning of making the sender wait.)
+// half is to set timeouts, and to retry with *exponential backoff* ([lesson 19b](19b-overload.ipynb)): they double their pause after each
+// failure, because immediate retries would only add to the overload. A little randomness in the pause, or *jitter*, keeps them from all
+// coming back at once. (Elsewhere in this course, backpressure has its narrower meaning of making the sender wait.)
 //
 // Without these limits, requests pile up in the slow server, then in its callers, then in theirs, until each runs out of memory or threads.
 // That is a **cascading failure**.
@@ -483,8 +484,9 @@ grade("11-percentiles", MyTimings.class)
 //
 // What does it mean for a system to be correct? There are two kinds of answer.
 //
-// - A **safety** property says what *never* happens. If the property is violated, you can point to the moment of the violation.
-// - A **liveness** property says what *eventually* happens. You can never point to a moment and say that the property has been violated,
+// - A *safety* property ([lesson 14](14-failure-modes.ipynb)) says what *never* happens. If the property is violated, you can point to the
+//   moment of the violation.
+// - A *liveness* property says what *eventually* happens. You can never point to a moment and say that the property has been violated,
 //   because the promised event may still happen.
 //
 // You need both: a server that does nothing violates no safety property. The exercise checks in this course label each property as safety
@@ -554,11 +556,11 @@ grade("11-percentiles", MyTimings.class)
 //
 // ### Use CAP to criticize a design
 //
-// A **partition** is a network failure that separates some nodes from others. A node that is cut off cannot know about writes on the other
-// side, so it must either refuse a read or risk returning old data. That is the **CAP theorem**: during a partition, a store cannot be both
-// *consistent*, behaving like one copy, and *available*, answering every request. You cannot opt out of partitions, so "consistent and
-// available" is not a choice. The theorem is too general to tell you what to build. Use it to question each part of a design: what does
-// this do when it is cut off?
+// A *partition* ([lesson 00](../0-start-here/00-start-here.ipynb)) is a network failure that separates some nodes from others. A node that
+// is cut off cannot know about writes on the other side, so it must either refuse a read or risk returning old data. That is the *CAP
+// theorem* ([lesson 52](../5-consistency/52-cap-and-pacelc.ipynb)): during a partition, a store cannot be both *consistent*, behaving like
+// one copy, and *available*, answering every request. You cannot opt out of partitions, so "consistent and available" is not a choice. The
+// theorem is too general to tell you what to build. Use it to question each part of a design: what does this do when it is cut off?
 //
 // ## 9 · A load test that misses the pauses (further)
 //

@@ -130,7 +130,8 @@ sketch("What one call over a network involves", "client", "registry router", "se
 // hangs.
 //
 // The client cannot tell a harmless retry from a harmful one, but the server can, if requests are numbered. Such a number is an
-// **idempotency key**. It makes the request **idempotent**: handling it twice has the same effect as handling it once.
+// **idempotency key**. Some requests are naturally *idempotent* ([lesson 13](13-rpc-and-threads.ipynb)): doing them twice has the same
+// effect as doing them once. With a key, the server can filter out duplicates, which makes any request safe to repeat.
 //
 // 1. The buyer sends `Request(key)`, with a new key for each step of the purchase, and sets a timeout.
 // 2. If the timeout elapses, it sends the request again **with the same key**.
@@ -273,9 +274,10 @@ assert lossy(Shop::new).count("repeats", run -> repeats(run)).hits() > 25 : "few
 // %% [markdown]
 // ## 4 · Fallacy 2: latency is zero
 //
-// **Latency** is how long one message takes; **bandwidth** is how many bytes per second a link can carry. You can buy more bandwidth, and
-// it has grown much faster than latency has fallen, because latency has a physical floor. Light in fibre covers 200 km per millisecond.
-// Frankfurt is about 6,500 km from Virginia, so a **round trip**, a request and its response, takes at least 65 ms; in practice, about 90.
+// A message's *latency* ([lesson 00](../0-start-here/00-start-here.ipynb)) is how long it takes to arrive; **bandwidth** is how many bytes
+// per second a link can carry. You can buy more bandwidth, and it has grown much faster than latency has fallen, because latency has a
+// physical floor. Light in fibre covers 200 km per millisecond. Frankfurt is about 6,500 km from Virginia, so a **round trip**, a request
+// and its response, takes at least 65 ms; in practice, about 90.
 //
 // Calls that are made one after another each pay a whole round trip. So a loop that fetches 100 items is a very different program from one
 // that sends a **batch**: a single call that asks for all of them. Let's compare the two, with a round trip of 50 ms.
@@ -874,11 +876,11 @@ day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this 
 // |---|---|
 // | fallacy | a belief that seems true but is false |
 // | round trip | a message and its answer; the time they take is the round-trip time, RTT |
-// | latency | how long one message takes |
+// | latency | the time that something takes, such as a message, a request or a broadcast |
 // | bandwidth | how many bytes a second a link can carry |
 // | bandwidth × delay | how many bytes are in flight on a full link |
 // | idempotent | doing it twice is the same as doing it once |
-// | idempotency key | a number on a request by which a server recognizes a repeated one; it makes the request idempotent |
+// | idempotency key | a number on a request by which a server recognizes a repeated one; it makes any request safe to repeat |
 // | batching | sending several values or requests in one message, a batch |
 // | replay | a genuine message, sent again by an attacker |
 // | message authentication code | a seal that only those who share a secret can make and check (MAC) |

@@ -106,7 +106,7 @@ cluster(1, () -> new Router(percentBusy / 100.0)).names("router").run(ms(120)).q
 // | λ (lambda) | **arrival rate** | arrivals per unit of time, on average | 0.85 per ms |
 // | *S* | **service time** | the mean time that the work itself takes | 1 ms |
 // | ρ (rho) | **load**, or *utilization* | λ × *S*; below 100%, the fraction of the time that the server is busy | 85% |
-// | *W* | **response time**, or *latency* | the mean time from arrival to response: waiting plus service | to be derived |
+// | *W* | **response time**, or *request latency* | the mean time from arrival to response: waiting plus service | to be derived |
 //
 // ### Why a server with time to spare has a queue
 //

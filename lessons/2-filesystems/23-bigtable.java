@@ -469,8 +469,8 @@ System.out.println("Round trips to find the tablet with an empty cache: "
 // still be serving clients. If two servers served one tablet, each would miss the other's writes. The master needs a way to be *sure* that
 // the old server has stopped, without being able to talk to it. Chubby provides one.
 //
-// A Chubby lock is held under a **lease**: it expires unless its holder keeps renewing it. Both sides can watch the time run out, so both
-// know when the lock is gone, without any message.
+// A Chubby lock is held under a *lease* ([lesson 20](20-google-file-system.ipynb)): it expires unless its holder keeps renewing it. Both
+// sides can watch the time run out, so both know when the lock is gone, without any message.
 //
 // 1. A new tablet server creates a file of its own in Chubby and locks it. The master discovers servers by watching these files.
 // 2. A server serves **only while it holds its lock**.
@@ -669,7 +669,8 @@ cutOffFrom(Bigtable.CHUBBY, Bigtable.MASTER).forEach(System.out::println);
 //
 // **What this assumes.** The two clocks must run at the same rate; real systems leave a safety margin. And an append that s1 sent just
 // before its lease ended must not reach the log after s2 has read it, or a later recovery could replay it over newer writes. Our model's
-// network is too fast for that. A real system must make the storage reject the old server's writes, which is called **fencing**.
+// network is too fast for that. A real system must make the storage reject the old server's writes, which is called *fencing*
+// ([lesson 59](../5-consistency/59-replication-and-failover.ipynb)).
 //
 // ### When the master or Chubby fails
 //

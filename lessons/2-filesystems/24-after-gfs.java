@@ -88,9 +88,9 @@ byFileSize(0.5, 1, 2, 3, 4, 16, 64)                          // in MB
 // when one got stuck, and Gmail could move an account to another data centre.
 //
 // Google also ran several masters, say eight, over one pool of chunkservers. Each master was a separate file system, so applications had to
-// divide their files among them, or use a static table that did so. Dividing data like this is called **sharding**. One can divide by a
-// hash of the name (**hash partitioning**), or give the first master the names from a to c, the next those from d to g, and so on (**range
-// partitioning**). Let's try that on the job of section 1.
+// divide their files among them, or use a static table that did so. Dividing data like this is called *sharding*
+// ([lesson 20](20-google-file-system.ipynb)). One can divide by a hash of the name (**hash partitioning**), or give the first master the
+// names from a to c, the next those from d to g, and so on (**range partitioning**). Let's try that on the job of section 1.
 
 // %%
 var eight = "We use eight masters instead of one, each responsible for a range of "
@@ -227,7 +227,8 @@ reveal(age, 10 * Math.round(delay(true, 1) / 10) + " minutes")
 // rows. The databases of the time could not hold tens of petabytes. Bigtable could, but it makes an update atomic only within one row.
 // **Percolator** adds two things to Bigtable:
 //
-// - **Transactions** change several rows atomically, so that thousands of threads can update the repository at the same time.
+// - *Transactions* ([lesson 41](../4-consensus/41-commit-protocols.ipynb)) change several rows atomically, so that thousands of threads can
+//   update the repository at the same time.
 // - **Observers** are functions that run after a given column has changed, much like a database's *triggers*. What one observer writes can
 //   trigger the next, so a change percolates through the stages of indexing.
 
@@ -318,9 +319,10 @@ sketch("Step 5 alone decides whether the transaction has happened", "oracle", "c
 // Nor can an update be lost. Suppose that two transactions overlap in time and write the same cell. Unless the first to prewrite has been
 // undone, the second finds its lock or its write record, and aborts by rule 2. So at most one of them commits.
 //
-// These two guarantees together are called **snapshot isolation**. It is weaker than running transactions one at a time. Say that neither
-// page is canonical yet. Two transactions both see that; one then promotes A, and the other B. They write different cells, so both commit,
-// and there are two canonical pages. This is *write skew*. The cure is to make both write a common cell, so that rule 2 stops one of them.
+// These two guarantees together are called *snapshot isolation* ([lesson 50b](../5-consistency/50b-isolation-levels.ipynb)). It is weaker
+// than running transactions one at a time. Say that neither page is canonical yet. Two transactions both see that; one then promotes A, and
+// the other B. They write different cells, so both commit, and there are two canonical pages. This is *write skew*. The cure is to make
+// both write a common cell, so that rule 2 stops one of them.
 //
 // ### When the client crashes
 //

@@ -114,9 +114,10 @@ chart("Jobs completed since the start").x("time (s)").y("jobs")
 // ### Partitions and consumer groups
 //
 // One log is limited by one machine. So a **topic**, a named stream of messages such as "clicks", is divided into several logs on different
-// brokers, its **partitions**. (They have nothing to do with a partitioned network.) The producer picks a partition at random, or by
-// hashing a **message key**, such as the customer's ID. Each partition is read in the order in which it was written, but there is **no
-// order across partitions**. Messages that must stay in order therefore need the same key. A broker can hold many partitions.
+// brokers, its **partitions**. (These are data partitions, the *shards* of [lesson 20](20-google-file-system.ipynb). They have nothing to
+// do with a network partition.) The producer picks a partition at random, or by hashing a **message key**, such as the customer's ID. Each
+// partition is read in the order in which it was written, but there is **no order across partitions**. Messages that must stay in order
+// therefore need the same key. A broker can hold many partitions.
 //
 // One consumer may be too slow as well. Consumers that share a job form a **consumer group**, and each partition belongs to exactly one
 // member of the group at a time. Within a group, the messages are divided up, as in a queue. Each group gets all the messages,
@@ -393,7 +394,8 @@ puzzle.touch().between(ms(15), ms(225)).hide("Heartbeat", "Beat", "Silent", "Ret
 // A crash at a random moment comes, on average, halfway through a batch. So it repeats or loses about half a batch: 100 messages, with
 // batches of 200. Committing more often limits the damage, but costs more requests, and even a batch of one can be repeated.
 //
-// The paper's Kafka guarantees at-least-once delivery. To make each message take effect **exactly once**, the application has two options:
+// The paper's Kafka guarantees at-least-once delivery. To make each message take effect *exactly once*
+// ([lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)), the application has two options:
 //
 // - **Store the offset with the result**, in one database transaction, so that no crash can separate them. A successor starts from that
 //   offset. The transaction must also check that the stored offset is where its batch began, or a frozen consumer could apply a batch

@@ -127,8 +127,8 @@ sketch("Three layers on each server; memberlist does the gossiping", "appA appB"
 // entry with the higher incarnation number or, if the numbers are equal, the worse status. (Section 3 has an exception for deaths.)
 //
 // So an exchange never undoes what either side has learned. Partners are random, so an entry that one server holds eventually reaches all
-// of them. Once changes stop, the lists therefore become equal: they are **eventually consistent**. The argument has one condition:
-// *servers must keep choosing each other as partners*. Section 1 violated it.
+// of them. Once changes stop, the lists therefore become equal: they are *eventually consistent* ([lesson 30](30-epidemics.ipynb)). The
+// argument has one condition: *servers must keep choosing each other as partners*. Section 1 violated it.
 //
 // **Our model.** The experiments run on a Java imitation, `Memberlist`, and `Swim` is that class without an application. It has one kind of
 // message delivery, so no TCP fallback, and no encryption. Its servers know each other from the start and never delete an entry. The Go
@@ -537,10 +537,11 @@ grade("32-schema", MySchema.class)
 // `role=web`), **user events** (one-way broadcasts, such as *deploy*) and **queries** (broadcasts to which members reply). Events and
 // queries travel by gossip, so each must fit into one UDP packet.
 //
-// Gossip reorders messages, so Serf stamps its own with a **Lamport time**: a counter that a server raises above every stamp that it sees.
-// A server that departs on purpose first gossips a *leave intent*, so that the others record it as *left*, not *failed*, and do not try to
-// reconnect. A server that joins gossips a *join intent*. Its later stamp keeps a delayed leave intent from removing the server again.
-// The stamps need no synchronized clocks. They tell old news from new, but do not make all servers deliver events in the same order.
+// Gossip reorders messages, so Serf stamps its own with a *Lamport time* ([lesson 15](../1-the-problem/15-time-and-clocks.ipynb)): a
+// counter that a server raises above every stamp that it sees. A server that departs on purpose first gossips a *leave intent*, so that the
+// others record it as *left*, not *failed*, and do not try to reconnect. A server that joins gossips a *join intent*. Its later stamp keeps
+// a delayed leave intent from removing the server again. The stamps need no synchronized clocks. They tell old news from new, but do not
+// make all servers deliver events in the same order.
 //
 // Gossip also delivers the same event many times. Serf drops an event if it has already received one with the same time, name and content.
 // Ann and Bob press *deploy* at the same moment, on different servers. How many times does each server deploy?

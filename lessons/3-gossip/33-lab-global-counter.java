@@ -175,9 +175,9 @@ oneAdd.view().title("An addition is acknowledged first, and replicated later").s
 //    lost one. If crashed servers restart and the network eventually delivers, every replica gets every final total. By 1 and 2, the sum of
 //    those is exact.
 //
-// No step depends on clocks or on a majority. The price is **stale reads**: a replica may lag behind, and cannot tell by how much. So the
-// counter does not behave like a single copy; it is not *linearizable*. After a crash a read can even go down for a moment, because
-// `Counter` saves only when it adds.
+// No step depends on clocks or on a majority. The price is *stale reads* ([lesson 50](../5-consistency/50-consistency-models.ipynb)): a
+// replica may lag behind, and cannot tell by how much. So the counter does not behave like a single copy; it is not *linearizable*. After a
+// crash a read can even go down for a moment, because `Counter` saves only when it adds.
 //
 // ### The general recipe
 //
@@ -262,8 +262,9 @@ grade("33-tally", MyTally.class)
 // %% [markdown]
 // ## 4 · Counting through a partition
 //
-// Four `Counter` servers receive 100 visitors each, at different rates. At 4 s, a **partition** separates n0 and n1 from n2 and n3: no
-// message gets from one side to the other until it *heals*. Move the slider to change how long that takes.
+// Four `Counter` servers receive 100 visitors each, at different rates. At 4 s, a *partition*
+// ([lesson 00](../0-start-here/00-start-here.ipynb)) separates n0 and n1 from n2 and n3: no message gets from one side to the other until
+// it *heals*. Move the slider to change how long that takes.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: shown(run), the servers' values; partitioned(from, until), a run of four busy servers, with times in seconds

@@ -27,8 +27,9 @@ lesson("34-lab-gossip-store", "0.1")
 // ## 1 · Servers that disagree forever
 //
 // Here is a database for a single number, modelled on the Go program in the reading for part A. Every server has a copy, a *replica*. A
-// write increments a counter that is stored with the value, its `timestamp`. Every two seconds each server **gossips**: it sends both to
-// two others, chosen at random. A server that receives a higher timestamp than its own adopts it, along with the value.
+// write increments a counter that is stored with the value, its `timestamp`. Every two seconds each server *gossips*
+// ([lesson 30](30-epidemics.ipynb)): it sends both to two others, chosen at random. A server that receives a higher timestamp than its own
+// adopts it, along with the value.
 
 // %%
 class OneNumber extends Node<Object> {
@@ -174,9 +175,9 @@ reveal(question, lost > 80 ? "more than 80" : lost > 25 ? "about 40" : lost > 5 
 // Ann writes at n0; ten seconds later Bob reads her value at n1 and corrects it. His write has the lower timestamp, so it is discarded.
 //
 // So `OneNumber` uses a counter instead. A write increments it (rule 1), and on receiving a version the server takes the maximum of the two
-// counters (rule 2). This is a **Lamport timestamp** (lesson 15), with writes as the only events that are counted. The reading and the
-// exercise call it the *generation*. Unless a crash erases it, a server's counter is at least as high as that of every version it has seen,
-// and a write goes one higher. Therefore:
+// counters (rule 2). This is a *Lamport timestamp* ([lesson 15](../1-the-problem/15-time-and-clocks.ipynb)), with writes as the only events
+// that are counted. The reading and the exercise call it the *generation*. Unless a crash erases it, a server's counter is at least as high
+// as that of every version it has seen, and a write goes one higher. Therefore:
 //
 // > If a server has seen write A when it accepts write B, then B has the higher timestamp.
 //
@@ -228,8 +229,9 @@ resolved.view().title("Two concurrent writes, and every server picks the same wi
 // 4. Every server that holds it keeps sending it to random servers, each of which adopts it. So if the network eventually delivers
 //    messages, it reaches every server, with probability 1.
 //
-// Once writes stop, all replicas eventually agree. This is **eventual consistency**. It promises neither that a read returns the latest
-// write, nor that a write survives. Let's test that: Ann writes 8 at n0, and Bob writes 7 at n2 some seconds later.
+// Once writes stop, all replicas eventually agree. This is *eventual consistency* ([lesson 30](30-epidemics.ipynb)). It promises neither
+// that a read returns the latest write, nor that a write survives. Let's test that: Ann writes 8 at n0, and Bob writes 7 at n2 some seconds
+// later.
 
 // %%
 List<Integer> outcome(int bobWaits) {
@@ -254,9 +256,10 @@ List<Integer> outcome(int bobWaits) {
 // Last-writer-wins discards one of two concurrent writes, and no one is told. It cannot even detect the conflict: timestamp 3 may have
 // overwritten timestamp 2, or may never have heard of it. That is acceptable for a cached page, but not for a shopping cart.
 //
-// A **version vector** can tell. It has one counter per server, which says how many of that server's writes the version has seen. A server
-// stamps a write with the entry-by-entry maximum of the vectors that it holds, and increments its own entry. One version *supersedes*
-// another if its vector is at least as high in every entry. If neither supersedes the other, they are concurrent.
+// A *version vector* ([lesson 56](../5-consistency/56-dynamo-and-cassandra.ipynb)) can tell. It has one counter per server, which says how
+// many of that server's writes the version has seen. A server stamps a write with the entry-by-entry maximum of the vectors that it holds,
+// and increments its own entry. One version *supersedes* another if its vector is at least as high in every entry. If neither supersedes
+// the other, they are concurrent.
 //
 // | what happens | value | vector [n0, n1] | compared with the others |
 // |---|---|---|---|
@@ -544,11 +547,12 @@ reveal(moving, Math.round(movedByModulo(5, 4) / 1000.0) + ",000")
 //
 // <!-- end of reveal -->
 //
-// **Consistent hashing** (lesson 18) moves only the fifth that has to move. Picture the hash values as a circle, the **hash ring**, and
-// give each member a position on it. A key belongs to the next member along the circle. With members at 10, 40 and 70 on a circle of 100, a
-// key at 25 belongs to the member at 40. If that member leaves, its keys go to the one at 70, and no other key moves. In practice each
-// member has many positions, its *virtual nodes* (ours have 100), so that shares are nearly equal and a leaver's keys are spread over the
-// others.
+// *Consistent hashing* ([lesson 18](../1-the-problem/18-consistent-hashing.ipynb), or more briefly
+// [lesson 56](../5-consistency/56-dynamo-and-cassandra.ipynb)) moves only the fifth that has to move. Picture the hash values as a circle,
+// the **hash ring**, and give each member a position on it. A key belongs to the next member along the circle. With members at 10, 40 and
+// 70 on a circle of 100, a key at 25 belongs to the member at 40. If that member leaves, its keys go to the one at 70, and no other key
+// moves. In practice each member has many positions, its *virtual nodes* (ours have 100), so that shares are nearly equal and a leaver's
+// keys are spread over the others.
 //
 // ### When members come and go
 //

@@ -41,7 +41,9 @@ lesson("40-consensus-and-flp", "0.1")
 // | **decide once** | a decision is final | change its mind after others have acted on it |
 // | **termination** | every process that does not crash eventually decides | do nothing |
 //
-// The first three are *safety* properties: nothing bad happens. Termination is a *liveness* property: something good eventually happens.
+// Validity differs from that of atomic commit ([lesson 41](41-commit-protocols.ipynb)), where a single no forces the outcome: here any
+// input may win. The first three are *safety* properties: nothing bad happens. Termination is a *liveness* property: something good
+// eventually happens.
 //
 // ### The model
 //

@@ -29,7 +29,8 @@ lesson("41-commit-protocols", "0.1")
 // release the locks, and both are final. An **atomic commit** protocol has three goals:
 //
 // - **Agreement:** no node commits while another aborts. We call a sale that violates this *torn*.
-// - **Validity:** the outcome is commit only if every node can do its part. If all can, and nothing fails or is late, it is commit.
+// - **Validity:** the outcome is commit only if every node can do its part. If all can, and nothing fails or is late, it is commit. Other
+//   problems have validity rules of their own.
 // - **Termination:** every node that stays up eventually commits or aborts.
 //
 // Why can't the shop simply send "commit"? Because bankA may refuse, if Ann has too little money, when bankB has already paid Bob. So the

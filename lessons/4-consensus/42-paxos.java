@@ -24,14 +24,16 @@ lesson("42-paxos", "0.1")
 // %% [markdown]
 // ## 1 · A majority is not enough
 //
-// The problem is **consensus**: servers must choose one of several values. There are three roles, and a real server usually plays all of
-// them. **Proposers** suggest values, **acceptors** vote on them, and **learners** find out the result. We demand **safety**: only a
-// proposed value is chosen, at most one value is chosen, and no learner announces a value that has not been chosen. Messages may be lost,
-// duplicated or delayed for any length of time, and servers may crash and restart, but no server lies and no message is corrupted.
+// The problem is *consensus* ([lesson 44](44-raft-election.ipynb)): servers must choose one of several values. There are three roles, and a
+// real server usually plays all of them. **Proposers** suggest values, **acceptors** vote on them, and **learners** find out the result. We
+// demand *safety* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)): only a proposed value is chosen, at most one value is chosen, and
+// no learner announces a value that has not been chosen. Messages may be lost, duplicated or delayed for any length of time, and servers
+// may crash and restart, but no server lies and no message is corrupted.
 //
 // A single acceptor could just take the first value it receives, but its crash would stop everything. So we use three, A, B and C, and let
-// a **majority** decide: more than half of all acceptors, also called a **quorum**. Any two majorities have an acceptor in common,
-// and a majority can still answer when a minority has crashed.
+// a **majority** decide: more than half of all acceptors. This is the usual kind of *quorum*
+// ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). Any two majorities have an acceptor in common, and a majority can still answer
+// when a minority has crashed.
 //
 // Proposer P wants tea, Q wants coffee and R wants juice. Each try has a unique number, its **ballot** (or *proposal number*): P uses 1,
 // Q uses 2 and R uses 3. A **proposal** is a ballot with one value, written `1: tea`, and an acceptor's **vote** is the last proposal
@@ -403,9 +405,9 @@ cards(calm.view()).tiers("Acceptor").title("The two phases of Paxos").diagram()
 // | 4 | proposer | of the reported votes, take the one with the highest ballot |
 // | 5 | acceptor | when you accept a ballot, promise it too |
 //
-// So far we have picked each run by hand. A **model checker** tries every order in which messages can arrive, including those in which some
-// never do. Here it searches all runs of three acceptors and three proposers for a state with two chosen values. Each
-// proposer tries one ballot, no server restarts, and no message arrives twice.
+// So far we have picked each run by hand. A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) tries every order in which
+// messages can arrive, including those in which some never do. Here it searches all runs of three acceptors and three proposers for a state
+// with two chosen values. Each proposer tries one ballot, no server restarts, and no message arrives twice.
 
 // %% jupyter={"source_hidden": true}
 // Helper: search(proposers, …) runs the model checker
@@ -592,9 +594,9 @@ knob("extra wait (ms)", 1, 80, extra ->
 // ## 6 · From one value to a log: multi-Paxos
 //
 // A service needs more than one decision. If every server starts in the same state and applies the same deterministic commands in the same
-// order, all stay identical: a **replicated state machine**. The commands form a **log**, whose numbered positions are called **slots**. We
-// run a separate *instance* of Paxos for each slot, and the value chosen in instance *i* is command *i*. A server applies a command only
-// after it has applied all earlier slots.
+// order, all stay identical: a *replicated state machine* ([lesson 59](../5-consistency/59-replication-and-failover.ipynb)). The commands
+// form a **log**, whose numbered positions are called **slots**. We run a separate *instance* of Paxos for each slot, and the value chosen
+// in instance *i* is command *i*. A server applies a command only after it has applied all earlier slots.
 //
 // Two round trips per command would be slow. But `Prepare` contains no value, so it can be sent before the command is known. This gives
 // **multi-Paxos**:

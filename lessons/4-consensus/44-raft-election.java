@@ -70,8 +70,9 @@ stuck.timeline("role", "currentTerm").between(ms(0), ms(900)).title(whoLed(stuck
 //
 // The hard part is the order. If one client sends `x = 1` while another sends `x = 2`, two servers may receive them in opposite orders.
 // So Raft lets one server, the **leader**, decide. Log entries flow only from the leader to the others, its **followers**. A new command is
-// **committed**, which means final, once the leader has got it onto a **majority**: more than half of all servers, also called a *quorum*.
-// So five servers can keep working while two are down.
+// **committed**, which means final, once the leader that received it has stored it on a **majority**: more than half of all servers, the
+// usual kind of *quorum* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). Entries left by an earlier leader need a further rule, in
+// [lesson 45](45-raft-log.ipynb). So five servers can keep working while two are down.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write through a Raft cluster

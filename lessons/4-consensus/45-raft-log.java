@@ -212,8 +212,8 @@ normal.view(Views.RAFT).request("ClientRequest", LAST).until("ClientReply")
         .title("One write, from request to reply").diagram()
 
 // %% [markdown]
-// A write thus costs one round trip from the leader to the fastest majority, or **quorum**. A slow or crashed minority does not delay it.
-// The leader keeps retrying those followers, even after it has replied, until they have every entry.
+// A write thus costs one round trip from the leader to the fastest majority, which is Raft's *quorum*. A slow or crashed minority does not
+// delay it. The leader keeps retrying those followers, even after it has replied, until they have every entry.
 //
 // What if the leader crashes halfway? In the next picture, click one of n1's messages and crash n1 for good just before or just after it
 // is sent. Can you make Ann's entry vanish? Can you make it survive although she gets no reply?

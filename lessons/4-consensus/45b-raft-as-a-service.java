@@ -47,9 +47,9 @@ lesson("45b-raft-as-a-service", "0.1")
 //
 // The servers cannot spot the repeat by its content, since a client may really want to append "a" twice. Only the client knows. So it gives
 // each request a **sequence number**, 1, 2, 3, …, and *keeps the number when it retries*. For each client, the servers remember a
-// **session**: the latest number applied, and the response. A request whose number is no higher is a duplicate and is not executed. A
-// repeat of the latest request gets the saved response; a freshly computed one could differ, because the state may have changed since. (The
-// client is no longer waiting for any older one.) For example:
+// **client session**, or session for short: the latest number applied, and the response. A request whose number is no higher is a duplicate
+// and is not executed. A repeat of the latest request gets the saved response; a freshly computed one could differ, because the state may
+// have changed since. (The client is no longer waiting for any older one.) For example:
 //
 // | entry in the log | `x` afterwards | Ann's session afterwards |
 // |---|---|---|
@@ -329,9 +329,9 @@ assert values(catchUp()).equals(List.of("abbbbbbbbbba", "abbbbbbbbbb", "abbbbbbb
 // %% [markdown]
 // ## 3 · Changing the membership
 //
-// The set of servers is the cluster's **configuration**. A **quorum** is a group of servers large enough to elect a leader or commit an
-// entry; so far, that has meant a majority. Raft is safe because any two quorums share a server: that server will not vote twice in a term,
-// nor for a candidate whose log is less up to date than its own.
+// The set of servers is the cluster's **configuration**. A *quorum* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)) is a group of
+// servers large enough to elect a leader or commit an entry; so far, that has meant a majority. Raft is safe because any two quorums share
+// a server: that server will not vote twice in a term, nor for a candidate whose log is less up to date than its own.
 //
 // Suppose that we grow the cluster from three servers to five, without stopping the service. The servers cannot all switch at the same
 // instant, so for a while some use the old configuration and some the new:
@@ -550,10 +550,11 @@ predict(oneAtATime, "", "no: the old and the new majorities always overlap",
         "only if a disk fails", "yes, if the leader changes at the wrong moment")
 
 // %% [markdown]
-// We ask the **model checker**, which tries every sequence of steps within limits that we set. In each step a server times out or a request
-// arrives, with or without a partition, and then the messages are delivered in order. To keep the search small, we set the stage. There are
-// four servers; n0 leads term 1, and all know that entry 1 is committed. Only n0 and n1 stand for election, and there are no periodic
-// heartbeats. While it leads, n0 may be asked to remove n3, and n1 to remove n2; a new leader may also be sent a write.
+// We ask the *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)), which tries every sequence of steps within limits that we
+// set. In each step a server times out or a request arrives, with or without a partition, and then the messages are delivered in order. To
+// keep the search small, we set the stage. There are four servers; n0 leads term 1, and all know that entry 1 is committed. Only n0 and n1
+// stand for election, and there are no periodic heartbeats. While it leads, n0 may be asked to remove n3, and n1 to remove n2; a new leader
+// may also be sent a write.
 
 // %% jupyter={"source_hidden": true}
 // Helper: Staged, the library's Raft with single-server changes, on the stage described above
@@ -715,7 +716,7 @@ summary(fixed)
 //
 // | word | meaning |
 // |---|---|
-// | session | what a service remembers about one client, such as the number of its latest request and the reply to it |
+// | client session | what a service remembers about one client, such as the number of its latest request and the reply to it |
 // | log compaction | a snapshot of the state replaces the log entries that led to it |
 // | membership change | adding servers to a running cluster, or removing servers from it |
 // | joint configuration | two sets of servers that apply at the same time: every decision needs a majority of each; changing servers this way is called *joint consensus* |

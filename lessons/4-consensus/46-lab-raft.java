@@ -970,7 +970,8 @@ grade("46-raft-persistence", MyRaft.class)
 // ### Rules 16 to 18
 //
 // A log cannot grow forever. A **snapshot** is a copy of the service's state after some index, and replaces the entries up to that index
-// (**log compaction**). Each server takes its own. That needs no agreement, because a snapshot covers only committed entries.
+// (**log compaction**). Each server takes its own. That needs no agreement, because a snapshot covers only committed entries. (In
+// [lesson 50b](../5-consistency/50b-isolation-levels.ipynb), a snapshot serves another purpose: it is the state that a transaction reads.)
 //
 // ```text
 // index             1 ... 8        9    10    11    12

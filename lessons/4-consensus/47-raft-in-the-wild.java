@@ -38,8 +38,9 @@ lesson("47-raft-in-the-wild", "0.1")
 // blue
 // ```
 //
-// A web server announces its address under a **lease**, which expires after 10 s unless it is renewed. A load balancer **watches** the key,
-// and so is told of every change. Our web server never renews its lease, as if it had crashed:
+// A web server announces its address under a *lease* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)), which expires after 10 s
+// unless it is renewed. A load balancer **watches** the key, and so is told of every change. Our web server never renews its lease, as if
+// it had crashed:
 //
 // ```text
 // $ etcdctl lease grant 10
@@ -159,8 +160,9 @@ fileStory(pair)
 // | When in doubt, stop and call a human. | No data is lost, but the service is down, usually during a larger outage that already keeps the humans busy. |
 // | Let the nodes that can see each other elect a leader. | In a partition, each side takes itself for the whole group, elects a leader and accepts writes. |
 //
-// Electing a leader, granting a lock and deciding who belongs to a group are all the same problem, **consensus**: several nodes must settle
-// on one answer. Timeouts alone cannot solve it. Our pair has a second flaw, too. Click a server's line to crash it at that moment.
+// Electing a leader, granting a lock and deciding who belongs to a group are all the same problem, *consensus*
+// ([lesson 44](44-raft-election.ipynb)): several nodes must settle on one answer. Timeouts alone cannot solve it. Our pair has a second
+// flaw, too. Click a server's line to crash it at that moment.
 
 // %%
 var oneFile = cluster(2, FileServer::new).latency(constant(ms(2))).client("Ann", c -> {
@@ -183,12 +185,14 @@ oneFile.touch().between(ms(0), ms(130)).hide("Tick").fields("role", "files")
 // ### Consensus as a service
 //
 // The pair has two flaws: both servers can be active at once, and a write is acknowledged while it has only one copy. Raft repairs both
-// with a **quorum**, here a majority of a fixed list of servers. A leader needs the votes of a quorum, and it acknowledges a write only
-// when the write is *committed*: stored on the disks of a quorum. Any two quorums share a server. So at most one side of a partition can
-// commit, and every new leader has every committed write (lesson 45 has the proof). The price is that without a quorum, no write succeeds.
+// with a *quorum* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)), here a majority of a fixed list of servers. A leader needs the
+// votes of a quorum, and it acknowledges a write only when the write is *committed*: stored on the disks of a quorum. Any two quorums share
+// a server. So at most one side of a partition can commit, and every new leader has every committed write (lesson 45 has the proof). The
+// price is that without a quorum, no write succeeds.
 //
 // Each server applies the committed commands, in order, to its own copy of a database, so all copies pass through the same states. This is
-// a **replicated state machine**. Running it as a separate service means that applications need not embed Raft. They just send requests.
+// a *replicated state machine* ([lesson 59](../5-consistency/59-replication-and-failover.ipynb)). Running it as a separate service means
+// that applications need not embed Raft. They just send requests.
 //
 // | | etcd | Consul |
 // |---|---|---|
@@ -397,9 +401,9 @@ knob("writes from E (%)", 0, 100, percent -> meanChart(waits, percent)).at(50)
 // ## 4 · Three ways to read
 //
 // Reads usually far outnumber writes, and change nothing, so both systems keep them out of the log. But which copy may answer? A follower
-// may be behind. Even a leader may have been replaced without knowing it. A read is **stale** if it misses a write that was acknowledged
-// before the read began. A **linearizable read** seems to take effect at one moment between its request and its reply, so it is never
-// stale. The client chooses:
+// may be behind. Even a leader may have been replaced without knowing it. A read is *stale*
+// ([lesson 50](../5-consistency/50-consistency-models.ipynb)) if it misses a write that was acknowledged before the read began. A
+// **linearizable read** seems to take effect at one moment between its request and its reply, so it is never stale. The client chooses:
 //
 // | Consul's mode | etcd's name | who answers | can it be stale? |
 // |---|---|---|---|

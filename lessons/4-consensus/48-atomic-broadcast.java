@@ -139,7 +139,8 @@ accountChart(sequenced).rows("A", "sequencer", "B")
 //
 // **Atomic broadcast**, also called *total order broadcast*, is such a layer that keeps working when servers crash. It has four guarantees:
 //
-// - **Validity:** a message that is broadcast by a server that stays up is eventually delivered.
+// - **Validity:** a message that is broadcast by a server that stays up is eventually delivered. (In consensus, the same word means that
+//   the decided value was proposed.)
 // - **Agreement:** if one server delivers a message, even just before it crashes, so does every server that stays up.
 // - **Integrity:** a server delivers a message at most once, and only if it was broadcast.
 // - **Total order:** all servers deliver their messages in the same order.
@@ -166,8 +167,8 @@ accountChart(sequenced).rows("A", "sequencer", "B")
 // ### It is as hard as consensus
 //
 // Our sequencer has one flaw: it may crash. Suppose that it told only A what is in slot 3. A successor that gives slot 3 to another message
-// makes the replicas diverge. So the servers must *agree* on each slot although some of them fail. That is **consensus**: servers propose
-// values, and must all decide on the same one of them.
+// makes the replicas diverge. So the servers must *agree* on each slot although some of them fail. That is *consensus*
+// ([lesson 44](44-raft-election.ipynb)): servers propose values, and must all decide on the same one of them.
 //
 // **Atomic broadcast from consensus.** Run one instance of consensus per slot (the exercise says *place*). Servers share their messages by
 // reliable broadcast, propose those that are still undelivered, and deliver the decisions in slot order:
@@ -213,9 +214,9 @@ accountChart(sequenced).rows("A", "sequencer", "B")
 //
 // ## 4 · Zab: a sequencer that can be replaced
 //
-// Zab's leader is our sequencer, with two additions. It lets no server deliver a transaction until a **quorum**, a majority of the servers,
-// has stored it. And a new leader asks a quorum for their histories before it starts. Any two quorums share a server, so the new leader
-// finds everything that has been delivered.
+// Zab's leader is our sequencer, with two additions. It lets no server deliver a transaction until a *quorum*
+// ([lesson 14](../1-the-problem/14-failure-modes.ipynb)), here a majority of the servers, has stored it. And a new leader asks a quorum for
+// their histories before it starts. Any two quorums share a server, so the new leader finds everything that has been delivered.
 //
 // ```text
 //  election ──▶ 1 discovery ─────▶ 2 synchronization ─────▶ 3 broadcast
@@ -569,8 +570,9 @@ unordered.touch().hide("Ack").fields("delivered").between(ms(28), ms(70))
 //
 // ## 8 · Is Zab just Paxos over TCP? (further)
 //
-// `SlotBySlot` keeps the FIFO links, but merges histories as Paxos would. The **model checker** `explore` tries every order of messages and
-// elections. To keep the search small, each leader reaches only one follower, and the checker tries both.
+// `SlotBySlot` keeps the FIFO links, but merges histories as Paxos would. The *model checker*
+// ([lesson 00](../0-start-here/00-start-here.ipynb)) `explore` tries every order of messages and elections. To keep the search small, each
+// leader reaches only one follower, and the checker tries both.
 
 // %%
 class WholeHistory extends Zab {

@@ -56,7 +56,7 @@ lesson("49-coordination-services", "0.1")
 // ### A lock with a time limit
 //
 // A holder may crash, and the service cannot tell a crashed client from a slow one. If it waited for a release, it might wait forever. So
-// it grants the lock for a limited time. Such a grant is a **lease**.
+// it grants the lock for a limited time. Such a grant is a *lease* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)).
 //
 // In our first model, one node represents the whole cell, and a lease lasts one second and is never renewed. `after` sets a timer, a
 // message from a node to itself. Each grant has a number, its *token*, which we won't need until section 2.
@@ -185,8 +185,9 @@ unpaused.touch().fields("file")
 // ### Fencing
 //
 // The sender cannot know when its request will take effect, so the *receiver* has to check. That is what the numbers are for. Each holder
-// gets a **fencing token** higher than the previous holder's (rule 1), and sends it with every request. The storage server remembers the
-// highest token it has seen, in reads as well as writes (rule 2), and rejects a write with a lower one (rule 3).
+// gets a **fencing token** (for fencing, see [lesson 59](../5-consistency/59-replication-and-failover.ipynb)) higher than the previous
+// holder's (rule 1), and sends it with every request. The storage server remembers the highest token it has seen, in reads as well as
+// writes (rule 2), and rejects a write with a lower one (rule 3).
 
 // %%
 class FencedStorage extends Storage {
@@ -219,7 +220,8 @@ lockStory(fenced)
 // argument never mentions time, so no pause or delay can break it. It does need the storage server to check and write in one step, and
 // to remember `highest` after a crash.
 //
-// A **model checker** tests this by trying every order in which messages can arrive and timers can fire.
+// A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) tests this by trying every order in which messages can arrive and
+// timers can fire.
 
 // %% jupyter={"source_hidden": true}
 // Helper: lockSearch(storage) checks in every state that the file has each line whose write was acknowledged
@@ -413,8 +415,8 @@ reveal(question, expired(outage(8, 30)) == 0 ? "9 at most" : expired(outage(8, 1
 // ## 4 · Chubby: caches that are never stale
 //
 // One master serves tens of thousands of clients, which keep reading the same files. So clients **cache** what they read. A copy must not
-// go **stale**, that is, show a value that has been replaced. So the master remembers who may be caching each file, and a write takes three
-// steps:
+// go *stale* ([lesson 50](../5-consistency/50-consistency-models.ipynb)), that is, miss a write that has been acknowledged. So the master
+// remembers who may be caching each file, and a write takes three steps:
 //
 // 1. The master tells those clients to *invalidate* (drop) their copies. It does not send the new value, or a client that once read a file
 //    would receive updates forever.
@@ -879,9 +881,10 @@ real
 // entries. It never goes back in time. Responses carry the server's latest zxid, and a client that reconnects presents the highest it has
 // seen. A server that is further behind does not accept it until it has caught up.
 //
-// **Recovery.** The leader turns each request into an **idempotent** transaction, which states the result ("value 7, version 3") and so can
-// safely be applied twice. A server can therefore save its tree to disk while writes continue. This *fuzzy snapshot* may match no state
-// that ever existed, but replaying the log in order, from the point where the snapshot began, repairs it.
+// **Recovery.** The leader turns each request into an *idempotent* transaction ([lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)),
+// which states the result ("value 7, version 3") and so can safely be applied twice. A server can therefore save its tree to disk while
+// writes continue. This *fuzzy snapshot* may match no state that ever existed, but replaying the log in order, from the point where the
+// snapshot began, repairs it.
 //
 // **More recipes.** To increment a *counter* without a lock, a client reads it and writes it back with the version that it read. If another
 // client came first, the write fails, and the loser reads again and retries. For a *barrier*, each client creates an entry and waits until

@@ -45,7 +45,7 @@ timeline(gate, Model.LINEARIZABLE, Model.SEQUENTIAL)
 
 // %% [markdown]
 // Each row is a client, each bar is an operation, and time runs to the right. The title gives a checker's verdicts. Bob's read is
-// highlighted because it is **stale**: it returns a value that has already been replaced.
+// highlighted because it is **stale**: it misses a write that was acknowledged before the read began.
 //
 // Is the store broken? That depends on what it promised. A *linearizable* store promises to behave like a single, up-to-date copy, so it
 // would be broken. A *sequentially consistent* store promises only that all clients see the same operations in the same order, and that

@@ -480,7 +480,8 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 // ### Two-phase locking
 //
 // The alternative to aborting is waiting. **Two-phase locking** (2PL) is the last row of section 3's table: lock every key and range
-// before you use it, and hold all locks to the end. Locks are only acquired in the first phase, and only released in the second.
+// before you use it, and hold all locks to the end. Locks are only acquired in the first phase, and only released in the second. That is
+// all that the name demands; holding them to the end is the usual variant, *strong strict* 2PL.
 //
 // Why is that serializable? Every arrow A → B comes from two accesses whose locks conflict, so B could get its lock only after A had
 // committed. All arrows therefore point from an earlier commit to a later one, and cannot form a cycle.

@@ -44,8 +44,9 @@ sketch("Each server sees an ordinary queue, and neither transfer ever ends", "An
 //
 // ## 2 · How it works
 //
-// We want transactions to be **serializable**: to have the same results as if they had run one at a time. The keys are divided among
-// servers, the **shards**. Each client runs its own transaction, and coordinates its two-phase commit.
+// We want transactions to be *serializable* ([lesson 50b](50b-isolation-levels.ipynb)): to have the same results as if they had run one at
+// a time. The keys are divided among servers, the *shards* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)). Each client runs
+// its own transaction, and coordinates its two-phase commit.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one transaction
@@ -72,10 +73,10 @@ sketch("One transaction: read, prepare, commit", "client", "A B")
 //
 // ### Why locks make transactions serializable
 //
-// In **two-phase locking** (2PL), a plain read takes a **shared lock**, which other readers may hold too. A read for update, SQL's
-// `SELECT … FOR UPDATE`, takes an **exclusive lock**, which keeps all others out. A reader that later wants to write must *upgrade* its
-// lock. The two phases, unrelated to those of two-phase commit, are growing and shrinking: once a transaction has released a lock, it may
-// take no more.
+// In *two-phase locking* (2PL, [lesson 50b](50b-isolation-levels.ipynb)), a plain read takes a **shared lock**, which other readers may
+// hold too. A read for update, SQL's `SELECT … FOR UPDATE`, takes an **exclusive lock**, which keeps all others out. A reader that later
+// wants to write must *upgrade* its lock. The two phases, unrelated to those of two-phase commit, are growing and shrinking: once a
+// transaction has released a lock, it may take no more.
 //
 // So every transaction has a moment at which it holds all its locks. If two conflict, one can take its lock only after the other has
 // released it, and therefore reaches that moment later. Sort the transactions by these moments, and you have the serial order. Our shards
@@ -385,8 +386,8 @@ class Optimistic extends Store {
 //
 // Even an audit that only adds up x and y can fail validation, and rightly: if it reads x before a transfer commits and y afterwards, its
 // total is wrong. **Multi-version concurrency control** (MVCC) keeps old versions, so the audit can read the old y while the transfer
-// writes a new one. Under **snapshot isolation**, an attempt reads the database as it was at its start, and only the keys that it writes
-// are validated. Of two concurrent writers of a key, at most one commits, so no update is lost.
+// writes a new one. Under *snapshot isolation* ([lesson 50b](50b-isolation-levels.ipynb)), an attempt reads the database as it was at its
+// start, and only the keys that it writes are validated. Of two concurrent writers of a key, at most one commits, so no update is lost.
 
 // %%
 class Snapshots extends Optimistic {
@@ -760,7 +761,7 @@ grade("50c-wound-wait", MyShard.class)
 // | word | meaning |
 // |---|---|
 // | concurrency control | the mechanism with which a database isolates transactions that run at the same time |
-// | two-phase locking | a transaction locks each key before it uses it, and takes no more locks once it has released one |
+// | two-phase locking | a transaction locks each key before it uses it, and takes no more locks once it has released one; in the usual variant, it holds all its locks until it commits or aborts |
 // | wait-for graph | a graph with an arrow from each waiting transaction to each one that it waits for; a cycle is a deadlock |
 // | wound-wait | a rule against deadlock: an older transaction aborts a younger one whose lock it needs, and a younger one waits for an older one |
 // | optimistic concurrency control | transactions run without locks, and commit only if what they read has not changed |

@@ -87,7 +87,8 @@ predict(question, "", "1", "8", "18")
 // the **secondaries**, in the background. They apply the writes in the same order.
 //
 // So the state of a server is described by one number, its **version**: how many writes it has applied. A server at version 4 has the
-// score 1-3. A secondary is never wrong, only behind, and a value that has since been overwritten is called **stale**.
+// score 1-3. A secondary is never wrong, only behind. A read there may be *stale* ([lesson 50](50-consistency-models.ipynb)): it may miss a
+// write that was acknowledged before the read began.
 //
 // ### What can a store promise?
 //
@@ -95,8 +96,8 @@ predict(question, "", "1", "8", "18")
 // implementation, so that a programmer can use them without knowing how the store works. Two are the extremes:
 //
 // - **Strong consistency:** a read sees all writes that took effect before it began, as if there were a single server. The fan reads 2-5.
-// - **Eventual consistency:** a read sees any subset of the writes. The fan may read 2-0. The only promise is that if writing stops, reads
-//   will eventually see all the writes.
+// - **Eventual consistency** ([lesson 30](../3-gossip/30-epidemics.ipynb)): a read sees any subset of the writes. The fan may read 2-0. The
+//   only promise is that if writing stops, reads will eventually see all the writes.
 //
 // The four in between allow stale values, but each rules out one kind of surprise:
 //
@@ -114,8 +115,8 @@ predict(question, "", "1", "8", "18")
 // to eventual.
 //
 // The last two depend on what this particular client has done before. A client's sequence of operations is its **session**, so they are
-// called **session guarantees**. They promise nothing to a client that has not yet read or written anything. *Read my writes* is also
-// known as *read your writes*.
+// called *session guarantees* ([lesson 50](50-consistency-models.ipynb)). They promise nothing to a client that has not yet read or written
+// anything. *Read my writes* is also known as *read your writes*.
 //
 // ### Who needs which guarantee?
 //

@@ -32,8 +32,8 @@ lesson("53-highly-available-transactions", "0.1")
 //
 // Ann and Bob each have 100 crowns in a bank with two servers. Each server has a copy of both balances, and answers without asking the
 // other. A clerk tells server 1 to move 30 crowns from Ann to Bob. Like many real stores, server 1 replicates each key separately, so it
-// sends server 2 two messages. Meanwhile, the clerk reads both balances from server 2. The **model checker** tries every order of the
-// messages: can the clerk see less than 200 crowns in total?
+// sends server 2 two messages. Meanwhile, the clerk reads both balances from server 2. The *model checker*
+// ([lesson 00](../0-start-here/00-start-here.ipynb)) tries every order of the messages: can the clerk see less than 200 crowns in total?
 
 // %% jupyter={"source_hidden": true}
 // Helper: Branch, a server of the bank; if it holds back, it shows new balances only once it has both
@@ -96,7 +96,8 @@ bank(holdBack, "server2", "server2")        // where the clerk reads Ann, and Bo
 
 // %% [markdown]
 // Server 2 answered between the two messages, so the clerk sees Ann's new balance, 70, next to Bob's old one, 100. The transfer is a
-// **transaction**, a group of reads and writes that belong together, and the clerk saw half of it. This is a **fractured read**.
+// *transaction* ([lesson 41](../4-consensus/41-commit-protocols.ipynb)), a group of reads and writes that belong together, and the clerk
+// saw half of it. This is a **fractured read**.
 //
 // The textbook remedy is to lock both accounts on both servers, but then one server has to wait for the other. Now set `holdBack` to
 // `true`: server 2 hides a new balance until it has both. The fractured read is gone, and no request waits. The clerk may see old
@@ -223,7 +224,8 @@ class Server extends Node<Object> {
 }
 
 // %% [markdown]
-// The client has rules 2 and 3. A **session** is one client's sequence of transactions. `call` sends a request and waits for the response.
+// The client has rules 2 and 3. A *session* ([lesson 50](50-consistency-models.ipynb)) is one client's sequence of transactions. `call`
+// sends a request and waits for the response.
 
 // %%
 class Session {
@@ -442,8 +444,9 @@ apart.spaceTime().saying(m -> inWords(m)).rows("Ann", "Europe", "America", "Bob"
 // writes, and "read" gives us writes follow reads. During a partition new writes stay hidden, but every request is answered.
 //
 // One gap remains. Ann's new server has the write, but may not yet *know* that all the others have it, and so may still be hiding it. Ann
-// knows better, because she has been shown the write. So she carries that knowledge with her, in a **version vector**: for each server, the
-// number of writes made there that she has been shown. Here are three servers, n0, n1 and n2:
+// knows better, because she has been shown the write. So she carries that knowledge with her, in a *version vector*
+// ([lesson 56](56-dynamo-and-cassandra.ipynb)): for each server, the number of writes made there that she has been shown. Here are three
+// servers, n0, n1 and n2:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a client carries a version vector from one server to another

@@ -119,9 +119,9 @@ predict(question, "", "wait for the Reserve, then answer both",
 //
 // ### Why not one transaction?
 //
-// A **transaction** is a group of changes that take effect together or not at all. If the order and the stock changed in one transaction,
-// they could never disagree. Across machines, that takes **two-phase commit**: a coordinator asks every machine to lock its data and vote,
-// and the transaction commits only if all vote yes.
+// A *transaction* ([lesson 41](../4-consensus/41-commit-protocols.ipynb)) is a group of changes that take effect together or not at all. If
+// the order and the stock changed in one transaction, they could never disagree. Across machines, that takes *two-phase commit*: a
+// coordinator asks every machine to lock its data and vote, and the transaction commits only if all vote yes.
 //
 // This has two costs. The first is the locks. A machine that has voted yes must keep its data locked until it hears the decision. That
 // takes a network round trip even when nothing fails, and all other buyers of the product queue behind it. If the coordinator fails, they
@@ -187,8 +187,8 @@ sketch("Each transaction stays inside one entity; messages connect the entities"
 // ### Idempotence: how to receive a message twice
 //
 // What happens when a message comes again? A request that changes nothing of substance, such as "how many are free?", does no harm. But a
-// second "set three aside" would take the stock from 17 to 14. We need processing to be **idempotent**: doing it twice has the same effect
-// as doing it once.
+// second "set three aside" would take the stock from 17 to 14. We need processing to be *idempotent*
+// ([lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)): doing it twice has the same effect as doing it once.
 //
 // So each request has an ID, and the receiver records the IDs that it has processed. It records its response too, and repeats it for a
 // duplicate, because the sender may never have received the first one.
@@ -384,9 +384,9 @@ outage.spaceTime().saying(m -> inWords(m)).byStep().rows("Bob", "tables", "order
 //
 // ## 4 · Break a rule
 //
-// Does Ann get both or neither in *every* run? The **model checker** `explore` tries every sequence in which the messages can arrive, with
-// at most one timeout and one crash. Its network delivers each message at most once, but the order's own retries create duplicates. After
-// each step it tests that the stocks match the order:
+// Does Ann get both or neither in *every* run? The *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) `explore` tries every
+// sequence in which the messages can arrive, with at most one timeout and one crash. Its network delivers each message at most once, but
+// the order's own retries create duplicates. After each step it tests that the stocks match the order:
 //
 // - If the order is confirmed, both stocks have set its pieces aside.
 // - If it is cancelled and both have said `Done`, neither stock holds pieces for it.

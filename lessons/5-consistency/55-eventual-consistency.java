@@ -103,9 +103,9 @@ sketch("Each replica responds first, and tells the other later", "Ann Bob", "Par
 //
 // ### What can such a system still promise?
 //
-// It can promise that disagreement does not last. A store is **eventually consistent** if, once updates stop, all reads eventually return
-// the same, up-to-date value. We also say that the replicas **converge**. You may know this from DNS: after you change a domain's address,
-// some users get the old one until their cached copies expire.
+// It can promise that disagreement does not last. A store is *eventually consistent* ([lesson 30](../3-gossip/30-epidemics.ipynb)) if, once
+// updates stop, all reads eventually return the same, up-to-date value. We also say that the replicas **converge**. You may know this from
+// DNS: after you change a domain's address, some users get the old one until their cached copies expire.
 //
 // The promise is weak. The time from an update until every reader is sure to see it is called the **inconsistency window**. Eventual
 // consistency puts no limit on that window, and says nothing about what a read returns in the meantime.
@@ -226,7 +226,8 @@ tables(lastSeat, seats)
 // ### Does it survive a bad network?
 //
 // Now four desks sell 100 seats. Each gets ten customers a second, for five seconds. The network loses and duplicates messages. For three
-// seconds it also has a **partition**: no message gets from two of the desks to the other two, or back.
+// seconds it also has a *partition* ([lesson 00](../0-start-here/00-start-here.ipynb)): no message gets from two of the desks to the other
+// two, or back.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: four desks with a stream of customers, and a chart of their totals
@@ -373,8 +374,9 @@ knob("an apology costs (× 100 dollars)", List.of(1, 2, 5, 10, 20, 50, 100),
 // - A client sends a **write** to all N. The write is *complete* when **W** of them have confirmed it.
 // - A client sends a **read** to all N. It waits for the first **R** responses, and takes the value with the highest version number.
 //
-// A read is **stale** if it misses a write that was complete before the read began. The fastest choice is W = 1 and R = 1. Suppose that a
-// client reads as soon as its own write is complete, and that each message takes a random time.
+// A read is *stale* ([lesson 50](50-consistency-models.ipynb)) if it misses a write that was acknowledged before the read began. The
+// fastest choice is W = 1 and R = 1. Suppose that a client reads as soon as its own write is complete, and that each message takes a random
+// time.
 
 // %%
 var question = "W = 1, R = 1. How often is the old value read?";
@@ -432,8 +434,8 @@ nearby.touch().title("Which late message makes the read stale?")
 //
 // In the chart, no read is stale with R = W = 2, and that is not luck. Call the replicas A, B and C, and suppose that A and B have
 // confirmed the write. Only C can still lack it, so any two responses include one that has it. In general, at most N − W replicas lack a
-// completed write, so a read must hear from more than N − W. That is the **quorum** condition, **R + W > N**. You can choose whether reads
-// or writes do the waiting:
+// completed write, so a read must hear from more than N − W. That is the *quorum* condition
+// ([lesson 14](../1-the-problem/14-failure-modes.ipynb)), **R + W > N**. You can choose whether reads or writes do the waiting:
 //
 // | R | W | good for | the price |
 // |---|---|---|---|

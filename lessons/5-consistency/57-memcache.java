@@ -168,7 +168,8 @@ inTurn.view().row("value", "{values.1}").title("One read and one write")
 // 2. A delete invalidates all tokens that have been issued for its key.
 // 3. The cache rejects a set whose token is invalid.
 //
-// The token is a permission to fill one key, and that permission is called a **lease**.
+// The token represents a *lease* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)), a permission that expires. This one permits
+// filling one key, and a delete ends it early. We add its time limit later.
 //
 // Why is that enough? Suppose that a reader has fetched a value, and an update then makes it stale. The reader got its token before it
 // sent the query, and the writer sends its delete only after the update. So the order must be:
@@ -258,8 +259,8 @@ drawRace(guarded)
 // The messages arrive in the same order as before. But the delete has made token 0 invalid, so the cache stays empty, and the next reader
 // will fetch 1.
 //
-// That was one order of messages. The **model checker** `explore` tries every order, here for two readers and two writers. Whenever no
-// message is left in flight, the cache must be empty or agree with the database.
+// That was one order of messages. The *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) `explore` tries every order, here
+// for two readers and two writers. Whenever no message is left in flight, the cache must be empty or agree with the database.
 
 // %%
 class Reader extends WebServer { @Override protected void start() { read(1); } }
@@ -450,8 +451,9 @@ grade("57-lease", MyCache.class)
 // ## 6 · Hundreds of caches, and one dies
 //
 // One machine cannot hold all keys, so Facebook divides them among hundreds of caches, by *consistent hashing* (lesson 18). This is
-// **partitioning**. The caches and the web servers that use them form a **cluster**. Each key still lives on one cache, so leases work as
-// before. But among hundreds of machines, failures are routine. Where should the readers of a dead cache go?
+// *sharding* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)), also called data partitioning. The caches and the web servers
+// that use them form a **cluster**. Each key still lives on one cache, so leases work as before. But among hundreds of machines, failures
+// are routine. Where should the readers of a dead cache go?
 //
 // **To the database?** Then every one of their reads becomes a query, which is the burst of misses that we must avoid.
 //

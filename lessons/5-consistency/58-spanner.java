@@ -242,9 +242,10 @@ commitWaits(repaired)
 // ### What if two transactions conflict? Two-phase locking
 //
 // Two transactions each read that a card holds 50 euros, and each spends it. To prevent this, a **read-write transaction** uses
-// **two-phase locking**: it takes a read lock on each row that it reads and a write lock on each row that it writes, and releases none
-// until it has committed or aborted. Read locks can be shared; a write lock excludes all others. So of two conflicting transactions, one
-// must finish first. The client reads from the leaders, because they have the locks, and keeps its writes in a buffer until it commits.
+// *two-phase locking* in its usual, strong strict form ([lesson 50b](50b-isolation-levels.ipynb)): it takes a read lock on each row that it
+// reads and a write lock on each row that it writes, and releases none until it has committed or aborted. Read locks can be shared; a write
+// lock excludes all others. So of two conflicting transactions, one must finish first. The client reads from the leaders, because they have
+// the locks, and keeps its writes in a buffer until it commits.
 //
 // Locks can *deadlock*. In our example both transactions hold the read lock and want the write lock, so each would wait forever for the
 // other. Spanner prevents that with **wound-wait**, which favours the older transaction, the one that began first. If it needs a younger

@@ -198,7 +198,7 @@ histories(twoWrites()).at(ms(22)).title("No server is ahead of its predecessor")
 //
 // ## 3 · When a server crashes
 //
-// The protocol assumes [**fail-stop**](../1-the-problem/14-failure-modes.ipynb) servers: a faulty server halts, and the master can tell
+// The protocol assumes [fail-stop](../1-the-problem/14-failure-modes.ipynb) servers: a faulty server halts, and the master can tell
 // that it has. Because every server has every committed write, a chain of *t* servers survives *t* − 1 crashes. Unlike in
 // [Raft](../4-consensus/45-raft-log.ipynb), there is no election and no comparing of logs: a server's position says how up to date it is.
 //
@@ -278,8 +278,8 @@ sketch("The predecessor fills the gap from its sent list", "master", "n0 n2")
 // ## 4 · What if the tail is not dead?
 //
 // Real networks offer no fail-stop. A real master hears only silence, and guesses. Ours removes a server that has not pinged it for 100 ms.
-// We also give the servers a **lease**, which the paper does not have: they serve reads only for a limited time after sending a ping
-// that the master has answered.
+// We also give the servers a *lease* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)), which the paper does not have: they serve
+// reads only for a limited time after sending a ping that the master has answered.
 
 // %%
 class Master extends Node<Object> {

@@ -270,7 +270,8 @@ calm.view().colour("role").log("log", "{command.what.text} | get", "commitIndex"
 // number tells it that all earlier requests are finished.
 //
 // For each client, then, the store keeps the number of the latest request that it has executed. It also keeps the reply, so that it can
-// send it again. This record is called a **session**.
+// send it again. This record is called a **client session**, or session for short. In [lesson 50](50-consistency-models.ipynb), that word
+// meant a client's sequence of operations; here it is what the server remembers about them.
 //
 // Where should the store consult it? The obvious place is on arrival, so that duplicates stay out of the log:
 
@@ -775,7 +776,7 @@ stress(MyStore::new, 50)                   // the store, and the number of seeds
 // | word | meaning |
 // |---|---|
 // | exactly once | a request takes effect once, however often it is sent: the client retries until it gets a reply, and the service recognizes duplicates |
-// | session | what a service remembers about one client, such as the number of its latest request and the reply to it |
+// | client session | what a service remembers about one client, such as the number of its latest request and the reply to it |
 //
 // ## Further
 //

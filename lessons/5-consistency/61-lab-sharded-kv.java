@@ -100,8 +100,8 @@ speedChart(ms(2),                          // the leader's time per request
 // Which group should hold a key? We could use group `hash(key) mod n`, where n is the number of groups. But going from three groups to four
 // would then move three quarters of the keys, although the new group needs only one quarter. So we map keys to groups in two steps:
 //
-// 1. **From key to shard.** A **shard** is a subset of the keys that is stored and moved as a unit. We have twelve, and a key belongs to
-//    shard `hash(key) mod 12`. This never changes.
+// 1. **From key to shard.** A *shard* ([lesson 20](../2-filesystems/20-google-file-system.ipynb)) is a subset of the keys that is stored
+//    and moved as a unit. We have twelve, and a key belongs to shard `hash(key) mod 12`. This never changes.
 // 2. **From shard to group.** A table names each shard's owner, a **replica group**: a few servers that run Raft among themselves. This
 //    table can change. Each version of it is a **configuration**, and configurations are numbered 1, 2, 3, ….
 //

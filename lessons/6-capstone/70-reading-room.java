@@ -66,8 +66,9 @@ knob("message delay (ms)", List.of(5, 50, 200, 400),
 // | What may a node do? | crash and stay down · crash and restart with its disk · behave arbitrarily, even lie (*Byzantine*) |
 // | How long may things take? | *synchronous*: there is a known bound · *partially synchronous*: a bound holds from some unknown time on · *asynchronous*: there is no bound |
 //
-// Guarantees come in two kinds. **Safety** says that something bad never happens, such as two different decisions. **Liveness** says that
-// something good eventually happens, such as a decision. The cost is counted in nodes, messages and round trips.
+// Guarantees come in two kinds ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). *Safety* says that something bad never happens, such
+// as two different decisions. *Liveness* says that something good eventually happens, such as a decision. The cost is counted in nodes,
+// messages and round trips.
 //
 // A harsher model allows all the runs of a gentler one, and more. So a *protocol* that copes with lost messages also works on a perfect
 // network. An *impossibility* carries over in the opposite direction. FLP finds a run that never decides even though the network loses
@@ -102,16 +103,17 @@ knob("message delay (ms)", List.of(5, 50, 200, 400),
 // shop buys a third server, and requires two for each decision. Now one may crash. And any two pairs share a server, so a later decision
 // always involves a server that knows of the earlier one.
 //
-// Such a group is called a *quorum*. To survive *f* crashes among *n* nodes, a quorum can have only *n − f* members, since the rest may
-// never answer. Each quorum leaves out *f* nodes, so two quorums share at least *n − 2f*. To share one, we need *n ≥ 2f + 1*. If *f* nodes
-// can lie, one shared node is not enough: it could tell each quorum something different. The quorums must share *f + 1* nodes, so that at
-// least one is honest, and that requires *n ≥ 3f + 1*.
+// Such a group is called a *quorum* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). To survive *f* crashes among *n* nodes, a
+// quorum can have only *n − f* members, since the rest may never answer. Each quorum leaves out *f* nodes, so two quorums share at least *n
+// − 2f*. To share one, we need *n ≥ 2f + 1*. If *f* nodes can lie, one shared node is not enough: it could tell each quorum something
+// different. The quorums must share *f + 1* nodes, so that at least one is honest, and that requires *n ≥ 3f + 1*.
 //
 // **6. What does this cost?** (Lessons 01, 50 and 52.) The shop's replicas can now act like a single server: each operation seems to take
 // effect at one moment between its request and its response. Such a store is called *linearizable*. But a replica that is cut off cannot
-// know whether the other two have sold the last item. It must either refuse to answer or risk a stale answer. That is the **CAP theorem**:
-// you cannot guarantee both **c**onsistency (linearizability) and **a**vailability (every running replica answers) during a **p**artition.
-// Even without a partition, asking the others takes time. Note how this differs from FLP, which holds even if every message arrives.
+// know whether the other two have sold the last item. It must either refuse to answer or risk a stale answer. That is the *CAP theorem*
+// ([lesson 52](../5-consistency/52-cap-and-pacelc.ipynb)): you cannot guarantee both **c**onsistency (linearizability) and **a**vailability
+// (every running replica answers) during a **p**artition. Even without a partition, asking the others takes time. Note how this differs
+// from FLP, which holds even if every message arrives.
 //
 // **7. What if the shop will not wait?** (Lessons 33, 51, 53, 55 and 56.) Then each replica answers immediately, and they exchange updates
 // later. That works well if updates can be merged in any order, like additions to a wish list. It fails for the last item in stock, which

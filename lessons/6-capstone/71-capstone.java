@@ -22,10 +22,10 @@ lesson("71-capstone", "0.1")
 // %% [markdown]
 // ## 1 · A thousand tests, all green
 //
-// A server grants a lock for 200 ms at a time; a grant that expires like this is called a **lease**. A client that holds the lock works
-// for a while and then releases it. Someone has changed one line, so that the server frees the lock after 120 ms while clients still count
-// on 200. They have tested the change in a thousand different runs, each with one client, and all have passed. Let's repeat that test, and
-// then add a second client.
+// A server grants a lock for 200 ms at a time; a grant that expires like this is called a *lease*
+// ([lesson 20](../2-filesystems/20-google-file-system.ipynb)). A client that holds the lock works for a while and then releases it. Someone
+// has changed one line, so that the server frees the lock after 120 ms while clients still count on 200. They have tested the change in a
+// thousand different runs, each with one client, and all have passed. Let's repeat that test, and then add a second client.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: twoInside(run), whether two clients ever hold the lock together; failingRuns(server, runs, clients…), a chart of that
@@ -123,8 +123,8 @@ sketch("A tester generates a run, judges it, and simplifies it if it fails", "ge
 // ### History checking: how do we judge a run?
 //
 // We judge what the clients saw. The **history** lists each operation with the time of its request, the time of its response, and its
-// result. For a storage system, a common promise is **linearizability**: every operation seems to take effect at one moment between its
-// request and its response, as if there were a single copy of the data.
+// result. For a storage system, a common promise is *linearizability* ([lesson 50](../5-consistency/50-consistency-models.ipynb)): every
+// operation seems to take effect at one moment between its request and its response, as if there were a single copy of the data.
 //
 // Here is a history. Ann writes 1. She then writes 2, but gets no response. Later, Bob reads 1, and then he reads 2. Is that a bug?
 
@@ -411,10 +411,10 @@ scoreboard(25)                             // runs for each entry
 // Our generator missed a bug because we had not thought of delays. Random runs can also miss one by bad luck: if it shows in one run out
 // of 1,000, then 1,000 runs miss it with probability 0.999¹⁰⁰⁰, or 37%.
 //
-// A **model checker** draws no delays. From the initial state, it tries *each* event that could come next: any message in flight may
-// arrive, and any timer may fire. Then it tries each event that could follow those, and so on. It remembers the states that it has seen,
-// so it continues from each only once. If it runs out of new states without finding a bad one, the safety property is proved for that
-// configuration. If it searches breadth first, the first violation that it finds is a shortest one.
+// A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) draws no delays. From the initial state, it tries *each* event that
+// could come next: any message in flight may arrive, and any timer may fire. Then it tries each event that could follow those, and so on.
+// It remembers the states that it has seen, so it continues from each only once. If it runs out of new states without finding a bad one,
+// the safety property is proved for that configuration. If it searches breadth first, the first violation that it finds is a shortest one.
 //
 // The price is that the number of states grows exponentially with the nodes and messages, so the configuration must be tiny. We give our
 // model checker, `explore`, four requests and two timeouts.
