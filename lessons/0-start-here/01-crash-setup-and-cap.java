@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 01 · Set-up, and the CAP theorem
 //
 // A service that must survive the loss of a machine keeps its data on several. One day the network between them fails, and a customer is
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: set-up 5, sections 1–8 50, the exercise 20 · further 15 min: section 9 and the questions · the reading 30 min |
+// | **Time** | @reading · exercise 5–15 min · the assigned reading 30 min |
 // | **Needs** | [00 · start here](00-start-here.ipynb) (its first ten minutes are enough): how to run a cell, what nodes and seeds are, and how to read a picture of a run |
 // | **You can then** | explain what a replica can do when a partition isolates it, and what each choice costs; state and prove the CAP theorem; write the rule that a correct store follows |
 // | **Its model** | network: partitioned for a while, otherwise reliable · processes: none crashes (in the exercise one may crash, and then it stays down) · timing: delays of 1 to 10 ms, a bound that the replicas know |
@@ -185,7 +185,7 @@ oneWrite.view().title("A write takes two phases: query, then store").request("Wr
 //
 // **Our model's limits.** The set of replicas is fixed, and copies are kept in memory, so a crashed replica must stay down. A real
 // coordinator would go on as soon as a majority has replied; ours waits for all, so that one class can run any policy. And a register does
-// not make "read, then write" a single step: two buyers who arrive *together* can still both get the seat (section 9).
+// not make "read, then write" a single step: two buyers who arrive *together* can still both get the seat (section 10).
 //
 // ## 3 · The protocol in Java
 //
@@ -404,7 +404,7 @@ policies.forEach((name, policy) -> {
 
 // %% [markdown]
 // In this run, *majority* sells the seat only once. But it guarantees only that no read is stale. Two buyers who arrive *together* can both
-// correctly read "free", and both book (section 9). And it turns Ann away, although she came first and her replica was running.
+// correctly read "free", and both book (section 10). And it turns Ann away, although she came first and her replica was running.
 // *Read always* ends the same way, but serves one more read: Ann is told that the seat is free, and then that she cannot book it.
 //
 // Every policy so far disappoints someone. Could a cleverer one, or an
@@ -738,62 +738,7 @@ calm.touch().between(bobsRead, bobsRead.plus(ms(70)))
 }
 
 // %% [markdown]
-// ## 9 · Even without a partition (further)
-//
-// ### Consistency takes time
-//
-// Under the majority policy, how long does a client wait for a successful request? These are the runs of section 6.
-
-// %% jupyter={"source_hidden": true}
-// Helper: waited(from, until), the median duration in ms of the requests that the majority policy served between these seconds
-String waited(int from, int until) {
-    long[] took = measured.runs().get("majority").stream().flatMap(run -> run.between(seconds(from), seconds(until)).all().stream())
-            .filter(request -> request.served()).mapToLong(request -> request.until().minus(request.at()).toMillis()).sorted().toArray();
-    return took.length == 0 ? "none served" : took[took.length / 2] + " ms";
-}
-
-// %%
-"median before the partition: " + waited(0, measured.from())
-        + "; during it: " + waited(measured.from(), measured.until())
-
-// %% [markdown]
-// On a good day a request takes three round trips: the client's own, and one for each phase. During the partition, our coordinator waits
-// out both of its timeouts. A replica that answered from its own copy would need only the first round trip, but it could be stale *even
-// without a partition*, because a write may not have reached it yet. Between continents, each round trip saved is worth 100 ms or so.
-//
-// *Latency* is the time that something takes. Here we mean *request latency*, the time from a request to its response.
-// Daniel Abadi summed up both trade-offs as **PACELC**: if there is a **P**artition, choose
-// between **A**vailability and **C**onsistency; **E**lse, choose between **L**atency and **C**onsistency.
-//
-// ### What if the buyers arrive together?
-//
-// No cable is cut, the policy is *majority*, and Bob arrives at the same moment as Ann, or a little later.
-
-// %%
-long soldTwice(int gap) {
-    return theatre(5, policies.get("majority"), ms(100), ms(100).plus(ms(gap)))
-            .seeds(1, 100).map(run -> sales(run))
-            .stream().filter(result -> result.endsWith("twice")).count();
-}
-for (int gap : List.of(0, 50, 100))
-    System.out.println(gap + " ms apart: sold twice in " + soldTwice(gap) + " runs");
-
-// %% [markdown]
-// Arriving together, they both get the seat in every one of the hundred runs. No read is stale: both read "free", and then both write.
-// This is the *lost update* from lesson 00. Linearizability makes five replicas behave like one copy, and one copy has this problem too.
-// The cure is a single operation that checks and writes, **compare-and-set**: "give me the seat if it is still free". Our two phases cannot
-// provide it. Part 4 of the course shows how replicas can.
-
-// %% tags=["check"]
-{
-    int before = Integer.parseInt(waited(0, 10).split(" ")[0]), during = Integer.parseInt(waited(10, 20).split(" ")[0]);
-    assert during > 100 && during > 2 * before : before + " " + during;
-    assert soldTwice(0) == 100 && soldTwice(50) > 0 && soldTwice(100) == 0 : soldTwice(0) + " " + soldTwice(100);
-    assert Visits.of(theatre(5, atLeast(3), ms(100), ms(100)).run().nodes()).stale().isEmpty() : "no read is stale";
-}
-
-// %% [markdown]
-// ## 10 · Your turn: a rule for a real shop (20 min)
+// ## 9 · Your turn: a rule for a real shop
 //
 // A shop gets three kinds of requests. A `READ` comes from a customer at the till, who needs the *current* price. A `WRITE` sets a new
 // price. A `BROWSE` comes from a customer who is only looking, so an older price will do. The shop requires the following:
@@ -829,7 +774,65 @@ class MyPolicy implements Policy {
 grade("01-policy", MyPolicy.class)
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### 10 · Even without a partition
+//
+// #### Consistency takes time
+//
+// Under the majority policy, how long does a client wait for a successful request? These are the runs of section 6.
+
+// %% jupyter={"source_hidden": true}
+// Helper: waited(from, until), the median duration in ms of the requests that the majority policy served between these seconds
+String waited(int from, int until) {
+    long[] took = measured.runs().get("majority").stream().flatMap(run -> run.between(seconds(from), seconds(until)).all().stream())
+            .filter(request -> request.served()).mapToLong(request -> request.until().minus(request.at()).toMillis()).sorted().toArray();
+    return took.length == 0 ? "none served" : took[took.length / 2] + " ms";
+}
+
+// %%
+"median before the partition: " + waited(0, measured.from())
+        + "; during it: " + waited(measured.from(), measured.until())
+
+// %% [markdown]
+// On a good day a request takes three round trips: the client's own, and one for each phase. During the partition, our coordinator waits
+// out both of its timeouts. A replica that answered from its own copy would need only the first round trip, but it could be stale *even
+// without a partition*, because a write may not have reached it yet. Between continents, each round trip saved is worth 100 ms or so.
+//
+// *Latency* is the time that something takes. Here we mean *request latency*, the time from a request to its response.
+// Daniel Abadi summed up both trade-offs as **PACELC**: if there is a **P**artition, choose
+// between **A**vailability and **C**onsistency; **E**lse, choose between **L**atency and **C**onsistency.
+//
+// #### What if the buyers arrive together?
+//
+// No cable is cut, the policy is *majority*, and Bob arrives at the same moment as Ann, or a little later.
+
+// %%
+long soldTwice(int gap) {
+    return theatre(5, policies.get("majority"), ms(100), ms(100).plus(ms(gap)))
+            .seeds(1, 100).map(run -> sales(run))
+            .stream().filter(result -> result.endsWith("twice")).count();
+}
+for (int gap : List.of(0, 50, 100))
+    System.out.println(gap + " ms apart: sold twice in " + soldTwice(gap) + " runs");
+
+// %% [markdown]
+// Arriving together, they both get the seat in every one of the hundred runs. No read is stale: both read "free", and then both write.
+// This is the *lost update* from lesson 00. Linearizability makes five replicas behave like one copy, and one copy has this problem too.
+// The cure is a single operation that checks and writes, **compare-and-set**: "give me the seat if it is still free". Our two phases cannot
+// provide it. Part 4 of the course shows how replicas can.
+
+// %% tags=["check"]
+{
+    int before = Integer.parseInt(waited(0, 10).split(" ")[0]), during = Integer.parseInt(waited(10, 20).split(" ")[0]);
+    assert during > 100 && during > 2 * before : before + " " + during;
+    assert soldTwice(0) == 100 && soldTwice(50) > 0 && soldTwice(100) == 0 : soldTwice(0) + " " + soldTwice(100);
+    assert Visits.of(theatre(5, atLeast(3), ms(100), ms(100)).run().nodes()).stale().isEmpty() : "no read is stale";
+}
+
+// %% [markdown]
+// ### The reading
 //
 // Eric Brewer,
 // [*CAP twelve years later: how the "rules" have changed*](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/),
@@ -873,7 +876,7 @@ grade("01-policy", MyPolicy.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Which of the three policies would you choose for the seats in a theatre? For the number of "likes" on a photograph? For an alarm that
 //    must ring?
@@ -886,12 +889,12 @@ grade("01-policy", MyPolicy.class)
 // 6. "We run in one data centre with a very good network, so we have C and A." What is wrong with this claim, and what is right about it?
 // 7. A read under *majority* writes back what it found before it answers. Describe a run with two readers and a half-finished write in
 //    which this step matters.
-// 8. For `BROWSE`, a replica is available but not consistent; for `READ`, it is the other way round. Is the shop in section 10 "CP" (it
+// 8. For `BROWSE`, a replica is available but not consistent; for `READ`, it is the other way round. Is the shop in section 9 "CP" (it
 //    chooses consistency) or "AP" (it chooses availability)?
 //
 // <details><summary>Short answers</summary>
 //
-// 1. For seats, *majority* plus compare-and-set (section 9): a double sale costs more than a refusal. For likes, *answer always*: no one
+// 1. For seats, *majority* plus compare-and-set (section 10): a double sale costs more than a refusal. For likes, *answer always*: no one
 //    will notice if a few are lost. For the alarm, *answer always* or, better still, make it ring when in doubt.
 // 2. Bob, because `r0` alone is not a majority. In the second case Ann, even if Bob comes first, because now `r2` is alone.
 // 3. The timeout only decides which replicas count as reachable, and a mistake there can only cause a refusal.
@@ -905,7 +908,7 @@ grade("01-policy", MyPolicy.class)
 // 8. Neither: the choice is made for each operation.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -917,7 +920,7 @@ grade("01-policy", MyPolicy.class)
 // | converge | to hold the same value again on all replicas, some time after a partition has healed |
 // | PACELC | if there is a partition, availability or consistency; else, latency or consistency |
 //
-// ## Further
+// ### Further
 //
 // - H. Attiya, A. Bar-Noy, D. Dolev, *Sharing memory robustly in message-passing systems*, JACM 42(1), 1995,
 //   [doi:10.1145/200836.200869](https://doi.org/10.1145/200836.200869): the algorithm that our replicas follow under the majority rule, in

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 02 · The workbench and an echo server
 //
 // The worst bugs of a distributed system appear only when requests overlap or the network fails, which a unit test rarely arranges. Today
@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1–8 (50) and the exercises 02-echo (10), 02-protocol (20) and 02-results (10) · further 40 min: the parts marked so, Maelstrom's own pages, the questions |
-// | **Needs** | [00 · start here](00-start-here.ipynb): how to run a cell; what nodes, seeds and virtual time are. Lesson 01 is not required |
+// | **Time** | @reading · exercises 20–35 min |
+// | **Needs** | [00](00-start-here.ipynb): cells, nodes, seeds and virtual time |
 // | **You can then** | explain what goes over the wire in Maelstrom's protocol; write a node that speaks it; test it under load; tell what a test shows and what it had no chance to show |
 // | **Its model** | network: loses messages where a section says so · processes: correct, except in section 7 · timing: asynchronous, with timeouts |
 //
@@ -230,7 +230,7 @@ workload("echo", Shouter::new).nodes(1).run()
 // Every request "succeeded", because each got a response, and yet the test is invalid: only the checker looks at what the responses say.
 // Its explanation names the request, the client and the time. Always read the explanation first; the numbers can wait.
 //
-// ### Exercise: the echo server (10 min)
+// ### Exercise: the echo server
 //
 // Now write your own echo server. This is [challenge 1](https://fly.io/dist-sys/1/) at fly.io/dist-sys. The two message types are provided:
 // a client sends `new Echo(msgId, echo)`, where `echo` is anything that JSON can hold, and expects `new EchoOk(inReplyTo, echo)`.
@@ -409,20 +409,6 @@ workload("echo", EchoServer::new).nodes(1).time(seconds(10)).run()
 //
 // `-w` names the workload. `--rate` sets the requests per second, `--latency` the message delay in ms, and `--nemesis partition` adds
 // faults. Each test leaves its results, history, messages and the nodes' stderr logs in `store/latest`. See `docs/maelstrom.md` for more.
-//
-// ### One class, three ways to run it (further)
-//
-// The same class runs in the simulator, on threads with real clocks, and as a process that reads and writes the JSON lines of section 3.
-// Twenty calls take 40 messages each time, and the process needs two more. The next cell is *live*: it uses real time, so this page shows
-// no output until you run it.
-
-// %% tags=["live"]
-var echoes = echoCalls(20, seconds(5));
-var process = workload("echo", EchoServer::new).nodes(1).rate(100).requests(20)
-        .runAsProcesses();
-"messages in the simulator: " + echoes.run().sent()
-        + "; on threads: " + echoes.live().sent()
-        + "; with a process: " + (int) process.number("net", "all", "msg-count")
 
 // %% [markdown]
 // ## 7 · Reading test results
@@ -696,8 +682,69 @@ foundChart(List.of(1, 4, 16),           // keys
 //
 // So **read the coverage before you trust a pass**, and **write the generator for the bug you fear**: many clients and few keys for races,
 // reads right after writes for stale data, and a nemesis for code that is meant to survive faults.
+
+// %% [markdown]
+// ## 9 · Exercise: read the results table
 //
-// ### A test without writes (further)
+// If you run a hundred tests a night, you want a program to read the results for you. In this exercise you write that program. `Results`
+// holds the results of one `broadcast` test, as in section 7, and `Targets` holds the targets that the test must meet:
+//
+// ```java
+// record Results(int ok, int fail, int info, int stable, int stale, int lost, int neverRead,
+//                double messagesPerOp, int medianMillis, int slowestMillis) {}
+// record Targets(double okFraction, double messagesPerOp, int medianMillis, int slowestMillis) {}
+// ```
+//
+// The method `failed` returns the name of the failure, or of the most serious one if there are several. From most to least serious, the
+// failures are:
+//
+// - `"lost"`: a value that had been acknowledged or read has disappeared.
+// - `"unknown"`: nothing was lost, but no value became stable, so the test showed nothing.
+// - `"availability"`: the share of *all* requests that succeeded is below `okFraction`.
+// - `"messages"`: the number of messages per request is not below its target.
+// - `"latency"`: the median or the maximum latency is not below its target.
+//
+// If all is well, the method returns `"nothing"`. (`neverRead` counts the values that are neither stable nor lost.)
+
+// %%
+class MyReading implements Reading {
+    public String failed(Results results, Targets asked) {
+        // BEGIN SOLUTION
+        double share = (double) results.ok() / (results.ok() + results.fail() + results.info());
+        if (results.lost() > 0) return "lost";
+        if (results.stable() == 0) return "unknown";
+        if (share < asked.okFraction()) return "availability";
+        if (results.messagesPerOp() >= asked.messagesPerOp()) return "messages";
+        if (results.medianMillis() >= asked.medianMillis()) return "latency";
+        if (results.slowestMillis() >= asked.slowestMillis()) return "latency";
+        return "nothing";
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("02-results", MyReading.class)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### One class, three ways to run it
+//
+// The same class runs in the simulator, on threads with real clocks, and as a process that reads and writes the JSON lines of section 3.
+// Twenty calls take 40 messages each time, and the process needs two more. The next cell is *live*: it uses real time, so this page shows
+// no output until you run it.
+
+// %% tags=["live"]
+var echoes = echoCalls(20, seconds(5));
+var process = workload("echo", EchoServer::new).nodes(1).rate(100).requests(20)
+        .runAsProcesses();
+"messages in the simulator: " + echoes.run().sent()
+        + "; on threads: " + echoes.live().sent()
+        + "; with a process: " + (int) process.number("net", "all", "msg-count")
+
+// %% [markdown]
+// ### A test without writes
 //
 // `.mix(…)` sets the share of reads, and we turn it up to 100%. What can go wrong if no client ever writes?
 
@@ -734,7 +781,7 @@ withReads(100)          // the percentage of requests that are reads
 }
 
 // %% [markdown]
-// ## 9 · Four services (further)
+// ### 10 · Four services
 //
 // Services let you build on a store instead of writing one. A node calls a service as it would call any other node. The three key-value
 // stores all offer `read`, `write` and `cas`, but they promise different things:
@@ -839,7 +886,7 @@ behindChart(counters)
 }
 
 // %% [markdown]
-// ## 10 · Exercise: the protocol, by hand (20 min)
+// ### 11 · Exercise: the protocol, by hand
 //
 // Everyone should implement the protocol by hand once. A `Speaker` receives one line of input and returns the lines to be written to
 // stdout. It supports `init`, `echo` and `cas`. It passes a compare-and-set on to the service `lin-kv` (that part is already written). It
@@ -941,49 +988,7 @@ class MySpeaker implements Speaker {
 grade("02-protocol", MySpeaker.class)
 
 // %% [markdown]
-// ## 11 · Exercise: read the results table (10 min)
-//
-// If you run a hundred tests a night, you want a program to read the results for you. In this exercise you write that program. `Results`
-// holds the results of one `broadcast` test, as in section 7, and `Targets` holds the targets that the test must meet:
-//
-// ```java
-// record Results(int ok, int fail, int info, int stable, int stale, int lost, int neverRead,
-//                double messagesPerOp, int medianMillis, int slowestMillis) {}
-// record Targets(double okFraction, double messagesPerOp, int medianMillis, int slowestMillis) {}
-// ```
-//
-// The method `failed` returns the name of the failure, or of the most serious one if there are several. From most to least serious, the
-// failures are:
-//
-// - `"lost"`: a value that had been acknowledged or read has disappeared.
-// - `"unknown"`: nothing was lost, but no value became stable, so the test showed nothing.
-// - `"availability"`: the share of *all* requests that succeeded is below `okFraction`.
-// - `"messages"`: the number of messages per request is not below its target.
-// - `"latency"`: the median or the maximum latency is not below its target.
-//
-// If all is well, the method returns `"nothing"`. (`neverRead` counts the values that are neither stable nor lost.)
-
-// %%
-class MyReading implements Reading {
-    public String failed(Results results, Targets asked) {
-        // BEGIN SOLUTION
-        double share = (double) results.ok() / (results.ok() + results.fail() + results.info());
-        if (results.lost() > 0) return "lost";
-        if (results.stable() == 0) return "unknown";
-        if (share < asked.okFraction()) return "availability";
-        if (results.messagesPerOp() >= asked.messagesPerOp()) return "messages";
-        if (results.medianMillis() >= asked.medianMillis()) return "latency";
-        if (results.slowestMillis() >= asked.slowestMillis()) return "latency";
-        return "nothing";
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("02-results", MyReading.class)
-
-// %% [markdown]
-// ## In your own words
+// ### In your own words
 //
 // A program can tell you that a test failed. It takes a person to find out why.
 
@@ -1011,7 +1016,7 @@ grade("02-results", MyReading.class)
 // </details>
 
 // %% [markdown]
-// ## Questions
+// ### Questions
 //
 // 1. A client gets error 11 and sends its request again with a new number. Is that safe? And after error 13?
 // 2. Why must a node not answer a second `init` with `init_ok`, even though its first response might have been lost?
@@ -1039,7 +1044,7 @@ grade("02-results", MyReading.class)
 // 8. Any bug that needs two related requests to show up, such as lost data, a wrong order or a race.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -1061,7 +1066,7 @@ grade("02-results", MyReading.class)
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - Maelstrom: [protocol](https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md),
 //   [workloads](https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md),

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 03 · Ids that no two machines give out
 //
 // Every order, payment and chat message needs an *id*, a label that nothing else has. If two orders share one, the second may overwrite the
@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1–8 (45), section 9 (10) and the exercise (25) · further 10 min: section 10 · questions 15 min |
-// | **Needs** | [00](00-start-here.ipynb) (parts 1 to 4): how a cell runs, what a seed is · [01](01-crash-setup-and-cap.ipynb) helps: what a partition does to a store · [02](02-crash-workbench.ipynb) helps in section 9 |
+// | **Time** | @reading · exercise 20–40 min |
+// | **Needs** | [00](00-start-here.ipynb): cells and seeds · [02](02-crash-workbench.ipynb): the workbench |
 // | **You can then** | explain when machines must agree and when they need not; compute how many random ids you can give out safely; build a generator that survives partitions, restarts and a clock that is set back; run a load test and read its result |
 // | **Its model** | network: may isolate every machine from every other · processes: crash, and restart with what is on their disk · timing: clocks may be set back |
 //
@@ -613,32 +613,9 @@ killed
 //
 // (`--class MyIds` runs your own class, once you have written it and saved the notebook; `--virtual` runs the test in the simulator
 // instead.)
-//
-// ## 10 · How often is "rarely"? (further)
-//
-// A shop draws a million 32-bit ids a day, and compares each only with those of the same day. On how many days of the year is there a
-// collision? And with 64 bits, how many years must pass before a collision is more likely than not?
-// Use the formula of section 5, or `Birthday.probability(ids, bits)`.
-//
-// <details><summary>Answer</summary>
-//
-// With 32 bits we expect 116 equal pairs a day, so there is a collision on all 365 days. With 64 bits we expect 2.7 · 10⁻⁸ a day, and these
-// add up to ln 2 after about 70,000 years.
-// </details>
-
-// %% tags=["check"]
-{
-    assert challenge.isValid() && challenge.number("workload", "duplicated-count") == 0 : challenge;
-    assert challenge.number("availability", "ok-fraction") == 1 && challenge.messagesPerRequest() == 0 : challenge;
-    assert !killed.isValid() : killed;
-    assert killed.why().matches("(?s).*\"(n\\d)-1\" was given out twice.* of \\1 .* ms, .* of \\1 .* s\\s*") : killed.why();
-    assert !workload("unique-ids", ByClock::new).nodes(3).rate(1_000).time(seconds(1)).run().isValid() : "the clock fails under load";
-    assert Math.round(Birthday.pairs(1e6, 32)) == 116 && Math.round(1e9 * Birthday.pairs(1e6, 64)) == 27 : "pairs a day";
-    assert Math.round(Math.log(2) / Birthday.pairs(1e6, 64) / 365 / 1_000) == 70 : "thousands of years";
-}
 
 // %% [markdown]
-// ## 11 · Your turn (25 min)
+// ## 10 · Your turn
 //
 // Write a generator that holds up under all these faults. These are the requirements:
 //
@@ -694,7 +671,34 @@ grade("03-unique-ids", MyIds.class)
 // </details>
 
 // %% [markdown]
-// ## 12 · In your own words
+// ## Going further
+
+// %% [markdown]
+// ### 11 · How often is "rarely"?
+//
+// A shop draws a million 32-bit ids a day, and compares each only with those of the same day. On how many days of the year is there a
+// collision? And with 64 bits, how many years must pass before a collision is more likely than not?
+// Use the formula of section 5, or `Birthday.probability(ids, bits)`.
+//
+// <details><summary>Answer</summary>
+//
+// With 32 bits we expect 116 equal pairs a day, so there is a collision on all 365 days. With 64 bits we expect 2.7 · 10⁻⁸ a day, and these
+// add up to ln 2 after about 70,000 years.
+// </details>
+
+// %% tags=["check"]
+{
+    assert challenge.isValid() && challenge.number("workload", "duplicated-count") == 0 : challenge;
+    assert challenge.number("availability", "ok-fraction") == 1 && challenge.messagesPerRequest() == 0 : challenge;
+    assert !killed.isValid() : killed;
+    assert killed.why().matches("(?s).*\"(n\\d)-1\" was given out twice.* of \\1 .* ms, .* of \\1 .* s\\s*") : killed.why();
+    assert !workload("unique-ids", ByClock::new).nodes(3).rate(1_000).time(seconds(1)).run().isValid() : "the clock fails under load";
+    assert Math.round(Birthday.pairs(1e6, 32)) == 116 && Math.round(1e9 * Birthday.pairs(1e6, 64)) == 27 : "pairs a day";
+    assert Math.round(Math.log(2) / Birthday.pairs(1e6, 64) / 365 / 1_000) == 70 : "thousands of years";
+}
+
+// %% [markdown]
+// ### 12 · In your own words
 
 // %% [markdown] tags=["written:03-ids"]
 // **Explain to a colleague**, in at most 120 words: the seat of lesson 01 cannot safely be sold on both sides of a partition, but ids can
@@ -717,7 +721,7 @@ grade("03-unique-ids", MyIds.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Suppose that the shop of section 1 had only *one* till. Could `ByClock` still give out an id twice?
 // 2. Node i of three gives out i, i + 3, i + 6, and so on. Are these ids unique? What happens when you add a fourth node?
@@ -744,7 +748,7 @@ grade("03-unique-ids", MyIds.class)
 // 8. It reveals how many orders you have and how often your machines restart; random ids reveal neither.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -758,7 +762,7 @@ grade("03-unique-ids", MyIds.class)
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - [Challenge 2](https://fly.io/dist-sys/2/) of Gossip Glomers, by Fly.io and Kyle Kingsbury. The challenges run on Kingsbury's workbench,
 //   Maelstrom.

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 04 · Broadcast, one node
 //
 // When a server says *ok*, you close your laptop and rely on it. What must the server have done by then? This week you build a service that
@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1–7 and the exercise · further 20 min: section 8, the questions · the written question 15 min |
-// | **Needs** | lesson 00: how to run a cell; what nodes and seeds are. Anything you need from lessons 01–03 is briefly recapped |
+// | **Time** | @reading · exercise 20–40 min |
+// | **Needs** | [00](00-start-here.ipynb): cells, nodes and seeds |
 // | **You can then** | explain what an acknowledgement promises, and to whom; write a node that copes with duplicates; put `sync()` in the right place, and predict what leaving it out costs; pass challenge 3a, and name what 3a does not test |
 // | **Its model** | network: delays and duplicates messages, loses only those sent to a crashed node · processes: crash and restart with their disk · timing: asynchronous |
 //
@@ -492,7 +492,7 @@ reveal(question, lostShare == 0 ? "never: 20 ms is too short"
 // what their *ok* is worth.
 //
 // There is also a safe way to save syncs, called **group commit**: delay the *acknowledgements* along with the sync. The node collects
-// several writes, syncs once, and then acknowledges them all. Section 8 measures it.
+// several writes, syncs once, and then acknowledges them all. Section 9 measures it.
 
 // %% tags=["check"]
 {
@@ -543,7 +543,63 @@ challenge
 }
 
 // %% [markdown]
-// ## 8 · What a sync costs (further)
+// ## 8 · Your turn
+//
+// ### Exercise · The node that keeps its word
+//
+// Write `Keeper`, a broadcast service on a single node. It receives `Topology`, `Broadcast` and `Read`. Each response must carry the number
+// of the request that it answers. A value can be any `int`.
+//
+// - A value that is sent twice appears only once in a read, but is *acknowledged* twice.
+// - A read returns every acknowledged value, and only values that a client has sent.
+// - A response does not change after it has been sent.
+// - Acknowledged values survive every crash. `disk().read(key, otherwise)`, `disk().write(key, value)` and `disk().sync()` are all you need.
+
+// %%
+class Keeper extends Node<Request> {
+    final Set<Integer> values = new TreeSet<>();
+
+    @Override protected void start() {                                  // also after each restart, in a new object
+        // BEGIN SOLUTION
+        values.addAll(disk().read("values", List.<Integer>of()));
+        // END SOLUTION
+    }
+
+    @Override protected void receive(NodeId from, Request msg) {
+        // BEGIN SOLUTION
+        switch (msg) {
+            case Topology(int number, _) -> send(from, new TopologyOk(number));
+            case Broadcast(int number, int value) -> {
+                if (values.add(value)) {
+                    disk().write("values", List.copyOf(values));
+                    disk().sync();
+                }
+                send(from, new BroadcastOk(number));
+            }
+            case Read(int number) -> send(from, new ReadOk(number, List.copyOf(values)));
+        }
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("04-keeper", Keeper.class)
+
+// %% [markdown]
+// Once you have full marks, run the challenge on *your* node with `workload("broadcast", Keeper::new).nodes(1).rate(10).run()`. You can
+// also run the node from a terminal, as a separate process that speaks JSON, for 20 seconds of real time (save the notebook first):
+//
+// ```
+// ./course maelstrom test -w broadcast --node desk/0-start-here/04-crash-broadcast-single.ipynb --class Keeper --node-count 1 --time-limit 20 --rate 10
+// ```
+//
+// Add `--nemesis kill --nemesis-interval 5` to test crashes: the process is then killed and restarted with its disk intact.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 9 · What a sync costs
 //
 // So far, a sync has taken no time. A real one takes about 10 ms on a spinning disk, and often less than 1 ms on an SSD, according to
 // [etcd's manual](https://etcd.io/docs/v3.5/op-guide/performance/). Suppose that it takes 10 ms, and that 20 clients have 20 values each. A
@@ -601,60 +657,7 @@ for (int delay : List.of(1, 10, 50))
 }
 
 // %% [markdown]
-// ## 9 · Your turn
-//
-// ### Exercise · The node that keeps its word (25 min)
-//
-// Write `Keeper`, a broadcast service on a single node. It receives `Topology`, `Broadcast` and `Read`. Each response must carry the number
-// of the request that it answers. A value can be any `int`.
-//
-// - A value that is sent twice appears only once in a read, but is *acknowledged* twice.
-// - A read returns every acknowledged value, and only values that a client has sent.
-// - A response does not change after it has been sent.
-// - Acknowledged values survive every crash. `disk().read(key, otherwise)`, `disk().write(key, value)` and `disk().sync()` are all you need.
-
-// %%
-class Keeper extends Node<Request> {
-    final Set<Integer> values = new TreeSet<>();
-
-    @Override protected void start() {                                  // also after each restart, in a new object
-        // BEGIN SOLUTION
-        values.addAll(disk().read("values", List.<Integer>of()));
-        // END SOLUTION
-    }
-
-    @Override protected void receive(NodeId from, Request msg) {
-        // BEGIN SOLUTION
-        switch (msg) {
-            case Topology(int number, _) -> send(from, new TopologyOk(number));
-            case Broadcast(int number, int value) -> {
-                if (values.add(value)) {
-                    disk().write("values", List.copyOf(values));
-                    disk().sync();
-                }
-                send(from, new BroadcastOk(number));
-            }
-            case Read(int number) -> send(from, new ReadOk(number, List.copyOf(values)));
-        }
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("04-keeper", Keeper.class)
-
-// %% [markdown]
-// Once you have full marks, run the challenge on *your* node with `workload("broadcast", Keeper::new).nodes(1).rate(10).run()`. You can
-// also run the node from a terminal, as a separate process that speaks JSON, for 20 seconds of real time (save the notebook first):
-//
-// ```
-// ./course maelstrom test -w broadcast --node desk/0-start-here/04-crash-broadcast-single.ipynb --class Keeper --node-count 1 --time-limit 20 --rate 10
-// ```
-//
-// Add `--nemesis kill --nemesis-interval 5` to test crashes: the process is then killed and restarted with its disk intact.
-
-// %% [markdown]
-// ## In your own words
+// ### In your own words
 //
 // You can tell whether a component keeps its promise only if you can state the promise.
 
@@ -678,7 +681,7 @@ grade("04-keeper", Keeper.class)
 // </details>
 
 // %% [markdown]
-// ## Six questions
+// ### Six questions
 //
 // 1. Suppose that each request said "add 7 to the total". Would it be safe to retry? What would the node have to store, and when?
 // 2. Suppose `Keeper` syncs only if the value is new. Why can it immediately acknowledge a value that it already has?
@@ -702,7 +705,7 @@ grade("04-keeper", Keeper.class)
 //    already has and ask only for the rest; lesson 06 calls such a summary a *digest*.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -717,7 +720,7 @@ grade("04-keeper", Keeper.class)
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - Next session: [05 · broadcast, many nodes](05-crash-broadcast-multi.ipynb).
 // - fly.io and K. Kingsbury, [*Gossip Glomers*, challenge 3a](https://fly.io/dist-sys/3a/): the original statement of the challenge.

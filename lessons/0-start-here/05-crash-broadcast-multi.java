@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 05 · Broadcast, many nodes
 //
 // A new password, a configuration change or a Bitcoin transaction arrives at one machine and must reach all the others. In this session you
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1–6 (60) and the exercise (25) · further 20 min: section 7, the questions · the reading 30 min |
+// | **Time** | @reading · exercise 20–45 min · the assigned reading 30 min |
 // | **Needs** | lesson 04: the messages `Topology`, `Broadcast`, `Read`, and why a node keeps values in a set; each is briefly recapped |
 // | **You can then** | write a broadcast that terminates; predict its exact cost on any network before it runs; weigh message count against latency and the load on a single node; meet fly.io's two efficiency targets, and use a table to explain why |
 // | **Its model** | network: delays messages, loses none · processes: none fails · timing: asynchronous; where latency is measured, 100 ms per hop |
@@ -530,62 +530,11 @@ scoreboard(stars, 20, 1_000, 2_000)
 // %% [markdown]
 // Batching cuts the acknowledging star from 24 messages per request to fewer than 2. It saves messages, not data: every value still crosses
 // every link. And none of these three meets both challenges. `Hub` sends too much for 3e, and the other two are too slow for 3d.
-//
-// ## 7 · How long should a batch wait? (further)
-//
-// Each point on this line is one load test of the star. Its label says how long a batch waits.
-
-// %% jupyter={"source_hidden": true}
-// Helper: tradeOff(millis, results), which plots messages against latency
-Chart tradeOff(List<Integer> millis, List<LoadResult> results) {
-    var chart = chart("Messages against latency, for different waits").subtitle("25 nodes, 100 ms per hop, 100 requests a second")
-            .x("maximum latency (ms)").y("messages per request").yFrom(0).xFrom(0)
-            .line("Ticking", results.stream().mapToDouble(LoadResult::slowestLatency).toArray(),
-                    results.stream().mapToDouble(LoadResult::messagesPerRequest).toArray())
-            .mark(600, "limit of 3d").mark(2_000, "limit of 3e");
-    for (int i = 0; i < results.size(); i++) {
-        chart.label(results.get(i).slowestLatency(), results.get(i).messagesPerRequest(), "wait " + millis.get(i) + " ms");
-    }
-    return chart;
-}
-
-// %%
-var waitMillis = Stream.of(0, 25, 50, 100, 200, 400, 800).sorted().toList();
-var waits = waitMillis.stream()
-        .map(t -> challenge(() -> new Ticking(Overlay::star, ms(t))).run()).toList();
-tradeOff(waitMillis, waits)
 
 // %% [markdown]
-// A wait of 100 ms already saves more than four messages in five. Waiting longer saves little more, while each extra
-// millisecond of waiting adds two to the maximum latency. *Try it:* replace `Overlay::star` with `n -> Overlay.tree(n, 4)`.
-
-// %% tags=["check"]
-{
-    assert small.isValid() && floods.values().stream().allMatch(LoadResult::isValid) : "nothing is lost";
-    var passing = floods.keySet().stream().filter(name -> meets(floods.get(name), 30, 400, 600)).toList();
-    assert passing.equals(List.of("tree4")) : passing;
-    new TreeMap<>(Map.of("grid", 56, "line", 24, "tree4", 24, "total", 576)).forEach((name, each) -> {
-        var r = floods.get(name);
-        assert r.number("net", "servers", "msg-count") == each * r.number("stats", "by-f", "broadcast", "count") : name;
-    });
-    var ours = Stream.of("grid", "tree4", "total").map(floods::get)
-            .map(r -> "%.0f/%.0f".formatted(r.medianLatency(), r.slowestLatency())).toList();
-    assert ours.equals(List.of("454/792", "374/499", "87/99")) : ours;
-    assert Stream.of("tree2", "tree3", "tree4").allMatch(name -> meets(floods.get(name), 20, 1_000, 2_000)) : "trees pass 3e";
-    assert challenge(Flood::new).latency(ms(100), "exponential").run().medianLatency() < 400 : "random delays are faster";
-    var s = List.copyOf(stars.values());
-    assert s.get(0).messagesPerRequest() <= 1.2 && s.get(0).slowestLatency() <= 1_000 : s.get(0).messagesPerRequest();
-    assert Math.round(s.get(1).messagesPerRequest()) == 24 && s.get(2).messagesPerRequest() < 2 : "24, then fewer than 2";
-    for (int i = 0; i < 3; i++) assert meets(s.get(i), 30, 400, 600) == (i == 1) && meets(s.get(i), 20, 1_000, 2_000) == (i != 1) : i;
-    assert waits.stream().allMatch(LoadResult::isValid) : "batches lose nothing";
-    assert waits.get(3).messagesPerRequest() < 0.2 * waits.getFirst().messagesPerRequest() : waits.get(3).messagesPerRequest();
-    assert Math.abs(waits.getLast().slowestLatency() - waits.getFirst().slowestLatency() - 1_600) < 10 : "two waits";
-}
-
-// %% [markdown]
-// ## 8 · Your turn
+// ## 7 · Your turn
 //
-// ### Exercise · The efficient broadcast (25 min)
+// ### Exercise · The efficient broadcast
 //
 // Write `Spreader`. On 25 nodes, with 100 ms per hop and 100 requests a second, it must meet the targets of **both** challenges. Here are
 // all the requirements:
@@ -648,7 +597,62 @@ grade("05-spreader", Spreader.class)
 // `./course maelstrom glomers --only 3b,3d,3e` runs the library's solutions.
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### 8 · How long should a batch wait?
+//
+// Each point on this line is one load test of the star. Its label says how long a batch waits.
+
+// %% jupyter={"source_hidden": true}
+// Helper: tradeOff(millis, results), which plots messages against latency
+Chart tradeOff(List<Integer> millis, List<LoadResult> results) {
+    var chart = chart("Messages against latency, for different waits").subtitle("25 nodes, 100 ms per hop, 100 requests a second")
+            .x("maximum latency (ms)").y("messages per request").yFrom(0).xFrom(0)
+            .line("Ticking", results.stream().mapToDouble(LoadResult::slowestLatency).toArray(),
+                    results.stream().mapToDouble(LoadResult::messagesPerRequest).toArray())
+            .mark(600, "limit of 3d").mark(2_000, "limit of 3e");
+    for (int i = 0; i < results.size(); i++) {
+        chart.label(results.get(i).slowestLatency(), results.get(i).messagesPerRequest(), "wait " + millis.get(i) + " ms");
+    }
+    return chart;
+}
+
+// %%
+var waitMillis = Stream.of(0, 25, 50, 100, 200, 400, 800).sorted().toList();
+var waits = waitMillis.stream()
+        .map(t -> challenge(() -> new Ticking(Overlay::star, ms(t))).run()).toList();
+tradeOff(waitMillis, waits)
+
+// %% [markdown]
+// A wait of 100 ms already saves more than four messages in five. Waiting longer saves little more, while each extra
+// millisecond of waiting adds two to the maximum latency. *Try it:* replace `Overlay::star` with `n -> Overlay.tree(n, 4)`.
+
+// %% tags=["check"]
+{
+    assert small.isValid() && floods.values().stream().allMatch(LoadResult::isValid) : "nothing is lost";
+    var passing = floods.keySet().stream().filter(name -> meets(floods.get(name), 30, 400, 600)).toList();
+    assert passing.equals(List.of("tree4")) : passing;
+    new TreeMap<>(Map.of("grid", 56, "line", 24, "tree4", 24, "total", 576)).forEach((name, each) -> {
+        var r = floods.get(name);
+        assert r.number("net", "servers", "msg-count") == each * r.number("stats", "by-f", "broadcast", "count") : name;
+    });
+    var ours = Stream.of("grid", "tree4", "total").map(floods::get)
+            .map(r -> "%.0f/%.0f".formatted(r.medianLatency(), r.slowestLatency())).toList();
+    assert ours.equals(List.of("454/792", "374/499", "87/99")) : ours;
+    assert Stream.of("tree2", "tree3", "tree4").allMatch(name -> meets(floods.get(name), 20, 1_000, 2_000)) : "trees pass 3e";
+    assert challenge(Flood::new).latency(ms(100), "exponential").run().medianLatency() < 400 : "random delays are faster";
+    var s = List.copyOf(stars.values());
+    assert s.get(0).messagesPerRequest() <= 1.2 && s.get(0).slowestLatency() <= 1_000 : s.get(0).messagesPerRequest();
+    assert Math.round(s.get(1).messagesPerRequest()) == 24 && s.get(2).messagesPerRequest() < 2 : "24, then fewer than 2";
+    for (int i = 0; i < 3; i++) assert meets(s.get(i), 30, 400, 600) == (i == 1) && meets(s.get(i), 20, 1_000, 2_000) == (i != 1) : i;
+    assert waits.stream().allMatch(LoadResult::isValid) : "batches lose nothing";
+    assert waits.get(3).messagesPerRequest() < 0.2 * waits.getFirst().messagesPerRequest() : waits.get(3).messagesPerRequest();
+    assert Math.abs(waits.getLast().slowestLatency() - waits.getFirst().slowestLatency() - 1_600) < 10 : "two waits";
+}
+
+// %% [markdown]
+// ### The reading
 //
 // K. Kingsbury, [*Broadcast performance*](https://github.com/jepsen-io/maelstrom/blob/main/doc/03-broadcast/02-performance.md), chapter 3,
 // part 2 of the Maelstrom guide (2021); read up to *Dealing with failure*. The chapter builds the same flood in Ruby, measures it on the
@@ -706,7 +710,7 @@ grade("05-spreader", Spreader.class)
 // </details>
 
 // %% [markdown]
-// ## Six questions
+// ### Six questions
 //
 // 1. A balanced tree has 1,000 nodes, each with up to 4 children. How many messages does one broadcast take? About how many hops does it
 //    need in the worst case?
@@ -729,7 +733,7 @@ grade("05-spreader", Spreader.class)
 //    under the same mix of requests.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -746,7 +750,7 @@ grade("05-spreader", Spreader.class)
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - E. Chang, *Echo algorithms: depth parallel operations on general graphs*, IEEE Transactions on Software Engineering SE-8(4), 1982,
 //   [doi 10.1109/TSE.1982.235573](https://doi.org/10.1109/TSE.1982.235573): a flood that knows when it has finished, because the replies

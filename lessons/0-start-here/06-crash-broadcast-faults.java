@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1–8 (60) and the exercise (25) · the exit test and your page 40 min · questions 15 min |
+// | **Time** | @reading · exercise 25–50 min · the exit test and your page 50–80 min |
 // | **Needs** | lessons 04 and 05: a node that keeps values, and flooding: *a node passes a new value to every neighbour except the one it came from* |
 // | **You can then** | repair the damage from a partition in two ways; predict the cost and speed of each; use a trace to find out why a value was lost; choose a configuration and defend it |
 // | **Its model** | network: split in two for a while; every message between the two sides is lost · processes: correct, but one may be gone forever · timing: asynchronous; delays of 50–100 ms where we measure |
@@ -636,7 +636,7 @@ scoreboard(entrants)
 }
 
 // %% [markdown]
-// ## 9 · Exercise: a broadcast that loses nothing (25 min)
+// ## 9 · Exercise: a broadcast that loses nothing
 //
 // Write the node described in sections 4 and 5. The skeleton below already does everything from lesson 05; you fill in four gaps. For each
 // neighbour, the field `owed` holds the values that the neighbour has been sent but has not acknowledged, and `wait` holds the current wait
@@ -725,7 +725,14 @@ class Steadfast extends Node<Talk> {
 grade("06-steadfast", Steadfast.class)
 
 // %% [markdown]
-// ## 10 · The exit test (40 min)
+// That completes the six sessions. To finish the crash course, set aside another hour for [the exit test](#10-·-The-exit-test), and then
+// build [your page](#11-·-Your-page) of results.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 10 · The exit test
 //
 // A colleague has written `Courier`: it floods, asks for acknowledgements, and retries every second. It has passed one run of challenge 3c.
 // Should it go live? Do not read its code; that would spoil the test.
@@ -867,7 +874,7 @@ incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
         .title("The network has healed, and messages cross between the two sides again")
 
 // %% [markdown]
-// ### In writing: the root cause
+// #### In writing: the root cause
 //
 // "The network was cut" is not a root cause: networks get cut. A root cause is the flaw without which the service would have kept its
 // promise.
@@ -894,7 +901,7 @@ incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
 // </details>
 
 // %% [markdown]
-// ### In writing: the defence
+// #### In writing: the defence
 //
 // You have chosen a configuration for the chat application. Now someone in the room asks: why not choose the one that heals fastest?
 
@@ -929,7 +936,7 @@ incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
 }
 
 // %% [markdown]
-// ## 11 · Your page
+// ### 11 · Your page
 //
 // After six sessions, you have something to show for your work. The last cell builds a single HTML file with your numbers, a chart, your
 // explanation and a run that readers can step through. It works offline, so you can send it to anyone. Put your name between the empty
@@ -984,7 +991,7 @@ assert Spread.of(smallStory(mine).trace(), 5).lost().isEmpty() : "a value is mis
 // %% [markdown]
 // The file is in the same folder as this notebook. Open it in a browser, and step through your run there.
 //
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A node resends every 2 s, the latency is 50 ms, and the diameter is 10. What is the longest possible time to heal? What if the
 //    partition lasted an hour?
@@ -1012,7 +1019,7 @@ assert Spread.of(smallStory(mine).trace(), 5).lost().isEmpty() : "a value is mis
 //    worked until a new value arrived just after the network had healed.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -1031,7 +1038,7 @@ assert Spread.of(smallStory(mine).trace(), 5).lost().isEmpty() : "a value is mis
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - A. Demers and others, [*Epidemic algorithms for replicated database maintenance*](https://doi.org/10.1145/41840.41841), PODC 1987:
 //   direct mail, anti-entropy, rumours.

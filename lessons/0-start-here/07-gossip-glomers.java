@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 70 min: sections 1–7 (60) and the first run of section 8 (10) · further 20 min: the questions |
-// | **Needs** | [00 · start here](00-start-here.ipynb); lesson 02 introduces the workbench, and lessons 03 to 06 build the nodes used in sections 3 and 4 |
+// | **Time** | @reading |
+// | **Needs** | [02](02-crash-workbench.ipynb): the workbench · [06](06-crash-broadcast-faults.ipynb): broadcast with faults |
 // | **You can then** | explain what each challenge at [fly.io/dist-sys](https://fly.io/dist-sys/) asks for, what its target measures and which idea meets that target; name the price of each idea; explain why a reader must write before it can be sure of a fresh value from `seq-kv`; run your own node against every target |
 // | **Its model** | network: partitions, and a fixed delay · processes: none crashes · timing: timeouts, no shared clock |
 //
@@ -793,8 +793,12 @@ snapshot.why()
 //
 // **Your own nodes.** Use the commands above with your node's file in place of ours. In the crash course you write your own nodes for
 // challenges 1, 2 and 3a to 3e; challenges 4 to 6 are optional.
-//
-// ## Questions
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Questions
 //
 // 1. Challenge 2 demands total availability. If the nodes took their ids from `lin-kv`, which of these properties would hold: all ids
 //    differ; total availability under the workbench's partitions; total availability under any partition?
@@ -833,7 +837,7 @@ snapshot.why()
 //     to it. But the last node receives the value only after 24 hops (2.4 s), and a single lost message stops the broadcast.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -852,7 +856,7 @@ snapshot.why()
 // The [glossary](../../docs/glossary.md) lists all the terms used in the course. The Java you need fits on
 // [half a page](../../docs/java-you-need.md).
 //
-// ## Further
+// ### Further
 //
 // - The challenges themselves, with hints: [fly.io/dist-sys](https://fly.io/dist-sys/). Maelstrom and its guide: [github.com/jepsen-io/maelstrom](https://github.com/jepsen-io/maelstrom).
 // - P. Bailis, A. Davidson, A. Fekete, A. Ghodsi, J. Hellerstein, I. Stoica, *Highly available transactions: virtues and limitations*, PVLDB 7(3), 2014, [doi 10.14778/2732232.2732237](https://doi.org/10.14778/2732232.2732237).

@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1 to 7 with the exercise · further 10 min: section 8 · the readings 100 min |
+// | **Time** | @reading · exercise 20–40 min · the assigned readings 100 min |
 // | **Needs** | lesson 00: how a cell runs |
 // | **You can then** | scale up a service and name the bottleneck at each step; choose the right building block to remove it (another machine, a cache, a queue or a proxy); estimate the cost of splitting a system into many small services |
 // | **Its model** | *network:* fast, and loses nothing · *processes:* each has one processor and one disk of limited speed; none fails, except where a section says so |
@@ -631,7 +631,7 @@ trio.touch().measure("visitors served", run -> served(run))
 // So microservices are mainly a way for many teams to work without blocking each other. A small team is often better off with a monolith.
 
 // %% [markdown]
-// ## 7 · Your turn: one fetch for many readers (25 min)
+// ## 7 · Your turn: one fetch for many readers
 //
 // `MyProxy` is a proxy between readers and a store. It does not cache pictures.
 //
@@ -682,7 +682,10 @@ grade("10-proxy", MyProxy.class)
 // </details>
 
 // %% [markdown]
-// ## 8 · Where to do the work (further)
+// ## Going further
+
+// %% [markdown]
+// ### 8 · Where to do the work
 //
 // In 2013 Twitter had 150 million active users, who generated 300,000 timeline reads and 6,000 writes a second. A *timeline* shows the
 // latest tweets of everyone you follow. Collecting them for each read (**fan-out on read**) takes a lookup per author. Since reads were
@@ -727,7 +730,7 @@ assert 1e6 / copiesPerSecond < 10 && Math.abs(extraLookups(1e6) - 20) < 2 : extr
 // operate and repair) and *cost* (machines and people). They conflict: more servers add capacity, but cost money and are more work to run.
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Kate Matsudaira, [*Scalable Web Architecture and Distributed Systems*](http://www.aosabook.org/en/distsys.html), 2012. 60 minutes. Our picture site is based on her example.
 // - Jared Ririe, [*Microservices: Are We Making a Huge Mistake?*](https://backendology.com/2018/08/21/microservices-huge-mistake/), 2018. 15 minutes.
@@ -773,7 +776,7 @@ assert 1e6 / copiesPerSecond < 10 && Math.abs(extraLookups(1e6) - 20) < 2 : extr
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A site responds slowly. What should you ask before you add a cache?
 // 2. Why do a few long jobs slow down the short ones more than their share of the total work would suggest?
@@ -796,7 +799,7 @@ assert 1e6 / copiesPerSecond < 10 && Math.abs(extraLookups(1e6) - 20) < 2 : extr
 // 8. Just as much as copying it to followers who do read them.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -807,7 +810,7 @@ assert 1e6 / copiesPerSecond < 10 && Math.abs(extraLookups(1e6) - 20) < 2 : extr
 // | bottleneck | the part of a system that reaches its limit first, and so limits the whole |
 // | cache invalidation | making a cache drop its copy because the original has changed |
 //
-// ## Further
+// ### Further
 //
 // - In section 1, use two machines for uploads, and find the next bottleneck.
 // - Change `Crowd` so that visitors request only the ten newest pictures. How much do the shards help now, and how much does the cache?

@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 65 min: sections 1 to 6 with the exercise · further 30 min: sections 7 to 10 · the readings 180 min; Hodges's post (15 min) is enough for the next lessons |
+// | **Time** | @reading · exercise 20–40 min · the assigned readings 180 min |
 // | **Needs** | lesson 00: how a cell runs |
 // | **You can then** | measure a service the way its users experience it; explain what happens when requests arrive faster than they are served; make a back-of-the-envelope estimate of what a design costs; say what must never happen and what must eventually happen |
 // | **Its model** | *network:* delays · *processes:* occasionally slow; do not crash, except where a section says so |
@@ -418,7 +418,7 @@ for (double apart : List.of(0.1, 1.0, 35.0))       // one room, one city, two re
 for (double apart : List.of(0.1, 1.0, 35.0)) assert Math.abs(writesPerSecond(apart) - 500 / apart) <= 1 : writesPerSecond(apart);
 
 // %% [markdown]
-// ## 6 · Your turn: histograms that can be merged (30 min)
+// ## 6 · Your turn: histograms that can be merged
 //
 // `MyTimings` records a server's response times in a histogram, which takes little memory and can be merged with other servers' histograms.
 //
@@ -480,7 +480,10 @@ grade("11-percentiles", MyTimings.class)
 // </details>
 
 // %% [markdown]
-// ## 7 · Safety and liveness: never and eventually (further)
+// ## Going further
+
+// %% [markdown]
+// ### 7 · Safety and liveness: never and eventually
 //
 // What does it mean for a system to be correct? There are two kinds of answer.
 //
@@ -505,9 +508,9 @@ grade("11-percentiles", MyTimings.class)
 // most one leader per *term* (a numbered election period). Lesson 44 shows a run with two leaders.
 // </details>
 //
-// ## 8 · Designing for change (further)
+// ### 8 · Designing for change
 //
-// ### Replace infrastructure with feature flags
+// #### Replace infrastructure with feature flags
 //
 // A **feature flag** is a setting that switches a piece of code on for some share of the requests, without a new release. Suppose that we
 // are replacing a database. Switching over in one go reveals every bug at the same time, under full traffic. With flags, we take small
@@ -522,14 +525,14 @@ grade("11-percentiles", MyTimings.class)
 // The old store stays complete throughout, so after a problem we just turn the flag back down. The code has more conditionals, and several
 // versions run side by side, which in a distributed system is normal. We accept local complexity to make the whole system safer to change.
 //
-// ### Extract services
+// #### Extract services
 //
 // Code that several programs share can be a library or a **service**, a separate program that answers requests. To upgrade a library, every
 // team that uses it must deploy again, perhaps in a certain order. A service is deployed once, by its owners, and its narrow interface
 // keeps callers from depending on its internals. The classic case is to hide a store that is about to change: only the service sees the
 // migration.
 //
-// ### Choose ids with care
+// #### Choose ids with care
 //
 // Hodges's example is Twitter's first API, which fetched a tweet by its id alone. That is convenient for callers. But timelines are cheaper
 // to build if each user's tweets are on one machine, and the id does not say whose tweet it is. So partitioning by user needs an extra
@@ -540,7 +543,7 @@ grade("11-percentiles", MyTimings.class)
 // Each id that you demand is a burden on callers, and one more thing that you can partition by. Ids also leak
 // information: if they are consecutive, anyone can count your records and request them one by one.
 //
-// ### Keep work near its data, and treat caches as copies
+// #### Keep work near its data, and treat caches as copies
 //
 // Every trip over the network adds delay and a chance to fail. So exploit **data locality**: process and cache data close to where it is
 // stored. Closeness in time counts too: requests for the same data at nearly the same moment can be merged into one.
@@ -554,7 +557,7 @@ grade("11-percentiles", MyTimings.class)
 // The cache would have been stale only for a while; writing it back has destroyed the new value. Update only the field that changed, in the
 // database itself.
 //
-// ### Use CAP to criticize a design
+// #### Use CAP to criticize a design
 //
 // A *partition* ([lesson 00](../0-start-here/00-start-here.ipynb)) is a network failure that separates some nodes from others. A node that
 // is cut off cannot know about writes on the other side, so it must either refuse a read or risk returning old data. That is the *CAP
@@ -562,7 +565,7 @@ grade("11-percentiles", MyTimings.class)
 // one copy, and *available*, answering every request. You cannot opt out of partitions, so "consistent and available" is not a choice. The
 // theorem is too general to tell you what to build. Use it to question each part of a design: what does this do when it is cut off?
 //
-// ## 9 · A load test that misses the pauses (further)
+// ### 9 · A load test that misses the pauses
 //
 // Percentiles are only as good as the requests that you measure. Our next server freezes for one second in every ten. A test program sends
 // a request, waits for the response, pauses for 10 ms and sends the next. Real users do not wait for each other: they send one every 20 ms.
@@ -618,7 +621,7 @@ Chart.tail("The same server, measured in two ways").y("response time (ms)")
 }
 
 // %% [markdown]
-// ## 10 · What waiting buys (further)
+// ### 10 · What waiting buys
 //
 // If coordination is so costly, why wait for a second server at all? Here a **primary** accepts writes and copies them to a **backup**,
 // which would take over after a crash. With **synchronous replication**, the primary acknowledges a write only when the backup has it. With
@@ -716,7 +719,7 @@ hasty.touch().title("When is the worst moment for the primary to crash?")
 // Mikito Takada's book (see the readings) develops this trade-off, and lesson 59 compares the guarantees of several data stores.
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Jeff Hodges,
 //   [*Notes on Distributed Systems for Young Bloods*](https://www.somethingsimilar.com/2013/01/14/notes-on-distributed-systems-for-young-bloods/), 2013.
@@ -761,7 +764,7 @@ hasty.touch().title("When is the worst moment for the primary to crash?")
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A service has a mean response time of 30 ms and a p99 of 900 ms. Which figure should you give a colleague whose page calls the service thirty times?
 // 2. Why does a test program that waits for each response make a slow server look better than it is?
@@ -784,7 +787,7 @@ hasty.touch().title("When is the worst moment for the primary to crash?")
 // 8. The note on feature flags. A flag lets you undo a mistake in seconds, without a new release.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -792,7 +795,7 @@ hasty.touch().title("When is the worst moment for the primary to crash?")
 // | partial availability | returning some results while parts of the system are failing |
 // | feature flag | a setting that switches a piece of code on for some share of the requests, without a new release |
 //
-// ## Further
+// ### Further
 //
 // - In section 9, run ten test programs instead of one, each waiting for its own responses. Does their p99 come closer to the users' p99?
 // - In section 3, let a search arrive every 11 ms. Which of the two shards has the longer queue now?

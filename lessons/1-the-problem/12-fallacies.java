@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1–4, 6–8, 10, 11 and the exercise · further 25 min: sections 5 and 9, the questions · the article 30 min |
+// | **Time** | @reading · exercise 30–60 min · the article 30 min |
 // | **Needs** | lesson 00: how a cell runs, what a seed is, what a timeout tells you |
 // | **You can then** | name eight false beliefs about networks; put a number on what each one costs; write a client that keeps working when all eight are false |
 // | **Its model** | network: loses, delays, duplicates and forges messages, as stated in each section · processes: correct, but they get replaced · timing: asynchronous |
@@ -299,7 +299,7 @@ System.out.println(items + " items, one call each: " + millisFor(items) + " ms\n
 // **The habit: count round trips.** Make few calls that each carry a lot, send independent calls without waiting for each other, and keep
 // copies of data near its users.
 //
-// ## 5 · Fallacy 3: bandwidth is infinite (further)
+// ## 5 · Fallacy 3: bandwidth is infinite
 //
 // So should we fetch everything that we might ever need? Links have grown, but so has what we send over them, and other programs share
 // them. On a link with a latency of 50 ms and a bandwidth of 1 MB/s, a message arrives after 50 ms + size / (1 MB/s).
@@ -591,7 +591,7 @@ chart("Calls refused during a rolling upgrade").subtitle("counted over all pairs
 //
 // **The habit: add fields instead of changing them. If a meaning must change, state a version, and upgrade readers before writers.**
 //
-// ## 9 · Fallacy 7: transport cost is zero (further)
+// ## 9 · Fallacy 7: transport cost is zero
 //
 // This fallacy has two meanings. First, objects must be encoded as bytes and decoded again, which is called **marshalling**. That takes
 // processor time at both ends and adds to the latency. Second, the network costs money: routers, leased bandwidth, data charges, and the
@@ -668,7 +668,7 @@ System.out.println("sent %,.2f euros, stored %,.2f".formatted(cents / 1e2, store
 // | the network is homogeneous | data that is silently misread | use standard, fully specified formats |
 
 // %% [markdown]
-// ## 12 · Exercise: a till that survives all eight (30 min)
+// ## 12 · Exercise: a till that survives all eight
 //
 // A shop's *till* (cash register) has recorded one or more sales and reports them to the head office, over a network on which all eight
 // beliefs are false. The till does not know the office's address. It sends its sales to a **gate**, which passes them on; the **registry**,
@@ -796,7 +796,10 @@ day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this 
         : day.spaceTime().withArguments().title("Your till reports its sales")
 
 // %% [markdown]
-// ## The article
+// ## Going further
+
+// %% [markdown]
+// ### The article
 //
 // Arnon Rotem-Gal-Oz, [*Fallacies of Distributed Computing Explained*](https://www.rgoarchitects.com/Files/fallacies.pdf), 2006. It is
 // eleven pages long and takes about half an hour to read. For the history of the list, see the
@@ -841,7 +844,7 @@ day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this 
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A call is answered with probability 0.98. You try up to three times. How likely is it that a purchase of ten calls finishes?
 // 2. If the call is "pay", why is retrying without a request number worse than not retrying? What if the call is "what time is it"?
@@ -870,7 +873,7 @@ day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this 
 //    back: you do not know whether the last request was carried out.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -888,7 +891,7 @@ day.sent("Book") == 0 ? "Your till sends no sales yet. Finish it, then run this 
 // | rolling upgrade | replacing servers one after another while the others keep working |
 // | overflow | a number does not fit into its bits, and becomes another number |
 //
-// ## Further
+// ### Further
 //
 // - J. Waldo, G. Wyant, A. Wollrath, S. Kendall, *A Note on Distributed Computing*, Sun Microsystems Laboratories TR-94-29, 1994: why a
 //   remote call must not look like a local one. It comes from the same company as Deutsch's list.

@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 55 min: sections 1 to 6 with the exercise · further 10 min: the questions · the reading 50 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are. Lesson 15 explains why machines have no common *now* |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 50 min |
+// | **Needs** | [15](15-time-and-clocks.ipynb): why machines have no common *now* |
 // | **You can then** | take a snapshot of a system that you cannot stop; explain what it shows, and why that may be a state that never occurred |
 // | **Its model** | *network:* delays messages; each channel keeps their order and loses none, except where a section says so · *processes:* do not fail · *timing:* no assumptions |
 
@@ -427,7 +427,7 @@ assert total(example().nodes()) == 270 : snapshot(example());
 assert total(example().nodes()) == 310 : snapshot(example());
 
 // %% [markdown]
-// ## 6 · Your turn: take the snapshot (25 min)
+// ## 6 · Your turn: take the snapshot
 //
 // Write a branch's snapshot logic in the class `MyBranch`. Each branch starts with 100 crowns; the library makes the transfers for you.
 //
@@ -490,8 +490,12 @@ grade("16-snapshot", MyBranch.class)
 //
 // None. The channel preserves order, so all the money that n2 sent ahead of its marker has already arrived.
 // </details>
-//
-// ## The reading
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // K. Mani Chandy and Leslie Lamport,
 // [*Distributed Snapshots: Determining Global States of Distributed Systems*](http://research.cs.wisc.edu/areas/os/Qual/papers/snapshots.pdf),
@@ -520,7 +524,7 @@ grade("16-snapshot", MyBranch.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Two branches start a snapshot at the same time. Is that a problem for `Bank`?
 // 2. How many markers do ten branches need?
@@ -544,7 +548,7 @@ grade("16-snapshot", MyBranch.class)
 //    Nothing sent after the sender's noon can arrive before the receiver's, so the cut is consistent.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -554,7 +558,7 @@ grade("16-snapshot", MyBranch.class)
 // | consistent cut | a cut with no message that is received before it but sent after it |
 // | stable property | something that stays true once it is true |
 //
-// ## Further
+// ### Further
 //
 // - Let n2 start a second snapshot 50 ms after the first. What must a marker carry now?
 // - Apache Flink uses a variant of this algorithm; its

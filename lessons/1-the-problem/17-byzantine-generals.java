@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1 to 6 with the first exercise · further 45 min: sections 7 to 9 with the second, the questions · the reading 75 min |
-// | **Needs** | lesson 00: how a cell runs. Lesson 14 explains what a Byzantine fault is |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 75 min |
+// | **Needs** | [14](14-failure-modes.ipynb): Byzantine faults |
 // | **You can then** | calculate how many nodes you need when some of them lie; make the honest nodes agree despite the lies; explain what signatures change |
 // | **Its model** | *network:* loses nothing, and the receiver of a message knows who sent it · *processes:* some can tell arbitrary lies (Byzantine faults) · *timing:* synchronous rounds |
 
@@ -549,7 +549,7 @@ reveal(question, smallestArmy(2) < 0 ? "no number is enough" : "" + smallestArmy
 }
 
 // %% [markdown]
-// ## 6 · Your turn: what the others say that he said (35 min)
+// ## 6 · Your turn: what the others say that he said
 //
 // `MyLieutenant` is a loyal lieutenant. It receives letters and, once all of them have arrived, decides whether to attack.
 //
@@ -616,8 +616,12 @@ grade("17-oral", MyLieutenant.class)
 // His own letter to you, `[0, 2]`, and the others' reports of what he told them: `[0, 2, 3]`, `[0, 2, 4]` and so on. Whatever the majority
 // of these letters say counts as his report.
 // </details>
-//
-// ## 7 · Your turn: signed orders (20 min)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 7 · Your turn: signed orders
 //
 // Now suppose that orders are signed, and that signatures cannot be forged. Then a lieutenant cannot lie about the commander's order,
 // because he has to show the signed original. A traitorous commander can still sign two different orders. When a general receives an order
@@ -674,7 +678,7 @@ grade("17-signed", MySigner.class)
 // </details>
 
 // %% [markdown]
-// ## 8 · Why signed messages work (further)
+// ### 8 · Why signed messages work
 //
 // SM(m) adds an assumption. **A4:** a loyal general's signature cannot be forged, any change to what he signed is detected, and anyone can
 // verify a signature. Traitors may sign for one another. Each lieutenant keeps a set V of the orders that he has accepted, at first empty.
@@ -701,9 +705,9 @@ grade("17-signed", MySigner.class)
 // This is why signatures are counted. Otherwise the traitors could show a new order to just one lieutenant in the last round. The argument
 // never uses a majority, so it needs no minimum share of loyal generals.
 //
-// ## 9 · From generals to computers (further)
+// ### 9 · From generals to computers
 //
-// ### Meeting the assumptions
+// #### Meeting the assumptions
 //
 // - **A1, delivery.** Links do fail. A faulty link looks like a faulty node at one of its ends, so it counts as one of the m traitors. With
 //   signatures it cannot forge anything, and acts only as a missing link.
@@ -718,7 +722,7 @@ grade("17-signed", MySigner.class)
 // numbers, *majority* and *choice* can be the **median**. If more than half of the values are equal, the median is that value, which is all
 // that the proof of OM(m) needs. And as long as most values come from loyal generals, no lie can push the median outside their range.
 //
-// ### Approximate agreement is no easier
+// #### Approximate agreement is no easier
 //
 // Suppose that loyal lieutenants need only attack within ten minutes of each other, and of the time that a loyal commander names. If three
 // generals could achieve that despite a traitor, they could also agree exactly. Let 1:00 mean *attack* and 2:00 *retreat*. A lieutenant who
@@ -728,7 +732,7 @@ grade("17-signed", MySigner.class)
 // A lieutenant with a time in between knows that the commander is the traitor. So he can trust the other lieutenant: he copies that one's
 // decision, or retreats if neither has one. This would solve the impossible problem, so approximate agreement is impossible too.
 //
-// ### Missing links
+// #### Missing links
 //
 // If not every general can send to every other, messages must be forwarded, perhaps by traitors. The paper extends OM(m) to networks in
 // which each general has 3m neighbours from whom every other general can be reached by routes that avoid him and share no general on the
@@ -738,7 +742,7 @@ grade("17-signed", MySigner.class)
 // If that takes at most d hops, SM(m + d − 1) works, with each general sending only to his neighbours: the extra rounds let an order
 // spread.
 //
-// ## The reading
+// ### The reading
 //
 // Leslie Lamport, Robert Shostak and Marshall Pease,
 // [*The Byzantine Generals Problem*](http://www.cs.cornell.edu/courses/cs614/2004sp/papers/LSP82.pdf), 1982, 20 pages. 75 minutes. This
@@ -786,7 +790,7 @@ grade("17-signed", MySigner.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. There are five generals, and one is a traitor. How many rounds does agreement take, and how many reports does a lieutenant compare?
 // 2. Why is there no point in asking the commander twice?
@@ -813,7 +817,7 @@ grade("17-signed", MySigner.class)
 //    bus helps only if no faulty signal on it can be read in two ways.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -821,7 +825,7 @@ grade("17-signed", MySigner.class)
 // | interactive consistency | all loyal participants do the same thing, and if the commander is loyal, they do what he ordered |
 // | equivocate | to tell different nodes different things where the protocol demands the same message to all |
 //
-// ## Further
+// ### Further
 //
 // - Keep the commander loyal and choose the traitors at random from among seven generals. How many of the messages that reach your
 //   lieutenant contain a lie?

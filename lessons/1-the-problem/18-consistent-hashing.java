@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 18 · Consistent hashing
 //
 // When data is spread over many servers, every client must work out which server has which key, even while servers come and go. Consistent
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 65 min: sections 1 to 5 with the exercise · further 25 min: the parts marked *further*, and the questions · the reading 60 min |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 60 min |
 // | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
 // | **You can then** | spread keys over servers so that adding or removing one server moves few of them; estimate how evenly the keys are spread; choose a remedy for a hot key |
 // | **Its model** | no network: clients calculate which server has which key · processes: servers come and go; every client knows which ones are there, except in section 3 · timing: the database does one read at a time |
@@ -331,67 +331,6 @@ shareChart(1, 100)
 //
 // How many points are enough? Karger and his colleagues, who invented the scheme, give each of C servers a multiple of log C points. Then,
 // with high probability, no server gets more than a constant multiple of its fair share.
-//
-// ### Different views (further)
-//
-// On the Internet, news of a server's arrival or failure spreads slowly, so clients have different views. Two of them may then send the
-// same key to different caches. Both get the item, but it is fetched and stored twice. Two numbers measure the damage, over all the views:
-//
-// - The **spread** of a key is the number of different caches to which some client sends it. Each of them needs a copy.
-// - The **load** of a cache is the number of different keys that some client sends to it. It needs room for all of them.
-//
-// Take an extreme case, in which each client knows only about half of the caches, chosen at random.
-
-// %% jupyter={"source_hidden": true}
-// Helper: disagreement(scheme, caches, clients, chance), the spread and load of 1,000 keys if a client knows each cache with this chance
-record Damage(double spread, int load) {
-    public String toString() { return "average spread %.1f caches, highest load %d of 1,000 keys".formatted(spread, load); }
-}
-Damage disagreement(Scheme scheme, int caches, int clients, double chance) {
-    var random = Keyed.stream(1, 0, 0);
-    long[] keys = keys(1_000);
-    var keysAt = new TreeMap<String, Set<Long>>();
-    for (int client = 0; client < clients; client++) {
-        var view = servers(caches).stream().filter(_ -> random.chance(chance)).toList();
-        if (view.isEmpty()) continue;
-        LongFunction<String> owner = scheme.over(view);
-        for (long key : keys) keysAt.computeIfAbsent(owner.apply(key), _ -> new HashSet<>()).add(key);
-    }
-    var loads = keysAt.values().stream().mapToInt(Set::size).summaryStatistics();
-    return new Damage((double) loads.getSum() / keys.length, Math.max(0, loads.getMax()));
-}
-
-// %%
-int caches = 64, clients = 64;
-double known = 0.5;                        // the chance that a client knows a cache
-Damage byModN = disagreement(modN, caches, clients, known);
-Damage byRing = disagreement(ring, caches, clients, known);
-System.out.println("hash mod n: " + byModN + "\nring:       " + byRing);
-
-// %% [markdown]
-// The fixed ranking explains why the ring does so well. Of the 64 clients, about 32 know a key's first-ranked cache and use it. About 16 of
-// the rest know the second, 8 the third, and so on. After six or seven caches no client is left. Doubling the number of clients adds only
-// one more cache, so the spread grows *logarithmically*.
-//
-// The load is small for the same reason: a cache receives only keys for which it ranks among the first few. Karger's paper proves both in
-// general. If there are about as many views as the C caches, and each view contains at least 1/t of the caches, then with high probability
-// the spread is at most a multiple of t · log C. So is the load, measured in fair shares. **Clients need not agree on who is there.**
-
-// %% tags=["check"]
-{
-    assert Math.abs(largest(1, 3_000) - 2.93) < 0.07 && largest(100, 30) < 1.2 : largest(1, 3_000) + " " + largest(100, 30);
-    for (int v : List.of(1, 10, 100, 1_000)) {
-        double ratio = deviation(v) * Math.sqrt(v) / 100;
-        assert ratio > 0.8 && ratio < 1.1 : v + " points: " + ratio;
-    }
-    assert byRing.spread() > 6 && byRing.spread() < 7 && byModN.spread() > 4 * byRing.spread() : byRing + "; " + byModN;
-    assert byModN.load() > 3 * byRing.load() : byRing + "; " + byModN;
-    double doubled = disagreement(ring, 64, 128, 0.5).spread();
-    assert Math.abs(doubled - byRing.spread() - 1) < 0.3 : doubled;
-}
-
-// %% tags=["check"] without="RULE 1"
-{ assert deviation(100) == deviation(1) && deviation(100) > 70 : deviation(100); }
 
 // %% [markdown]
 // ## 4 · Hot keys
@@ -483,50 +422,9 @@ drawTree(serve(small, 1_000, 1))           // requests, pages
 // - **A larger d** puts more requests on each parent, but makes the tree shallower. With C caches a request climbs about log C / log d
 //   levels, and the page comes back the same way. A large page is hardly delayed, as each cache can forward it while still receiving it.
 // - **A larger q** sends more requests upwards, but saves memory: rarely requested pages are not stored at all.
-//
-// ### Why each page has its own tree (further)
-//
-// An earlier system, the Harvest cache, used one tree for all pages. That fails when many *different* pages are requested, because the
-// first request for each page has to climb to the top. Let's compare the two designs with 100 caches and 10,000 requests.
-
-// %%
-class OneTree extends RandomTrees {
-    OneTree(int nodes, int d, int q) { super(nodes, d, q); }
-    @Override String cacheFor(String page, int n) { return super.cacheFor("all", n); }
-}
-for (int pages : List.of(1, 10_000)) {
-    int nodes = 100, d = 4, q = 10, requests = 10_000;
-    int shared = busiest(serve(new OneTree(nodes, d, q), requests, pages));
-    int own = busiest(serve(new RandomTrees(nodes, d, q), requests, pages));
-    System.out.printf("pages: %,6d   requests at the busiest cache: ", pages);
-    System.out.printf("%,d with one tree, %,d with a tree per page%n", shared, own);
-}
 
 // %% [markdown]
-// Both designs cope with one hot page. With many pages, the few caches at the top of a shared tree are swamped. With a tree per page, each
-// cache is near the root for a few pages and a leaf for most, so the work evens out. If there are enough caches for the total traffic, then
-// with high probability none is swamped, whichever pages are requested, provided that they are chosen without knowledge of the hash
-// function.
-//
-// The two tools meet in `cacheFor`, which assigns tree nodes to caches by consistent hashing. When a cache joins or leaves, most of every
-// tree stays in place. And because the spread is small, clients with different views still send a node's requests to the same few caches.
-
-// %% tags=["check"]
-{
-    assert small.atHome == 6 && small.atNode.get("page 0/1") == 6 && small.atNode.size() == 6 : small.atNode;
-    for (int d : List.of(2, 4, 8, 16, 32)) {
-        var hot = serve(new RandomTrees(100, d, 10), 10_000, 1);
-        assert hot.atHome == d * 10 && busiest(hot) < 1_000 : "d = " + d + ": " + hot.atHome + ", " + busiest(hot);
-    }
-    int shared = busiest(serve(new OneTree(100, 4, 10), 10_000, 10_000)), own = busiest(serve(new RandomTrees(100, 4, 10), 10_000, 10_000));
-    assert shared > 5 * own && busiest(serve(new OneTree(100, 4, 10), 10_000, 1)) < 1_000 : shared + " against " + own;
-}
-
-// %% tags=["check"] without="RULE 2"
-{ int atHome = serve(new RandomTrees(7, 2, 3), 1_000, 1).atHome; assert atHome == 1_000 : atHome; }
-
-// %% [markdown]
-// ## 5 · Your turn: the ring (30 min)
+// ## 5 · Your turn: the ring
 //
 // Write a ring that supports servers of different capacities and stores each key on several servers, so that the key survives if one of
 // them fails.
@@ -589,7 +487,114 @@ grade("18-ring", MyRing.class)
 // </details>
 
 // %% [markdown]
-// ## 6 · Other ways to assign keys (further)
+// ## Going further
+
+// %% [markdown]
+// ### Different views
+//
+// On the Internet, news of a server's arrival or failure spreads slowly, so clients have different views. Two of them may then send the
+// same key to different caches. Both get the item, but it is fetched and stored twice. Two numbers measure the damage, over all the views:
+//
+// - The **spread** of a key is the number of different caches to which some client sends it. Each of them needs a copy.
+// - The **load** of a cache is the number of different keys that some client sends to it. It needs room for all of them.
+//
+// Take an extreme case, in which each client knows only about half of the caches, chosen at random.
+
+// %% jupyter={"source_hidden": true}
+// Helper: disagreement(scheme, caches, clients, chance), the spread and load of 1,000 keys if a client knows each cache with this chance
+record Damage(double spread, int load) {
+    public String toString() { return "average spread %.1f caches, highest load %d of 1,000 keys".formatted(spread, load); }
+}
+Damage disagreement(Scheme scheme, int caches, int clients, double chance) {
+    var random = Keyed.stream(1, 0, 0);
+    long[] keys = keys(1_000);
+    var keysAt = new TreeMap<String, Set<Long>>();
+    for (int client = 0; client < clients; client++) {
+        var view = servers(caches).stream().filter(_ -> random.chance(chance)).toList();
+        if (view.isEmpty()) continue;
+        LongFunction<String> owner = scheme.over(view);
+        for (long key : keys) keysAt.computeIfAbsent(owner.apply(key), _ -> new HashSet<>()).add(key);
+    }
+    var loads = keysAt.values().stream().mapToInt(Set::size).summaryStatistics();
+    return new Damage((double) loads.getSum() / keys.length, Math.max(0, loads.getMax()));
+}
+
+// %%
+int caches = 64, clients = 64;
+double known = 0.5;                        // the chance that a client knows a cache
+Damage byModN = disagreement(modN, caches, clients, known);
+Damage byRing = disagreement(ring, caches, clients, known);
+System.out.println("hash mod n: " + byModN + "\nring:       " + byRing);
+
+// %% [markdown]
+// The fixed ranking explains why the ring does so well. Of the 64 clients, about 32 know a key's first-ranked cache and use it. About 16 of
+// the rest know the second, 8 the third, and so on. After six or seven caches no client is left. Doubling the number of clients adds only
+// one more cache, so the spread grows *logarithmically*.
+//
+// The load is small for the same reason: a cache receives only keys for which it ranks among the first few. Karger's paper proves both in
+// general. If there are about as many views as the C caches, and each view contains at least 1/t of the caches, then with high probability
+// the spread is at most a multiple of t · log C. So is the load, measured in fair shares. **Clients need not agree on who is there.**
+
+// %% tags=["check"]
+{
+    assert Math.abs(largest(1, 3_000) - 2.93) < 0.07 && largest(100, 30) < 1.2 : largest(1, 3_000) + " " + largest(100, 30);
+    for (int v : List.of(1, 10, 100, 1_000)) {
+        double ratio = deviation(v) * Math.sqrt(v) / 100;
+        assert ratio > 0.8 && ratio < 1.1 : v + " points: " + ratio;
+    }
+    assert byRing.spread() > 6 && byRing.spread() < 7 && byModN.spread() > 4 * byRing.spread() : byRing + "; " + byModN;
+    assert byModN.load() > 3 * byRing.load() : byRing + "; " + byModN;
+    double doubled = disagreement(ring, 64, 128, 0.5).spread();
+    assert Math.abs(doubled - byRing.spread() - 1) < 0.3 : doubled;
+}
+
+// %% tags=["check"] without="RULE 1"
+{ assert deviation(100) == deviation(1) && deviation(100) > 70 : deviation(100); }
+
+// %% [markdown]
+// ### Why each page has its own tree
+//
+// An earlier system, the Harvest cache, used one tree for all pages. That fails when many *different* pages are requested, because the
+// first request for each page has to climb to the top. Let's compare the two designs with 100 caches and 10,000 requests.
+
+// %%
+class OneTree extends RandomTrees {
+    OneTree(int nodes, int d, int q) { super(nodes, d, q); }
+    @Override String cacheFor(String page, int n) { return super.cacheFor("all", n); }
+}
+for (int pages : List.of(1, 10_000)) {
+    int nodes = 100, d = 4, q = 10, requests = 10_000;
+    int shared = busiest(serve(new OneTree(nodes, d, q), requests, pages));
+    int own = busiest(serve(new RandomTrees(nodes, d, q), requests, pages));
+    System.out.printf("pages: %,6d   requests at the busiest cache: ", pages);
+    System.out.printf("%,d with one tree, %,d with a tree per page%n", shared, own);
+}
+
+// %% [markdown]
+// Both designs cope with one hot page. With many pages, the few caches at the top of a shared tree are swamped. With a tree per page, each
+// cache is near the root for a few pages and a leaf for most, so the work evens out. If there are enough caches for the total traffic, then
+// with high probability none is swamped, whichever pages are requested, provided that they are chosen without knowledge of the hash
+// function.
+//
+// The two tools meet in `cacheFor`, which assigns tree nodes to caches by consistent hashing. When a cache joins or leaves, most of every
+// tree stays in place. And because the spread is small, clients with different views still send a node's requests to the same few caches.
+
+// %% tags=["check"]
+{
+    assert small.atHome == 6 && small.atNode.get("page 0/1") == 6 && small.atNode.size() == 6 : small.atNode;
+    for (int d : List.of(2, 4, 8, 16, 32)) {
+        var hot = serve(new RandomTrees(100, d, 10), 10_000, 1);
+        assert hot.atHome == d * 10 && busiest(hot) < 1_000 : "d = " + d + ": " + hot.atHome + ", " + busiest(hot);
+    }
+    int shared = busiest(serve(new OneTree(100, 4, 10), 10_000, 10_000)), own = busiest(serve(new RandomTrees(100, 4, 10), 10_000, 10_000));
+    assert shared > 5 * own && busiest(serve(new OneTree(100, 4, 10), 10_000, 1)) < 1_000 : shared + " against " + own;
+}
+
+// %% tags=["check"] without="RULE 2"
+{ int atHome = serve(new RandomTrees(7, 2, 3), 1_000, 1).atHome; assert atHome == 1_000 : atHome; }
+
+// %% [markdown]
+// ### 6 · Other ways to assign keys
 //
 // Monotonicity needed only a fixed ranking of the servers for each key, and a ring is not the only way to get one.
 //
@@ -623,7 +628,7 @@ Scheme jump = view -> key -> {
 // [ran video servers](https://www.mail-archive.com/haproxy@formilux.org/msg23635.html), and one or two popular videos were too much for a
 // single server.
 //
-// ## The reading
+// ### The reading
 //
 // D. Karger, E. Lehman, T. Leighton, R. Panigrahy, M. Levine, D. Lewin,
 // [*Consistent Hashing and Random Trees*](https://people.csail.mit.edu/karger/Papers/web.pdf), STOC 1997. Read sections 1, 2 and 3.1, and
@@ -652,7 +657,7 @@ Scheme jump = view -> key -> {
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A site has 4 cache servers and gets a fifth. What share of the keys moves with `hash mod n`, and what share moves on a ring?
 // 2. On a ring with one point per server, a server fails. Which servers get its keys? What if each server has 100 points?
@@ -675,7 +680,7 @@ Scheme jump = view -> key -> {
 // 8. When the number of servers does not change, or when it does no harm if nearly all keys move.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -683,7 +688,7 @@ Scheme jump = view -> key -> {
 // | virtual node | one of the many places that a server has on a hash ring |
 // | rendezvous hashing | hashing the key together with each server, and assigning the key to the server with the highest result |
 //
-// ## Further
+// ### Further
 //
 // - `site(250, Map.of("all on A", view -> key -> "A"))` sends every item to the same cache server. What happens to the database now when
 //   the eleventh server joins? Why is this still a bad rule?

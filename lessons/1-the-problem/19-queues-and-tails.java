@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1 to 5 with the exercise · further 35 min: sections 6 and 7, and the questions · the reading 90 min: an article of seven pages and a talk |
+// | **Time** | @reading · exercise 35–70 min · the assigned reading 90 min |
 // | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
 // | **You can then** | estimate how busy a server can get before its response times explode; calculate how many users are affected by a server that is only occasionally slow; write a front end that stays fast even when its servers do not |
 // | **Its model** | network: delays messages a little, loses none · processes: none crashes, but each is busy with something else now and then · timing: no upper bound, but most requests are quick |
@@ -512,7 +512,7 @@ few.touch().title("Suppose one request is 20 ms late. Does it matter which?")
 }
 
 // %% [markdown]
-// ## 5 · Your turn: a front end that hedges (25 min)
+// ## 5 · Your turn: a front end that hedges
 //
 // An application sends its requests to your front end, which passes them on to servers. The servers usually answer within a few
 // milliseconds, but now and then one of them is busy with something else.
@@ -567,7 +567,10 @@ class MyFrontEnd extends FrontEnd {
 grade("19-hedge", MyFrontEnd.class)
 
 // %% [markdown]
-// ## 6 · Tied requests (further)
+// ## Going further
+
+// %% [markdown]
+// ### 6 · Tied requests
 //
 // A hedged request helps only after its timer has elapsed, and a shorter timer means more duplicate work. To have both speed and low cost,
 // we must cancel sooner. In many services, most of the variation in latency is time spent in a queue, so the moment that matters is when a
@@ -670,9 +673,9 @@ var staggered = tied(micros(500));
 assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 
 // %% [markdown]
-// ## 7 · More ways to shorten the tail (further)
+// ### 7 · More ways to shorten the tail
 //
-// ### Make each server less variable
+// #### Make each server less variable
 //
 // - **Service classes.** Serve requests for which a user is waiting before batch work. Keep low-level queues, such as the disk's, short,
 //   because an urgent request can overtake only in a queue that you control.
@@ -685,7 +688,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // A cache is not on this list. It makes the hits faster, but the misses still form the tail, unless all the data in use fits into the
 // cache.
 //
-// ### Adapt across requests
+// #### Adapt across requests
 //
 // Hedged and tied requests act *within* one request, in tens of milliseconds. Slowness that lasts calls for adaptations *across* requests,
 // over tens of seconds to minutes. Giving each machine one equal share of the data is not enough, because machines differ in speed over
@@ -699,7 +702,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // - **Latency-induced probation.** Stop using a machine that has become slow, but keep sending it *shadow requests*, whose answers no user
 //   waits for, to learn when it has recovered. Oddly, removing capacity from a busy system then improves its latency.
 //
-// ### Do not wait for everything
+// #### Do not wait for everything
 //
 // - **Good-enough results.** A search engine can respond once most leaves have, since any one leaf is very unlikely to hold the best
 //   result. It can also skip extras, such as advertisements, that are late. In section 3's table, waiting for only 95% of the leaves would
@@ -708,13 +711,13 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 //   first, and fans out only if they respond in time. This adds little delay, because waiting for one leaf is much quicker than waiting for
 //   all.
 //
-// ### What about writes?
+// #### What about writes?
 //
 // These techniques are mainly for reads, but writes are usually the easier problem. Few of them are urgent, and many can be done after the
 // user has had a response. Many services can tolerate replicas that disagree for a while. Those that cannot typically use a quorum protocol
 // such as Paxos, which waits only for a majority of three to five replicas, and so never has to wait for the slowest.
 //
-// ## The reading
+// ### The reading
 //
 // Jeffrey Dean and Luiz André Barroso, [*The Tail at Scale*](https://www.barroso.org/publications/TheTailAtScale.pdf), Communications of
 // the ACM 56(2), 2013, seven pages. It collects Google's techniques for building a fast service from parts that are not always fast.
@@ -768,7 +771,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. At what load does a request to an M/M/1 queue take twice as long, on average, as the work itself?
 // 2. A service receives 300 requests a second, and each spends 200 ms in it. How many requests are in the service, on average?
@@ -794,7 +797,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 //    requests than before.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -808,7 +811,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // | tail-tolerant | said of a system that responds quickly although some of its parts are sometimes slow |
 // | backpressure | making the sender wait when a queue is full |
 //
-// ## Further
+// ### Further
 //
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - `serve(MyFrontEnd::new, Replica::new, seconds(10)).busy()` shows your front end at work. Compare it with the picture in section 4.
@@ -816,7 +819,7 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // - You can check the answer to question 3 by experiment: compare two routers, each with load 0.8, with one router that has
 //   `Machine.cores(2)` and load 1.6.
 //
-// ## Appendix: independent leaves, and Google's (optional)
+// ### Appendix: independent leaves, and Google's
 //
 // Can independent leaves explain the table in section 3? We *fit* a distribution to the paper's p50 and p95 for one leaf, and choose 8,000
 // leaves to match its p50 for all leaves. We also build pages of 1,000 reads from section 4's runs, as in the paper's hedging benchmark.

@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 6 and the exercise · further 10 min: the questions · the reading 10 min |
+// | **Time** | @reading · exercise 50–100 min · the assigned reading 10 min |
 // | **Needs** | [10 · building blocks](10-building-blocks.ipynb): what a balancer is · [19 · queues and tails](19-queues-and-tails.ipynb): load, Little's law, p99 |
 // | **You can then** | explain why two random choices beat the least loaded server when load figures are stale or wrong; recognize a herd and a black hole; take failing servers out of service without causing an outage |
 // | **Its model** | network: fast, loses nothing · processes: servers may be slow, return errors or fall silent; balancers do not fail · timing: load figures are out of date |
@@ -514,7 +514,7 @@ StateGraph.from("in service", state -> nextStates(state)).label(state -> state)
 //   servers fail their health checks.
 
 // %% [markdown]
-// ## Your turn: a balancer for bad days (30 min)
+// ## Your turn: a balancer for bad days
 //
 // Write a `Picker`, the part of a balancer that chooses servers. Each balancer has its own object. Use no static fields,
 // and draw all random numbers from the seed that the constructor gets. Times are in milliseconds from the start of the run.
@@ -605,8 +605,12 @@ grade("19c-balancer", MyPicker.class)
 //    about four seconds. If its next request fails, eject it again immediately.
 // 3. When the remaining servers could not carry the load. Six would be fully busy, so use all of them when fewer than seven remain.
 // </details>
-//
-// ## The reading
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // M. Brooker, [*The power of two random choices*](https://brooker.co.za/blog/2012/01/17/two-random.html), 2012: a short article with one
 // chart. For the theory, read M. Mitzenmacher, [*How Useful Is Old Information?*](https://doi.org/10.1109/71.824633), IEEE Transactions on
@@ -618,7 +622,7 @@ grade("19c-balancer", MyPicker.class)
 // of the servers. Random subsets would give some servers far more clients than others. Instead, a group of clients shuffles the list with
 // a common seed and deals it out like cards. Each group has a different seed, so a failed server's load spreads over many others.
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. One of 100 busy servers fails fast. Roughly how many requests fail with random choice, and with two choices?
 // 2. Why does a server that hangs do less harm than one that fails fast, if a balancer counts its own open requests?
@@ -635,7 +639,7 @@ grade("19c-balancer", MyPicker.class)
 // 5. No. Seven servers would already be fully busy, and five or six would be overloaded. The threshold must fit the spare capacity.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -647,7 +651,7 @@ grade("19c-balancer", MyPicker.class)
 // | panic mode | a balancer ignores health and uses all servers, because too few look healthy |
 // | slow start | raising the share of a new or returning server gradually, so that it can warm up |
 //
-// ## Further
+// ### Further
 //
 // - Make `Polling` add its own open requests to the reported figures. Does that stop the herd with one balancer? With fifty?
 // - Make the health check shallow, so that `Status` is always healthy. What happens to server 0?

@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1 to 6 with the exercise · further 25 min: sections 7 and 8, the questions · the reading 90 min: 14 pages |
-// | **Needs** | what a crash does to a disk, from lesson 04 or section 1; lesson 10 or 19: machines with limited capacity; lesson 20: a distributed file system |
+// | **Time** | @reading · exercise 35–70 min · the assigned reading 90 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): what a crash does to a disk · [19b](../1-the-problem/19b-overload.ipynb): capacity · [20](20-google-file-system.ipynb): a distributed file system |
 // | **You can then** | store a table in files that never change, and keep it correct when the power fails; find one row among billions in three lookups; explain how a failed server's rows move to another server without losing a write |
 // | **Its model** | network: delays messages, and partitions; links have limited bandwidth · processes: crash, and come back with their disk · disks: what was not synced may be lost, record by record · timing: locks expire, so clocks must run at the same rate |
 
@@ -281,7 +281,7 @@ knob("bits per key", 1, 12, b -> chart("How many files a read has to search")
 }
 
 // %% [markdown]
-// ## 4 · Your turn: the files of a tablet (30 min)
+// ## 4 · Your turn: the files of a tablet
 //
 // Now we add a disk, a log, and a power supply that fails. A big table is split into **tablets**, ranges of neighbouring rows, and each
 // tablet is managed by one server. Write the code that manages this server's files. The library calls these methods, one at a time:
@@ -714,7 +714,10 @@ cutOffFrom(Bigtable.CHUBBY, Bigtable.MASTER).forEach(System.out::println);
 }
 
 // %% [markdown]
-// ## 7 · Five hundred servers (further)
+// ## Going further
+
+// %% [markdown]
+// ### 7 · Five hundred servers
 //
 // The paper's benchmark reads and writes values of 1,000 bytes. To read a randomly chosen value, a tablet server fetches a whole 64 KB
 // block from GFS, over the network. A single server reads 1,212 such values a second. In a large cluster, servers share network links of
@@ -726,7 +729,7 @@ var scaling = "500 servers read random values, all at the same time. "
 predict(scaling, "", "about 1,200, as before", "about 600", "about 240", "about 24")
 
 // %% [markdown]
-// ### The bottleneck
+// #### The bottleneck
 //
 // We chose eight to fit the paper's result, so this calculation illustrates the paper's explanation but does not confirm it.
 //
@@ -758,7 +761,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // worst, a hundredfold on 500 servers, because their blocks fill the shared links. Even reads from memory gain only about 290-fold: other
 // programs compete for the machines, and the load is never perfectly balanced.
 //
-// ## 8 · Refinements (further)
+// ### 8 · Refinements
 //
 // **One commit log per server.** A log per tablet would mean writing to a great many files at once. So a server's tablets share one log,
 // and many writes share one append (*group commit*). Unlike in the exercise, a flush therefore does not empty the log; it advances one
@@ -783,7 +786,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // The authors' main lesson is to prefer simple designs, and to add features only when their use is clear. They postponed transactions
 // across rows, and then found that most applications did not need them.
 //
-// ## The reading
+// ### The reading
 //
 // Fay Chang, Jeffrey Dean, Sanjay Ghemawat and six others,
 // [*Bigtable: A Distributed Storage System for Structured Data*](http://static.googleusercontent.com/media/research.google.com/en//archive/bigtable-osdi06.pdf),
@@ -813,7 +816,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. In section 1, line 3 is missing and line 4 is there. Could a client have been told that line 4 was safe?
 // 2. A compaction merges the three newest of ten files. Which records may it drop?
@@ -838,7 +841,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // 8. Some machines are busy with other work, and requests queue up there while other servers are idle.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -848,7 +851,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // | minor compaction, major compaction | in the Bigtable paper, writing what is in memory to a new SSTable, which others call a flush; merging all SSTables into one, and dropping deleted data |
 // | Bloom filter | a compact summary of a set, with a few bits per key, that reports either "definitely not in the set" or "possibly in the set" |
 //
-// ## Further
+// ### Further
 //
 // - Check the answer to question 7 by running `rate(new Load("8 KB", 1_212, 1, 8_192, 0), 500)` after the appendix. Does it also change the
 //   result for 1, 50 or 250 servers?
@@ -857,7 +860,7 @@ reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
 // - In the exercise, each write has its own sync. If a sync takes 5 ms, a server manages 200 writes a second. What must change in `Tablet`
 //   so that one sync serves many clients, as in group commit?
 //
-// ## Appendix: simulating the random reads of figure 6 (optional)
+// ### Appendix: simulating the random reads of figure 6
 //
 // This model is fitted to the paper. A read takes the processor time that gives 1,212 reads a second on one server. The servers are spread
 // over 63 racks, each with one link of 1 Gbit/s, and one server in four gets only 55% of its processor. Each client keeps four requests in

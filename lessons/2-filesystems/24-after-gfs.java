@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 24 · After GFS
 //
 // GFS and MapReduce were built for huge files and for jobs that run for hours. Then Google needed countless small files, and answers in
@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 70 min: sections 1 to 4, and the exercise in section 6 · further 45 min: sections 5 and 7, and the questions · the reading 45 min: an interview of eleven pages and a short article |
-// | **Needs** | lesson 20: what a master and a chunk are; lesson 10 or 19: machines with limited capacity; what MapReduce does (lesson 21; in short, it reads all of its input to produce each result) |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 45 min |
+// | **Needs** | [20](20-google-file-system.ipynb): masters and chunks · [21](21-mapreduce.ipynb): MapReduce |
 // | **You can then** | calculate the file size at which a single master becomes the bottleneck; explain how Colossus removes that limit; change rows on two servers atomically, even if the client crashes; keep a result up to date while its input changes |
 // | **Its model** | network: delays messages, loses some in the exercise · processes: clients pause or crash; in section 7, masters crash and come back with their disks · machines: processors do one thing at a time |
 
@@ -350,8 +350,76 @@ sketch("Step 5 alone decides whether the transaction has happened", "oracle", "c
 //
 // Unlike a trigger, an observer runs later, in a separate transaction from the write that caused it. So observers organize a computation,
 // but cannot enforce a rule such as "exactly one canonical page". The writing transaction itself must do that.
+
+// %% [markdown]
+// ## 5 · Your turn: count what has changed
 //
-// ## 5 · Percolator in Java (further)
+// Lesson 21 counts the words in a collection of texts by reading them all. Now the texts change, and the counts must be kept up to date.
+// Several machines share the work. Each page belongs to one machine, which stores it. Each word belongs to one machine, which counts it
+// across all pages. You write the three methods that each machine runs:
+//
+// - `crawled(page)`: one of your pages was crawled. You may already have seen this version, or a newer one; in that case nothing changes.
+//   An empty text means that the page is gone.
+// - `told(delta)`: a machine tells you that one of your words now occurs more often, or less often.
+// - `count(word)`: a client asks how often one of your words occurs now.
+//
+// | call | what it does |
+// |---|---|
+// | `tell(word, by, ticket)` | sends a *delta* (a change to a count) to the machine that counts this word, which may be the sender itself. `by` is the amount to add to the count, and may be negative |
+// | `delta.word()`, `delta.by()`, `delta.ticket()` | the arguments that the sender passed to `tell` |
+// | `page.url()`, `page.version()` | where the page was found, and which version it is: 1, 2, 3, …; the crawler may miss some |
+// | `page.words()`, `page.times(word)` | a map from each word to how often it occurs; how often this word occurs, which may be 0 |
+//
+// Messages may be lost, so `tell` resends a delta until it is acknowledged. A delta may therefore arrive twice, or be overtaken by a later
+// one. Each delta must be added exactly once. You recognize a delta by its **ticket**, a string that you choose. Send only what has
+// changed: one delta for each word whose count on the page is now different.
+
+// %% [markdown]
+// For example, if a page changes from "tea tea milk" to "tea sugar", the deltas are −1 for tea, −1 for milk and +1 for sugar. Additions can
+// be applied in any order, so only duplicates are a danger. The usual name for a ticket is an *idempotency key* (lesson 12). These machines
+// never crash, which is why you can manage without transactions.
+
+// %%
+class MyCounter extends WordCounter {
+    final Map<String, Page> pages = new TreeMap<>();                        // by URL: the newest version
+    final Map<String, Integer> counts = new TreeMap<>();                    // by word: how often it is there
+    final Set<String> tickets = new TreeSet<>();                            // of the deltas that are in the counts
+
+    @Override protected void crawled(Page page) {
+        // BEGIN SOLUTION
+        Page old = pages.getOrDefault(page.url(), new Page(page.url(), 0, ""));
+        if (page.version() <= old.version()) return;
+        pages.put(page.url(), page);
+        var words = new TreeSet<>(old.words().keySet());                    // also those that are no longer there
+        words.addAll(page.words().keySet());
+        for (String word : words) {
+            int by = page.times(word) - old.times(word);
+            if (by != 0) tell(word, by, page.url() + " " + page.version() + " " + word);
+        }
+        // END SOLUTION
+    }
+
+    @Override protected void told(Delta delta) {
+        // BEGIN SOLUTION
+        if (tickets.add(delta.ticket())) counts.merge(delta.word(), delta.by(), Integer::sum);
+        // END SOLUTION
+    }
+
+    @Override protected int count(String word) {
+        // BEGIN SOLUTION
+        return counts.getOrDefault(word, 0);
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("24-word-count", MyCounter.class)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 6 · Percolator in Java
 //
 // **First, the servers.** Each of our rows has one cell and its own server. A handler runs without interruption, which gives us Bigtable's
 // atomic operation on a row. These servers never fail, since Bigtable would recover them. Later you will delete the lines marked `RULE`.
@@ -498,7 +566,7 @@ moved.view().row("new data", "{data.last}").row("lock", "primary {lock.primary}"
         .request("Prewrite").until("Commit").title("Up to the commit point")
 
 // %% [markdown]
-// ### The writer freezes
+// #### The writer freezes
 //
 // Each round trip takes 10 ms. We freeze the writer after each of the six steps in section 4's sketch. To a reader at 200 ms, that looks
 // exactly like a crash. The writer wakes up at 1 s, and a second reader comes at 2 s.
@@ -526,7 +594,7 @@ for (int step = 1; step <= 6; step++)
 // *Try it:* delete one rule at a time, and run `RowServer` and this cell again. Without rule 1, the reader at step 5 finds two duplicates.
 // Without rule 3, a writer that has been rolled back still reports a commit, although data that it wrote has been erased.
 //
-// ### Two workers find the same change
+// #### Two workers find the same change
 //
 // This observer counts the words of a page. We leave out the `notify` column, and just send two workers to the page at random times.
 
@@ -583,71 +651,7 @@ assert races().containsKey("one commits, one commits") : races();
 assert frozenAt(32).get(1).equals("commits") && frozenAt(32).getLast().contains("null") : frozenAt(32);
 
 // %% [markdown]
-// ## 6 · Your turn: count what has changed (25 min)
-//
-// Lesson 21 counts the words in a collection of texts by reading them all. Now the texts change, and the counts must be kept up to date.
-// Several machines share the work. Each page belongs to one machine, which stores it. Each word belongs to one machine, which counts it
-// across all pages. You write the three methods that each machine runs:
-//
-// - `crawled(page)`: one of your pages was crawled. You may already have seen this version, or a newer one; in that case nothing changes.
-//   An empty text means that the page is gone.
-// - `told(delta)`: a machine tells you that one of your words now occurs more often, or less often.
-// - `count(word)`: a client asks how often one of your words occurs now.
-//
-// | call | what it does |
-// |---|---|
-// | `tell(word, by, ticket)` | sends a *delta* (a change to a count) to the machine that counts this word, which may be the sender itself. `by` is the amount to add to the count, and may be negative |
-// | `delta.word()`, `delta.by()`, `delta.ticket()` | the arguments that the sender passed to `tell` |
-// | `page.url()`, `page.version()` | where the page was found, and which version it is: 1, 2, 3, …; the crawler may miss some |
-// | `page.words()`, `page.times(word)` | a map from each word to how often it occurs; how often this word occurs, which may be 0 |
-//
-// Messages may be lost, so `tell` resends a delta until it is acknowledged. A delta may therefore arrive twice, or be overtaken by a later
-// one. Each delta must be added exactly once. You recognize a delta by its **ticket**, a string that you choose. Send only what has
-// changed: one delta for each word whose count on the page is now different.
-
-// %% [markdown]
-// For example, if a page changes from "tea tea milk" to "tea sugar", the deltas are −1 for tea, −1 for milk and +1 for sugar. Additions can
-// be applied in any order, so only duplicates are a danger. The usual name for a ticket is an *idempotency key* (lesson 12). These machines
-// never crash, which is why you can manage without transactions.
-
-// %%
-class MyCounter extends WordCounter {
-    final Map<String, Page> pages = new TreeMap<>();                        // by URL: the newest version
-    final Map<String, Integer> counts = new TreeMap<>();                    // by word: how often it is there
-    final Set<String> tickets = new TreeSet<>();                            // of the deltas that are in the counts
-
-    @Override protected void crawled(Page page) {
-        // BEGIN SOLUTION
-        Page old = pages.getOrDefault(page.url(), new Page(page.url(), 0, ""));
-        if (page.version() <= old.version()) return;
-        pages.put(page.url(), page);
-        var words = new TreeSet<>(old.words().keySet());                    // also those that are no longer there
-        words.addAll(page.words().keySet());
-        for (String word : words) {
-            int by = page.times(word) - old.times(word);
-            if (by != 0) tell(word, by, page.url() + " " + page.version() + " " + word);
-        }
-        // END SOLUTION
-    }
-
-    @Override protected void told(Delta delta) {
-        // BEGIN SOLUTION
-        if (tickets.add(delta.ticket())) counts.merge(delta.word(), delta.by(), Integer::sum);
-        // END SOLUTION
-    }
-
-    @Override protected int count(String word) {
-        // BEGIN SOLUTION
-        return counts.getOrDefault(word, 0);
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("24-word-count", MyCounter.class)
-
-// %% [markdown]
-// ## 7 · Renaming a file across two masters (further)
+// ### 7 · Renaming a file across two masters
 //
 // Sharding a file system raises the same problem as the canonical page. Ann wants to rename `a/log`, which belongs to master A, to `b/log`,
 // which belongs to master B. If B creates its entry first, the file is in two places for a while. If A deletes its entry first, the file is
@@ -739,7 +743,7 @@ class Unsynced extends Renamer {
 }
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // Kirk McKusick and Sean Quinlan, [*GFS: Evolution on Fast-forward*](https://queue.acm.org/detail.cfm?id=1594206), ACM Queue 2009, eleven
 // pages. McKusick wrote BSD's Fast File System; Quinlan led the work on GFS.
@@ -786,7 +790,7 @@ class Unsynced extends Renamer {
 // </details>
 
 // %% [markdown]
-// ## Ten questions
+// ### Ten questions
 //
 // 1. A job reads a terabyte in files of 1 MB. If the master answers 4,000 requests a second, for how long does the job keep it busy?
 // 2. Clients cache where the chunks of a file are. Why doesn't that help the job in section 1?
@@ -796,7 +800,7 @@ class Unsynced extends Renamer {
 // 6. A run begins once a day and takes two hours. How old is a page, on average, when it reaches the index?
 // 7. Updating one row incrementally costs you 200 times as much as processing it in a batch run. You run once an hour, and 1% of the rows
 //    change in that time. Which way is cheaper?
-// 8. Your machine from section 6 now keeps its pages on disk. It crashes after it has written a page, but before it has sent the deltas.
+// 8. Your machine from section 5 now keeps its pages on disk. It crashes after it has written a page, but before it has sent the deltas.
 //    What is wrong afterwards?
 // 9. A Percolator client crashes after it has committed its primary, but no other cell. What does a reader of another of its cells do?
 // 10. Why must a transaction get its commit timestamp only after it has locked all its cells?
@@ -816,7 +820,7 @@ class Unsynced extends Renamer {
 // 10. Otherwise a reader with a later start timestamp could read one cell before it is locked, and another after it is committed.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -828,7 +832,7 @@ class Unsynced extends Renamer {
 // | timestamp oracle | a server that hands out strictly increasing timestamps |
 // | observer | in Percolator, a function that runs in a transaction of its own after a given column has changed |
 //
-// ## Further
+// ### Further
 //
 // - See your machines at work: `cluster(2, MyCounter::new).with(1, () -> new Crawler(2, List.of(new Page("a.org", 1, "tea tea"), new Page("a.org", 2, "tea")), List.of("tea"))).run(seconds(3)).spaceTime().withArguments()`.
 // - The set of tickets grows forever. Which tickets can be forgotten, and what would a machine have to know to forget them safely?
@@ -837,7 +841,7 @@ class Unsynced extends Renamer {
 // - Daniel Peng and Frank Dabek, *Large-scale Incremental Processing Using Distributed Transactions and Notifications*, OSDI 2010, is the
 //   paper on Percolator. Its section 2 has the transactions and observers.
 //
-// ## Appendix: when batch processing wins (optional)
+// ### Appendix: when batch processing wins
 //
 // This model of the Percolator paper's figure 7 has 9,000 pages. Its speeds are **fitted** to the paper: a run over the repository takes 20
 // minutes, and Percolator handles two pages at a time in 2 seconds each, which is 40% of the repository per hour. We assume that a run

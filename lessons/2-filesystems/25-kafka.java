@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: sections 1 to 6 with the exercise · further 20 min: section 7 and the questions · the reading 45 min: a paper of seven pages |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 45 min |
 // | **Needs** | lesson 19: what load is, and how a machine with limited capacity behaves |
 // | **You can then** | explain partitions, offsets and consumer groups, and why Kafka is fast; predict which messages are lost after a crash, and which are processed twice; write a consumer that shares a log with others |
 // | **Its model** | network: delays messages a little, keeps their order, loses none · processes: consumers crash, the broker does not · timing: a node that is silent for 300 ms is presumed to have crashed |
@@ -553,7 +553,7 @@ reveal(batches, gain < 4 ? "about 2" : gain < 14 ? "about 8" : gain < 35 ? "abou
 }
 
 // %% [markdown]
-// ## 6 · Your turn: a consumer in a group (25 min)
+// ## 6 · Your turn: a consumer in a group
 //
 // Write a consumer. The broker assigns partitions to it; other consumers may come and go at any time. The library calls these methods:
 //
@@ -615,7 +615,10 @@ class MyConsumer extends LogConsumer {
 grade("25-consumer", MyConsumer.class)
 
 // %% [markdown]
-// ## 7 · Running the real Kafka (further)
+// ## Going further
+
+// %% [markdown]
+// ### 7 · Running the real Kafka
 //
 // Our broker does not crash. In the paper, each broker had the only copy of its messages, so they would be lost if its disk failed. Today's
 // Kafka keeps several copies of a log partition, its *replicas*, each on a different broker. One broker **leads** the partition: all
@@ -668,7 +671,7 @@ System.out.println(kafka.state("jobs"));
 real.stop();
 
 // %% [markdown]
-// ## The reading
+// ### The reading
 //
 // Jay Kreps, Neha Narkhede and Jun Rao,
 // [*Kafka: a Distributed Messaging System for Log Processing*](http://notes.stephenholiday.com/Kafka.pdf), NetDB 2011, seven pages. It is
@@ -699,7 +702,7 @@ real.stop();
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. The queue in section 1 gets twice the memory. What changes?
 // 2. Why does a slow consumer do no harm to a broker like Kafka's?
@@ -724,7 +727,7 @@ real.stop();
 // 8. A different one, which took over after 300 ms of silence. The first consumer does not know that, so its commits must be refused.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -734,7 +737,7 @@ real.stop();
 // | at least once | no message is left out, but after a crash some are processed again |
 // | at most once | no message is processed twice, but after a crash some are left out |
 //
-// ## Further
+// ### Further
 //
 // - `cluster(1, () -> new Broker(4)).with(1, () -> new Producer(10, 200, 4)).with(2, MyConsumer::new).fifo().fault(new Fault.Join(ms(30), 3)).run(ms(300)).spaceTime().withArguments()` shows how your consumer hands over a partition. Find the message that lets the other consumer begin.
 // - In section 4, let the consumer remember the offsets of the messages it has processed, and skip any message it has already seen. Where

@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 to 5 and the exercise · further 40 min: sections 6 to 8, the questions · the readings 60 min |
-// | **Needs** | [31 · SWIM](31-swim.ipynb): ping, suspect, incarnation; Lamport’s clock, from lesson 15, for section 6 |
+// | **Time** | @reading · exercise 30–60 min · the assigned readings 60 min |
+// | **Needs** | [15](../1-the-problem/15-time-and-clocks.ipynb): Lamport clocks · [31](31-swim.ipynb): pings, suspicion and incarnations |
 // | **You can then** | explain what a membership library tells you and what it does not; read its source with a question in mind; build an application on top of it |
 // | **Its model** | network: delays and loses messages, and is partitioned · processes: slow, overloaded, crashed for a while · timing: timeouts may be wrong at any moment |
 
@@ -466,7 +466,7 @@ assert tablesOn(7, lateJoiner())[32] < 30 : "news arrives without gossip";
 assert Arrays.stream(tablesOn(7, lateJoiner())).max().orElseThrow() < 13 : "old tables arrive without push-pull";
 
 // %% [markdown]
-// ## Your turn: the shared schema (25 min)
+// ## Your turn: the shared schema
 //
 // Now tables can change. A client sends `Define(table, columns)` to any server; an example is `Define("orders", "id, price")`. Within a few
 // seconds, gossip should bring that definition to nearly every server, and push-pull to the rest. Write the three methods of the delegate.
@@ -530,8 +530,12 @@ grade("32-schema", MySchema.class)
 // %% [markdown]
 // To watch your solution at work, run
 // `cluster(5, MySchema::new).client("ann", c -> c.tell(c.node(0), new SharedSchema.Define("orders", "id"))).run(seconds(3)).story()`.
-//
-// ## 6 · What Serf adds (further)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 6 · What Serf adds
 //
 // Serf runs as a program on each server, the *agent*, or as a library. Besides reconnecting, it offers **tags** (key-value metadata such as
 // `role=web`), **user events** (one-way broadcasts, such as *deploy*) and **queries** (broadcasts to which members reply). Events and
@@ -584,7 +588,7 @@ presses.touch().between(ms(0), ms(300)).hide("Exchange", "Ping", "Ack")
 // Delay Bob’s message by 300 ms. By then gossip has brought Ann’s event to his server, so his event gets a later Lamport time.
 // </details>
 //
-// ## 7 · Serf or Consul? (further)
+// ### 7 · Serf or Consul?
 //
 // Both can tell a client where a service runs, which is called *service discovery*. Consul uses Serf for membership and failure detection,
 // and adds a few central servers that keep a catalogue consistent with the Raft consensus protocol.
@@ -660,7 +664,7 @@ for (String who : List.of("Ann", "Bob")) System.out.println(who
 // On the minority side, Ann gets a stale answer from Serf and none from Consul. Neither design is wrong. A stale address of a web server
 // costs a retry. A stale address of the only writable database can lose data, and then no answer is better.
 //
-// ### Running the real Serf
+// #### Running the real Serf
 //
 // So far, everything has run in virtual time, on the course’s own version of the protocol. Now we run four real Serf agents, each in its
 // own process, and kill one of them. The right-hand column shows the agents’ own log; the middle columns say the same in this lesson’s
@@ -675,7 +679,7 @@ real.kill("n4").run(seconds(6))
 // %% [markdown]
 // You can also try `real.pause("n3", seconds(6)).run(seconds(8))`, `real.cut("n2").run(seconds(7))`, `real.heal()`, and `real.members()`.
 //
-// ## 8 · Read the source (further)
+// ### 8 · Read the source
 //
 // [memberlist’s source](https://github.com/hashicorp/memberlist) is small, with one concern per file. Don’t read it from top to bottom: pick
 // a question, find the relevant code, and answer in one sentence. The links above will get you started.
@@ -700,7 +704,7 @@ real.kill("n4").run(seconds(6))
 //    `state.go`). If `DeadNodeReclaimTime` is set, the name is free once that time has passed.
 // </details>
 //
-// ## The readings
+// ### The readings
 //
 // - [hashicorp/memberlist](https://github.com/hashicorp/memberlist): section 8 guides you through it.
 // - [Pilosa’s use of memberlist](https://github.com/pilosa/pilosa/blob/10eea2db4cca35dd6b173377edf36790a5f164e6/gossip/gossip.go): find `NotifyMsg`, `LocalState` and `MergeRemoteState`. What do their counterparts in section 5’s `Schema` do?
@@ -730,7 +734,7 @@ real.kill("n4").run(seconds(6))
 // </details>
 
 // %% [markdown]
-// ## Seven questions
+// ### Seven questions
 //
 // 1. Suppose the cable in section 1 is out for only 10 s. Why does the cluster recover without Serf’s reconnection attempts?
 // 2. A partition separates one of ten servers from the other nine. What does each side eventually believe, and which side reaches its
@@ -754,7 +758,7 @@ real.kill("n4").run(seconds(6))
 // 7. No: in a partition there are two lists, and two servers that write.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -764,7 +768,7 @@ real.kill("n4").run(seconds(6))
 // | delegate | the methods that an application gives to a library, which calls them: here what to do with news, what to tell, how to merge |
 // | user event | Serf’s message to all members: a name, and optionally some content |
 //
-// ## Further
+// ### Further
 //
 // - A. Dadgar, J. Phillips, J. Currey,
 //   [*Lifeguard: Local Health Awareness for More Accurate Failure Detection*](https://arxiv.org/abs/1707.00788), 2018. Its experiments

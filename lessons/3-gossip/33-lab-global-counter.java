@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 33 · Lab: a global counter
 //
 // Page views, likes and players online are counted on many servers at the same time, and no visitor should wait while the servers confer.
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1 to 6 with both exercises · further 30 min: the parts marked *further*, and the questions · the reading 20 min |
+// | **Time** | @reading · exercises 40–80 min · the assigned reading 20 min |
 // | **Needs** | lesson 30: how gossip spreads; lesson 31: how members find out who is alive |
 // | **You can then** | write a counter that every server can change immediately, without asking the others; explain when two copies of a value can be merged; build the counter on a membership library; explain why no server can simply set it to 0 |
 // | **Its model** | network: delays messages, and loses them while a link is cut · processes: crash, and come back with their disk · timing: affects how soon the result is reached, not the result |
@@ -207,7 +207,7 @@ oneAdd.view().title("An addition is acknowledged first, and replicated later").s
 //   count up from 0 again, and the higher total that the others remember would swallow its new additions.
 // - Only the merge is idempotent: if a client resends `Add` because the response was lost, it is counted twice.
 //
-// ## 3 · Your turn: the counter that only grows (20 min)
+// ## 3 · Your turn: the counter that only grows
 //
 // Write such a counter. Each object is one server's copy; `me` is the server it belongs to.
 //
@@ -303,76 +303,6 @@ knob("length of the partition (s)", 1, 16, length -> partitionChart(4, length)).
 // During the partition each side sees only its own new visitors, so both fall behind the true total. No visitor waits or is turned away.
 // (n0's line goes flat at 7.5 s only because its side has had all its visitors.) One round after the partition heals, both sides have
 // caught up, because one `State` message makes up for all that were lost.
-//
-// ### Break it (further)
-//
-// Three servers have one visitor each, and send their states twice. Click a message to lose, delay or duplicate it.
-
-// %%
-class Door extends Counter {
-    @Override protected void start() { super.start(); count = count.add(id(), 1); }
-}
-var doors = cluster(3, Door::new).run(ms(550));
-doors.touch().hide("Round").measure("values", run -> shown(run))
-        .title("Can one lost, late or duplicated message spoil the count?")
-
-// %% [markdown]
-// <details><summary>Answer</summary>
-//
-// No. The other round makes up for a lost state, and a stale one changes nothing. The count stays too low only while a server is cut off.
-// </details>
-//
-// Next, Ann adds 5 at n0. After one round n0 crashes and restarts, she adds 2 there, and n2 is cut off for a while. Comment out one `RULE`
-// line of `Counter`, guess what the servers will show, and run that cell and the experiment below again.
-
-// %% jupyter={"source_hidden": true}
-// Helper: afterFaults(first, second), the servers' values at the end of that story
-List<Long> afterFaults(int first, int second) {
-    return shown(cluster(3, Counter::new).client("Ann", c -> {
-        c.tell(c.node(0), new Add(1, first));
-        c.pause(ms(320));
-        c.tell(c.node(0), new Add(2, second));
-    }).crash(0, ms(300), ms(310)).partition(ms(300), ms(700), 2).run(seconds(2)));
-}
-
-// %%
-"the servers show " + afterFaults(5, 2)     // added before and after the crash
-
-// %% [markdown]
-// <details><summary>What goes wrong without each rule</summary>
-//
-// 1. All show 5. n0 restarts from 0, so its total after the second addition is 2, and the old 5 wins every merge.
-// 2. n0 shows 7 and the others show 0: each knows only its own additions.
-// 3. n2 stays at 5. The only message that carried the 7 to it was lost.
-// </details>
-
-// %% tags=["check"]
-{
-    var cut = partitioned(4, 12);
-    assert shown(cut).equals(List.of(400L, 400L, 400L, 400L)) && cut.sent("AddOk") == 400 : shown(cut);
-    double[] truth = cut.series("true total").values();
-    for (String side : List.of("n0", "n2")) {
-        double[] seen = cut.series(side).values();
-        assert truth[115] - seen[115] > 50 && truth[124] - seen[124] < 5 : side + " " + seen[115] + " " + seen[124];
-    }
-    var right = List.of(3L, 3L, 3L);
-    assert doors.sent() == 12 && !shown(doors.isolating("n0", ms(0), null)).equals(right) : doors.sent();
-    for (Event e : doors.trace().ofKind(Kind.SEND)) {
-        for (var run : List.of(doors.losing(e.seq()), doors.delaying(e.seq(), ms(250)), doors.duplicating(e.seq(), ms(250)))) {
-            assert shown(run).equals(right) : e;
-        }
-    }
-    assert afterFaults(5, 2).equals(List.of(7L, 7L, 7L)) : afterFaults(5, 2);
-}
-
-// %% tags=["check"] without="RULE 1"
-assert afterFaults(5, 2).equals(List.of(5L, 5L, 5L)) : afterFaults(5, 2);
-
-// %% tags=["check"] without="RULE 2"
-assert afterFaults(5, 2).equals(List.of(7L, 0L, 0L)) : afterFaults(5, 2);
-
-// %% tags=["check"] without="RULE 3"
-assert afterFaults(5, 2).equals(List.of(7L, 7L, 5L)) : afterFaults(5, 2);
 
 // %% [markdown]
 // ## 5 · Two ways to spread an update
@@ -464,7 +394,7 @@ spreadTable(10, 15)          // members, runs
 // Its value is sum(P) − sum(N), and a merge merges P with P and N with N. Now n0's state goes from (P 5, N 0) to (P 5, N 2). These merge to
 // (P 5, N 2) in either order, which is 3. The value falls although every total only grows, so the argument holds again.
 //
-// ### Your turn: the global counter (35 min)
+// ### Your turn: the global counter
 //
 // Write the counter on top of `Memberlist`. Clients send `Add(number, delta)`, where `delta` may also be negative or 0, and `Read(number)`.
 // They expect `AddOk(number)` and `ReadOk(number, value)`, where `number` identifies the request; each client numbers its own requests.
@@ -592,7 +522,81 @@ grade("33-global-counter", GlobalCounter.class)
 }
 
 // %% [markdown]
-// ## 7 · Resetting the counter to zero (further)
+// ## Going further
+
+// %% [markdown]
+// ### Break it
+//
+// Three servers have one visitor each, and send their states twice. Click a message to lose, delay or duplicate it.
+
+// %%
+class Door extends Counter {
+    @Override protected void start() { super.start(); count = count.add(id(), 1); }
+}
+var doors = cluster(3, Door::new).run(ms(550));
+doors.touch().hide("Round").measure("values", run -> shown(run))
+        .title("Can one lost, late or duplicated message spoil the count?")
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// No. The other round makes up for a lost state, and a stale one changes nothing. The count stays too low only while a server is cut off.
+// </details>
+//
+// Next, Ann adds 5 at n0. After one round n0 crashes and restarts, she adds 2 there, and n2 is cut off for a while. Comment out one `RULE`
+// line of `Counter`, guess what the servers will show, and run that cell and the experiment below again.
+
+// %% jupyter={"source_hidden": true}
+// Helper: afterFaults(first, second), the servers' values at the end of that story
+List<Long> afterFaults(int first, int second) {
+    return shown(cluster(3, Counter::new).client("Ann", c -> {
+        c.tell(c.node(0), new Add(1, first));
+        c.pause(ms(320));
+        c.tell(c.node(0), new Add(2, second));
+    }).crash(0, ms(300), ms(310)).partition(ms(300), ms(700), 2).run(seconds(2)));
+}
+
+// %%
+"the servers show " + afterFaults(5, 2)     // added before and after the crash
+
+// %% [markdown]
+// <details><summary>What goes wrong without each rule</summary>
+//
+// 1. All show 5. n0 restarts from 0, so its total after the second addition is 2, and the old 5 wins every merge.
+// 2. n0 shows 7 and the others show 0: each knows only its own additions.
+// 3. n2 stays at 5. The only message that carried the 7 to it was lost.
+// </details>
+
+// %% tags=["check"]
+{
+    var cut = partitioned(4, 12);
+    assert shown(cut).equals(List.of(400L, 400L, 400L, 400L)) && cut.sent("AddOk") == 400 : shown(cut);
+    double[] truth = cut.series("true total").values();
+    for (String side : List.of("n0", "n2")) {
+        double[] seen = cut.series(side).values();
+        assert truth[115] - seen[115] > 50 && truth[124] - seen[124] < 5 : side + " " + seen[115] + " " + seen[124];
+    }
+    var right = List.of(3L, 3L, 3L);
+    assert doors.sent() == 12 && !shown(doors.isolating("n0", ms(0), null)).equals(right) : doors.sent();
+    for (Event e : doors.trace().ofKind(Kind.SEND)) {
+        for (var run : List.of(doors.losing(e.seq()), doors.delaying(e.seq(), ms(250)), doors.duplicating(e.seq(), ms(250)))) {
+            assert shown(run).equals(right) : e;
+        }
+    }
+    assert afterFaults(5, 2).equals(List.of(7L, 7L, 7L)) : afterFaults(5, 2);
+}
+
+// %% tags=["check"] without="RULE 1"
+assert afterFaults(5, 2).equals(List.of(5L, 5L, 5L)) : afterFaults(5, 2);
+
+// %% tags=["check"] without="RULE 2"
+assert afterFaults(5, 2).equals(List.of(7L, 0L, 0L)) : afterFaults(5, 2);
+
+// %% tags=["check"] without="RULE 3"
+assert afterFaults(5, 2).equals(List.of(7L, 7L, 5L)) : afterFaults(5, 2);
+
+// %% [markdown]
+// ### 7 · Resetting the counter to zero
 //
 // It is a new day, and the counter should start again from 0. Here are two attempts to reset a counter on which all servers agree.
 
@@ -624,7 +628,7 @@ assert emptied == 10 && subtracted == -10 : emptied + " " + subtracted;
 // Nor can it keep a stock from going below zero. To enforce a limit, servers must either coordinate on each sale, or divide the tickets
 // among themselves in advance, so that each sells only its own share. The second way is called *escrow*.
 //
-// ## The reading
+// ### The reading
 //
 // nphase, *go-clustering-example*: [final/main.go](https://github.com/nphase/go-clustering-example/blob/master/final/main.go) and
 // `handlers.go` beside it, some 250 lines of Go. It is a global counter on hashicorp/memberlist, with a G-counter inside; `counter.Merge`
@@ -655,7 +659,7 @@ assert emptied == 10 && subtracted == -10 : emptied + " " + subtracted;
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Suppose that in section 1 the visitors reach the ten servers 50 ms apart instead of at the same instant. How many additions are lost?
 // 2. Why may a server change its own total and no other?
@@ -679,7 +683,7 @@ assert emptied == 10 && subtracted == -10 : emptied + " " + subtracted;
 // 8. No: two servers that have lost contact may both sell the last ticket.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -687,7 +691,7 @@ assert emptied == 10 && subtracted == -10 : emptied + " " + subtracted;
 // | G-counter | a grow-only counter: one total per server, merged by taking the greater |
 // | PN-counter | two G-counters, one for what is added and one for what is taken away |
 //
-// ## Further
+// ### Further
 //
 // - M. Shapiro, N. Preguiça, C. Baquero, M. Zawirski, [*A comprehensive study of Convergent and Commutative Replicated Data Types*](https://inria.hal.science/inria-00555588), 2011. Section 3 has counters, registers and sets; `distsys.algo.crdt` has most of them, so you can try each in a cell.
 // - `CounterServer` is the library's PN-counter server, which sends each peer only what it lacks. Test it on the workbench of lesson 02:

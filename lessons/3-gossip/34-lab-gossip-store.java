@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 34 · Lab: a store that gossips
 //
 // A store without a leader can take a write at any server, even while the network is broken. But when two people write at the same time,
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 and 2, then **one** of the two parts with its exercise · further 80 min: version vectors, the other part, and the questions · the reading 20 min |
+// | **Time** | @reading · exercises 80–160 min · the assigned reading 20 min |
 // | **Needs** | [lesson 30](30-epidemics.ipynb): how gossip spreads; for part B also lesson 31: how members find out who is alive |
 // | **You can then** | build a last-writer-wins register on Lamport timestamps, and explain which writes it loses and how version vectors would keep them; or shard keys among members that come and go, and explain what a crash, a join and a partition cost |
 // | **Its model** | network: delays messages, and loses them while a link is cut · processes: crash, and come back with nothing in memory · timing: clocks may be a minute apart |
@@ -250,45 +250,6 @@ List<Integer> outcome(int bobWaits) {
 // 2. n2 takes Ann's value but not her timestamp. Bob's write gets timestamp 1 and loses, even though his server had seen the 8.
 // 3. The concurrent writes both stay, as in section 1.
 // </details>
-//
-// ### Keeping both values: version vectors (further)
-//
-// Last-writer-wins discards one of two concurrent writes, and no one is told. It cannot even detect the conflict: timestamp 3 may have
-// overwritten timestamp 2, or may never have heard of it. That is acceptable for a cached page, but not for a shopping cart.
-//
-// A *version vector* ([lesson 56](../5-consistency/56-dynamo-and-cassandra.ipynb)) can tell. It has one counter per server, which says how
-// many of that server's writes the version has seen. A server stamps a write with the entry-by-entry maximum of the vectors that it holds,
-// and increments its own entry. One version *supersedes* another if its vector is at least as high in every entry. If neither supersedes
-// the other, they are concurrent.
-//
-// | what happens | value | vector [n0, n1] | compared with the others |
-// |---|---|---|---|
-// | a write at n0, which both servers learn | 5 | [1, 0] | |
-// | Ann writes at n0 | 7 | [2, 0] | supersedes the 5 |
-// | Bob writes at n1, which has not heard of the 7 | 8 | [1, 1] | supersedes the 5; concurrent with the 7, so **both are kept** |
-// | n0 hears of the 8; a client reads both there, and writes their sum | 15 | [3, 1] | supersedes both |
-//
-// Concurrent versions that are kept side by side are **siblings**, and the type is a *multi-value register*. A read returns all siblings.
-// The price is that vectors take space, and that the application must know how to combine the values, for example by taking the union of
-// two carts.
-//
-// Under our rule, a write still replaces everything that its *server* holds, even a sibling that the client has never read. So Dynamo
-// (lesson 56) has the client send back the vector that it read. In this lab we stay with last-writer-wins.
-
-// %% tags=["check"]
-{
-    assert values(resolved).equals(List.of(8, 8, 8)) : values(resolved);
-    assert outcome(1).equals(List.of(8, 8, 8)) && outcome(3).equals(List.of(7, 7, 7)) : outcome(1) + " " + outcome(3);
-}
-
-// %% tags=["check"] without="RULE 1"
-assert outcome(3).equals(List.of(8, 8, 8)) : outcome(3);
-
-// %% tags=["check"] without="RULE 2"
-assert outcome(3).equals(List.of(8, 8, 8)) : outcome(3);
-
-// %% tags=["check"] without="RULE 3"
-assert Set.copyOf(outcome(1)).equals(Set.of(7, 8)) : outcome(1);
 
 // %% [markdown]
 // ### Choose part A or part B
@@ -346,7 +307,7 @@ sidesChart(split)
 // restarted server has also forgotten its Lamport timestamp. If it accepts a write before it has caught up, that write gets timestamp 1,
 // and loses to any higher one.
 //
-// ### Your turn: the one-value database (30 min)
+// ### Your turn: the one-value database
 //
 // Clients send `Write(number, value)`, `Remove(number)` and `Read(number)`. They expect `WriteOk(number)` in response to the first two, and
 // `ReadOk(number, value)` in response to the last. `number` identifies the request, and `value` is `null` if the database holds no value,
@@ -647,7 +608,7 @@ hitChart(cache).mark(leave, "n4 leaves")
 // because n0 loses two members. Each side becomes a cache of its own, so every key has two owners and may get two values. After the
 // partition heals, handovers bring the two together, and the stamps pick one.
 //
-// ### Your turn: the distributed cache (45 min)
+// ### Your turn: the distributed cache
 //
 // Clients send `Put(number, key, value)` and `Get(number, key)` to any member, and expect `PutOk(number)` and `GetOk(number, value)`, where
 // `value` is `null` if there is no value. Each client numbers its own requests.
@@ -806,7 +767,50 @@ grade("34-cache", MyCache.class)
 // </details>
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### Keeping both values: version vectors
+//
+// Last-writer-wins discards one of two concurrent writes, and no one is told. It cannot even detect the conflict: timestamp 3 may have
+// overwritten timestamp 2, or may never have heard of it. That is acceptable for a cached page, but not for a shopping cart.
+//
+// A *version vector* ([lesson 56](../5-consistency/56-dynamo-and-cassandra.ipynb)) can tell. It has one counter per server, which says how
+// many of that server's writes the version has seen. A server stamps a write with the entry-by-entry maximum of the vectors that it holds,
+// and increments its own entry. One version *supersedes* another if its vector is at least as high in every entry. If neither supersedes
+// the other, they are concurrent.
+//
+// | what happens | value | vector [n0, n1] | compared with the others |
+// |---|---|---|---|
+// | a write at n0, which both servers learn | 5 | [1, 0] | |
+// | Ann writes at n0 | 7 | [2, 0] | supersedes the 5 |
+// | Bob writes at n1, which has not heard of the 7 | 8 | [1, 1] | supersedes the 5; concurrent with the 7, so **both are kept** |
+// | n0 hears of the 8; a client reads both there, and writes their sum | 15 | [3, 1] | supersedes both |
+//
+// Concurrent versions that are kept side by side are **siblings**, and the type is a *multi-value register*. A read returns all siblings.
+// The price is that vectors take space, and that the application must know how to combine the values, for example by taking the union of
+// two carts.
+//
+// Under our rule, a write still replaces everything that its *server* holds, even a sibling that the client has never read. So Dynamo
+// (lesson 56) has the client send back the vector that it read. In this lab we stay with last-writer-wins.
+
+// %% tags=["check"]
+{
+    assert values(resolved).equals(List.of(8, 8, 8)) : values(resolved);
+    assert outcome(1).equals(List.of(8, 8, 8)) && outcome(3).equals(List.of(7, 7, 7)) : outcome(1) + " " + outcome(3);
+}
+
+// %% tags=["check"] without="RULE 1"
+assert outcome(3).equals(List.of(8, 8, 8)) : outcome(3);
+
+// %% tags=["check"] without="RULE 2"
+assert outcome(3).equals(List.of(8, 8, 8)) : outcome(3);
+
+// %% tags=["check"] without="RULE 3"
+assert Set.copyOf(outcome(1)).equals(Set.of(7, 8)) : outcome(1);
+
+// %% [markdown]
+// ### The reading
 //
 // - For part A: [*Practical Golang: Building a simple, distributed one-value database with Hashicorp Serf*](https://jacobmartins.com/2017/01/29/practical-golang-building-a-simple-distributed-one-value-database-with-hashicorp-serf/), jacobmartins.com, 2017.
 // - For part B: [coocood/freecache](https://github.com/coocood/freecache), a cache in Go for one machine. Its README is enough, together with the function `evacuate` in `segment.go`.
@@ -838,7 +842,7 @@ grade("34-cache", MyCache.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Ann writes 7 at one server, and 9 a second later. In between, Bob writes 8 at another. What do the servers of section 1 end up with?
 // 2. All servers eventually agree. Does that mean that no write was lost?
@@ -862,7 +866,7 @@ grade("34-cache", MyCache.class)
 // 8. To be wrong. After a miss the client asks the database, but a client that finds a stale value uses it.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -873,7 +877,7 @@ grade("34-cache", MyCache.class)
 // | hit ratio | the share of requests to a cache that find something |
 // | least recently used (LRU) | a rule for a full cache: evict the entry that has not been read or written for the longest time |
 //
-// ## Further
+// ### Further
 //
 // - Do the other part.
 // - D. Karger and others, [*Consistent hashing and random trees*](https://dl.acm.org/doi/10.1145/258533.258660), STOC 1997: section 4

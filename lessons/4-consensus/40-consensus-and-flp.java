@@ -10,8 +10,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 110 min: sections 1 to 7, with both exercises · further 20 min: the appendix · *A Brief Tour* 20 min · the paper 90 min |
-// | **Needs** | lesson 00 (states and steps), lesson 15 (concurrent events) |
+// | **Time** | @reading · exercises 50–100 min · *A Brief Tour* 20 min · the paper 90 min |
+// | **Needs** | [00](../0-start-here/00-start-here.ipynb): states and steps · [15](../1-the-problem/15-time-and-clocks.ipynb): concurrent events |
 // | **You can then** | say what consensus requires; tell a bivalent configuration from a univalent one; keep a safe protocol undecided forever; prove the FLP theorem; name the assumption that each way around it changes |
 // | **Its model** | network: asynchronous, that is, every message arrives but may take any length of time · processes: three, of which one may crash · timing: none; section 5 adds some |
 

@@ -8,8 +8,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: sections 1 to 5 and the exercise · further 10 min: section 6 · the reading 30 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
+// | **Time** | @reading · exercise 45–90 min · the assigned reading 30 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): disks and duplicates · [14](../1-the-problem/14-failure-modes.ipynb): crashed or slow |
 // | **You can then** | explain what a coordinator's crash does to a transaction over two databases; write a two-phase commit that survives crashes; explain what a third phase gains, and what it costs when the network is partitioned |
 // | **Its model** | *network:* delays, partitions and losses where a section says so · *processes:* crash and come back with their disks; in three-phase commit they stay down · *timing:* two-phase commit needs none to be safe; three-phase commit does |
 

@@ -9,8 +9,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 to 7 with the exercise · the reading 45 min |
-// | **Needs** | lesson 00: how a cell runs, what a state is. Lesson 40 explains what consensus is, and why it cannot always terminate |
+// | **Time** | @reading · exercise 45–90 min · the assigned reading 45 min |
+// | **Needs** | [40](40-consensus-and-flp.ipynb): consensus, and why it cannot always terminate |
 // | **You can then** | derive Paxos, and prove that a chosen value stays chosen; explain which failure each rule prevents; build a log from single choices, and explain how a leader speeds it up |
 // | **Its model** | *network:* messages are lost, delayed or duplicated · *processes:* crash, and come back with their disk · *timing:* none for safety |
 
@@ -663,7 +663,7 @@ takeover
 // Raft, in lesson 44, is a close relative of multi-Paxos, and its election plays the part of phase 1. But Raft elects only a server that
 // already has every chosen command, so a new leader has nothing to merge.
 //
-// ## 7 · Your turn: one value, chosen once (40 min)
+// ## 7 · Your turn: one value, chosen once
 //
 // Write `MyPaxos`, following the rules of section 3. Every server is an acceptor, and the first two are also proposers. Messages may be
 // lost, delayed or duplicated. Servers may crash at any moment, even in the middle of a method. When a server comes back, its fields are
@@ -755,8 +755,12 @@ grade("42-paxos", MyPaxos.class)
 // A server that has forgotten its promise may accept a value in ballot 4, and then two values can be chosen. So a server must save its
 // promise before sending it. · No: only promises for your current ballot count.
 // </details>
-//
-// ## The reading
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // Leslie Lamport, [*Paxos Made Simple*](http://www.cs.utexas.edu/users/lorenzo/corsi/cs380d/past/03F/notes/paxos-simple.pdf), 2001. 45
 // minutes. Section 2 derives the algorithm from the problem, one rule at a time; section 3 builds the log.
@@ -782,7 +786,7 @@ grade("42-paxos", MyPaxos.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Why does a proposer adopt the vote with the *highest* ballot, and not the first one it hears of?
 // 2. A majority has accepted a value, and the proposer crashes before it learns this. Is the value chosen?
@@ -805,7 +809,7 @@ grade("42-paxos", MyPaxos.class)
 // 8. Safety is no better, and now a single silent server is enough to stop all progress.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -814,14 +818,14 @@ grade("42-paxos", MyPaxos.class)
 // | chosen value | in Paxos, a value that a majority of the acceptors has accepted in the same ballot |
 // | multi-Paxos | Paxos for each slot of a log, in which a leader does phase 1 only once, for all of them |
 //
-// ## Further
+// ### Further
 //
 // - Write a proposer that adopts the vote with the *lowest* ballot. How many proposers does `search` need to catch it?
 // - Leslie Lamport, [*The Part-Time Parliament*](https://lamport.azurewebsites.net/pubs/lamport-paxos.pdf), 1998: the same algorithm, told
 //   as ancient history.
 // - Turn `Acceptor` and `Proposer` into multi-Paxos: keep one vote per slot, add `takeOver`, and let the first leader crash.
 //
-// ## Appendix: changing the servers (optional)
+// ### Appendix: changing the servers
 //
 // The set of acceptors, the *configuration*, can itself be part of the replicated state, changed by an ordinary command. But a leader must
 // know a slot's acceptors before it proposes there. So we let it run at most α slots ahead: it may propose in slot *i* + α only when slots

@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 65 min: sections 1 to 7 and the exercise · further 20 min: sections 9 and 10 · the readings 100 min |
+// | **Time** | @reading · exercise 20–40 min · the assigned readings 100 min |
 // | **Needs** | [lesson 42](42-paxos.ipynb): Paxos for one value, and what each rule is for |
 // | **You can then** | describe what separates a proven algorithm from a database; deal with a lost disk; give a master a safe lease |
 // | **Its model** | *network:* loses and delays messages · *processes:* crash; a disk may be corrupted · *clocks:* run fast or slow |
@@ -607,7 +607,7 @@ stormy(IgnoresVotes::new).seed(1).run().logBook()
 // One problem remained unsolved: **fault tolerance hides faults**. One cell was started with a misspelt replica name. It looked healthy,
 // because four replicas are a majority, but it could survive only one failure instead of two.
 //
-// ## 8 · Your turn: a master that knows when to ask (30 min)
+// ## 8 · Your turn: a master that knows when to ask
 //
 // `MyLease` is created with the number of replicas, including the master. Its methods are called whenever the master asks for promises and
 // whenever a replica gives one. From these calls it works out whether the master may answer a read on its own.
@@ -667,8 +667,12 @@ grade("43-lease", MyLease.class)
 //
 // From 10.0 s. The promise began somewhere between 10.0 and 11.0 s, and you do not know exactly when.
 // </details>
-//
-// ## 9 · Rejoining safely: crash vectors (further)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 9 · Rejoining safely: crash vectors
 //
 // The attack of section 3 works because Q counts a promise from a C that no longer exists. It would not help if C copied the state of a
 // majority: A, D and E know nothing of that promise. Michael, Ports, Sharma and Szekeres (2017) describe this flaw, and a general remedy
@@ -729,7 +733,7 @@ repaired()
 // incarnation part of each ballot. The paper's own repair covers everything at once: whatever a replica would write to its disk, it writes
 // to a crash-consistent majority instead.
 //
-// ## 10 · More from practice (further)
+// ### 10 · More from practice
 //
 // **Renewing the lease.** Google's system has no separate lease messages. Each instance implicitly grants the lease to its master, which
 // submits a dummy *heartbeat* value from time to time to renew it before it expires.
@@ -792,7 +796,7 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 assert repaired().chosen.size() == 2 : repaired().chosen;
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Tushar Chandra, Robert Griesemer and Joshua Redstone,
 //   [*Paxos Made Live*](https://static.googleusercontent.com/media/research.google.com/en//archive/paxos_made_live.pdf), 2007. 50 minutes.
@@ -823,7 +827,7 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A checksum is correct, but the data is stale: a write never reached the disk. How can you detect that?
 // 2. Why does Google's replica wait for an instance that *began* after it came back, and why is that not enough?
@@ -847,7 +851,7 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 // 8. For those in which a stale value would do harm.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -855,7 +859,7 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 // | crash vector | the latest incarnation that a node knows of for each node; it exposes replies whose sender has since lost its state |
 // | catch-up | a lagging replica fetches the slots that it has missed from other replicas |
 //
-// ## Further
+// ### Further
 //
 // - Ellis Michael, Dan Ports, Naveen Sharma and Adriana Szekeres,
 //   [*Recovering Shared Objects Without Stable Storage*](https://doi.org/10.4230/LIPIcs.DISC.2017.36), 2017: crash vectors and their proof.
@@ -864,7 +868,7 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 // - With `new Fault.TornWrites(…)`, the last part of a write in progress is lost. Does a checksum detect that?
 // - In section 2, set `flush` to `micros(100)` to simulate an SSD. Batching still helps: what limits the unbatched master now?
 //
-// ## Appendix: the report's measurements (optional)
+// ### Appendix: the report's measurements
 //
 // The report measured a complete Chubby cell of five replicas, with clients that write files of 5 bytes. With 20 clients it was 3.6 times
 // as fast as with the commercial database that Chubby had used before, whose replication was buggy and, as far as anyone knew, unproven.

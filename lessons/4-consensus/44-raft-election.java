@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1 to 8 and the exercise · further 20 min: section 9 and the questions · the paper 60 min |
-// | **Needs** | [40 · consensus and FLP](40-consensus-and-flp.ipynb): why timeouts are needed at all |
+// | **Time** | @reading · exercise 15–30 min · the paper 60 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): timeouts and quorums |
 // | **You can then** | write down how Raft elects a leader; explain which rule prevents which disaster; choose timeouts for a network |
 // | **Its model** | network: delays, loses, partitions · processes: crash and restart with their disk · timing: matters only for progress |
 

@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 105 min, with the exercise · the paper 60 min |
+// | **Time** | @reading · exercise 20–40 min · the paper 60 min |
 // | **Needs** | [lesson 44](44-raft-election.ipynb): terms, votes, leaders |
 // | **You can then** | tell which entries of a log may vanish and which never do; state the commit rule, and explain why it is needed; choose among three ways to read |
 // | **Its model** | network: loses, delays and reorders messages, and can be partitioned · processes: crash and come back with their disks · timing: none for safety, except in section 6, where a clock is trusted |

@@ -8,8 +8,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 45 min: sections 1 to 3 · further 30 min: section 4 and the appendix · the paper 30 min |
-// | **Needs** | [lesson 45](45-raft-log.ipynb): committed entries. Section 4 also uses [lesson 41](41-commit-protocols.ipynb) and [lesson 42](42-paxos.ipynb) |
+// | **Time** | @reading · the paper 30 min |
+// | **Needs** | [45](45-raft-log.ipynb): committed entries |
 // | **You can then** | make a retried request take effect only once; keep a log short with snapshots; change a cluster's membership safely; compare Raft with Paxos and two-phase commit |
 // | **Its model** | network: loses, delays and reorders messages, and can be partitioned · processes: crash and come back with their disks · timing: none for safety |
 
@@ -460,7 +460,10 @@ overlaps(3, 2)
 //   vote requests for one minimum election timeout after hearing from a leader.
 
 // %% [markdown]
-// ## 4 · Raft, Paxos and two-phase commit (further)
+// ## Going further
+
+// %% [markdown]
+// ### 4 · Raft, Paxos and two-phase commit
 //
 // All three make several servers agree. In Paxos (lesson 42) a majority chooses one value. In two-phase commit (lesson 41) each server
 // holds different data, and either all apply their changes or none does: a coordinator asks, every participant votes, and the coordinator
@@ -539,7 +542,7 @@ threeProtocols()
 // logs have no gaps, and only a server that already has every committed entry can win an election.
 
 // %% [markdown]
-// ## Appendix · Is one server at a time enough?
+// ### Appendix · Is one server at a time enough?
 //
 // Section 3 showed that the majorities before and after a single-server change overlap. Now let elections happen in the middle of changes.
 
@@ -667,7 +670,7 @@ summary(fixed)
 }
 
 // %% [markdown]
-// ## The paper
+// ### The paper
 //
 // D. Ongaro, J. Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014:
 // [author's copy](https://raft.github.io/raft.pdf). Read §6 (membership changes), §7 (log compaction) and §8 (client interaction).
@@ -695,7 +698,7 @@ summary(fixed)
 // </details>
 
 // %% [markdown]
-// ## Five questions
+// ### Five questions
 //
 // 1. A client retries `put("x", 1)` without numbering its requests. Writing the same value twice looks harmless. When is it not?
 // 2. Why must a snapshot hold the clients' latest request numbers?
@@ -712,7 +715,7 @@ summary(fixed)
 //    Two-phase commit needs a yes from every participant, so it has to abort every transaction that involves this server.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -721,7 +724,7 @@ summary(fixed)
 // | membership change | adding servers to a running cluster, or removing servers from it |
 // | joint configuration | two sets of servers that apply at the same time: every decision needs a majority of each; changing servers this way is called *joint consensus* |
 //
-// ## Further
+// ### Further
 //
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - D. Ongaro, [*Consensus: Bridging Theory and Practice*](https://github.com/ongardie/dissertation), PhD thesis, Stanford 2014:

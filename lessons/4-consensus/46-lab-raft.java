@@ -8,7 +8,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 to 4, with part A · further 6 hours: parts B to D, spread over as many evenings as you like · the paper 60 min for §5, 20 min for §7 |
+// | **Time** | @reading · exercises 600–900 min · the paper 60 min for §5, 20 min for §7 |
 // | **Needs** | [lesson 44](44-raft-election.ipynb): terms and votes; for part B also [lesson 45](45-raft-log.ipynb): which entries of a log may vanish |
 // | **You can then** | write Raft, and explain for each of its rules what goes wrong without it; find a mistake from a ten-line description of the run that shows it |
 // | **Its model** | network: delays, loses, reorders and duplicates messages, and can be partitioned · processes: crash, from part C on they come back with their disk · timing: none for safety, timeouts for progress |

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 47 · Raft in the wild
 //
 // Few programmers implement Raft. Most use it through **etcd** or **Consul**, two stores for the small facts on which a whole data centre
@@ -9,7 +9,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1 to 6, with the exercise · further 30 min: section 7 and the appendix · the reading 60 min |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 60 min |
 // | **Needs** | [lesson 45](45-raft-log.ipynb): committed entries, majorities, ways to read |
 // | **You can then** | explain why Consul and etcd use consensus to store their data; choose how to read from them; decide where to put five servers, and explain why five is a good number |
 // | **Its model** | network: delays and loses messages, and some links break · processes: crash and come back · timing: none for safety, except in Consul's default reads; sections 3 to 5 measure it |
@@ -738,27 +738,9 @@ var asksFirst = Options.PAPER.withPreVote(true).withNoOp(true);
 // That leaves the election timeout. A long one means a longer outage after a crash. With a short one, a slow link, a slow disk or a brief
 // pause can delay the heartbeats enough to depose a healthy leader. By default, etcd's followers wait 1 to 2 s, where ours wait 150 to 300
 // ms.
-//
-// ### When the leader really dies (further)
-//
-// First our servers with etcd's timeouts, then etcd itself:
-
-// %%
-var patient = usual.withElectionTimeout(ms(1000), ms(2000)).withHeartbeat(ms(100));
-var crashed = cluster(3, () -> new Server(patient)).seed(1)
-        .crash(s -> s.role() == Role.LEADER, seconds(4)).run(seconds(8));
-crashed.timeline("role", "currentTerm").title("Each server's role and term")
-
-// %% tags=["live"] sample="47-failover"
-var etcd = Etcd.of(3);
-var killed = Wild.start(etcd);
-killed.kill(etcd.leader()).run(seconds(3)).stop();
-killed
 
 // %% [markdown]
-// Our cluster is without a leader for between one and two seconds, nearly all of it spent waiting for a timeout, and no human is involved.
-//
-// ## 6 · Your turn: place the servers (25 min)
+// ## 6 · Your turn: place the servers
 //
 // Your company has offices in several cities. `sites.roundTrip(a, b)` is the round-trip time between city a and city b in ms, and 0 from a city to itself; `sites.writes(a)` is how many writes per second
 // come from a; `sites.count()` is how many cities there are. The cities are numbered from 0.
@@ -804,7 +786,30 @@ class MyPlacement implements Placement {
 grade("47-placement", MyPlacement.class)
 
 // %% [markdown]
-// ## 7 · Testing a third-party Raft library (further)
+// ## Going further
+
+// %% [markdown]
+// ### When the leader really dies
+//
+// First our servers with etcd's timeouts, then etcd itself:
+
+// %%
+var patient = usual.withElectionTimeout(ms(1000), ms(2000)).withHeartbeat(ms(100));
+var crashed = cluster(3, () -> new Server(patient)).seed(1)
+        .crash(s -> s.role() == Role.LEADER, seconds(4)).run(seconds(8));
+crashed.timeline("role", "currentTerm").title("Each server's role and term")
+
+// %% tags=["live"] sample="47-failover"
+var etcd = Etcd.of(3);
+var killed = Wild.start(etcd);
+killed.kill(etcd.leader()).run(seconds(3)).stop();
+killed
+
+// %% [markdown]
+// Our cluster is without a leader for between one and two seconds, nearly all of it spent waiting for a timeout, and no human is involved.
+
+// %% [markdown]
+// ### 7 · Testing a third-party Raft library
 //
 // MicroRaft is a Raft library for Java. The program that embeds it supplies the clock, timers, network, disk and random numbers, so it can
 // run in our simulator, as a node like the one that you write in lab 46.
@@ -864,7 +869,7 @@ MicroRaft.tried(() -> {
 // B of lab 46 on MicroRaft.
 
 // %% [markdown]
-// ## Appendix · Running such a store, and building on it
+// ### Appendix · Running such a store, and building on it
 //
 // **Throughput.** One write at a time, at 10 ms per disk sync, would allow only 100 writes per second. So the leader puts many writes into
 // one message and one sync (**batching**), and sends the next batch before the last is acknowledged (**pipelining**). Each write still
@@ -898,7 +903,7 @@ MicroRaft.tried(() -> {
 //   arbitrarily late: a watch is not a linearizable read.
 
 // %% [markdown]
-// ## The reading
+// ### The reading
 //
 // L. Nolan, *Managing Critical State: Distributed Consensus for Reliability*, chapter 23 of *Site Reliability Engineering*, O'Reilly 2016:
 // [online](https://sre.google/sre-book/managing-critical-state/).
@@ -947,7 +952,7 @@ MicroRaft.tried(() -> {
 // </details>
 
 // %% [markdown]
-// ## Seven questions
+// ### Seven questions
 //
 // 1. Would the pair of servers in section 1 be safe if the second server waited 10 s instead of 100 ms?
 // 2. Suppose that the loose cable of section 5 is the leader's. Do pre-votes still help?
@@ -968,7 +973,7 @@ MicroRaft.tried(() -> {
 //    the second reply now takes 200 ms. · 7. n1 lacks an entry that n2 has, so n2 must not vote for it, and n0 is out of reach.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -977,7 +982,7 @@ MicroRaft.tried(() -> {
 // | linearizable read | a read that seems to take effect at one moment between its request and its reply |
 // | failure domain | the parts of a system that a single fault can take out together, such as a rack or a data centre |
 //
-// ## Further
+// ### Further
 //
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - Open-ended exercise: there are three servers, and the link between just two of them breaks. Which server ends up as the leader, with

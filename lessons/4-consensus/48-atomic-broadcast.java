@@ -8,8 +8,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 5 and the exercise · further 25 min: sections 7 to 9 · the readings 60 min |
-// | **Needs** | lesson 00: how a cell runs. Lesson 40 explains what consensus is, and lesson 42 explains Paxos |
+// | **Time** | @reading · exercise 30–60 min · the assigned readings 60 min |
+// | **Needs** | [42](42-paxos.ipynb): Paxos |
 // | **You can then** | keep the replicas of a program identical by delivering messages to them in one order; build such an order from consensus, and consensus from such an order; explain what ZooKeeper's protocol adds |
 // | **Its model** | *network:* delays messages, and loses none; Zab needs links that keep their order · *processes:* crash, except the one that provides consensus in the exercise · *timing:* none for safety |
 
@@ -464,7 +464,7 @@ cards(failover.view()).tiers("n1", "n0 n2").request("NewEpoch", 2)
 // %% [markdown]
 // n1 learns of 1.1 and 1.2 from n2's report. It cannot know whether n0 delivered them, so it commits both before its own 2.1.
 //
-// ## 6 · Your turn: one order for all (30 min)
+// ## 6 · Your turn: one order for all
 //
 // `MyOrderer` runs on each server. It can use a separate instance of consensus for each place.
 //
@@ -529,10 +529,14 @@ grade("48-total-order", MyOrderer.class)
 //
 // Propose your text again, for the next undecided place.
 // </details>
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 7 · Two experiments
 //
-// ## 7 · Two experiments (further)
-//
-// ### Atomic broadcast from consensus
+// #### Atomic broadcast from consensus
 //
 // Do three servers that run one consensus per slot ever deliver their nine messages in different orders? The cell uses the library's
 // solution, `ByPlaces`, and one extra node that provides consensus. Put in `MyOrderer` to test yours.
@@ -551,7 +555,7 @@ var byConsensus = withConsensus(cluster(3, ByPlaces::new))
 byConsensus.count("different orders, or an error", run -> disagrees(run))
 
 // %% [markdown]
-// ### Zab without FIFO links
+// #### Zab without FIFO links
 //
 // The leader proposes `x = 1` and then `x = 2` to each follower; we hide their replies. Click a message, or choose it from the list below
 // the picture, and delay it.
@@ -568,7 +572,7 @@ unordered.touch().hide("Ack").fields("delivered").between(ms(28), ms(70))
 // Yes: the first `Propose` to n1. The second overtakes it and is delivered in its place. Delaying the second cannot break the order.
 // </details>
 //
-// ## 8 · Is Zab just Paxos over TCP? (further)
+// ### 8 · Is Zab just Paxos over TCP?
 //
 // `SlotBySlot` keeps the FIFO links, but merges histories as Paxos would. The *model checker*
 // ([lesson 00](../0-start-here/00-start-here.ipynb)) `explore` tries every order of messages and elections. To keep the search small, each
@@ -619,7 +623,7 @@ complete.verdict(view -> cards(view))
 // 4. A leader delivers what only it has stored, and the next leader need not find that.
 // </details>
 //
-// ## 9 · Zab in ZooKeeper (further)
+// ### 9 · Zab in ZooKeeper
 //
 // Fetching a whole history from a follower is slow. So the implementation, as Medeiros describes it for version 3.3.3, makes the election
 // do the work of discovery. In **Fast Leader Election** each server first votes for itself, and switches whenever it hears of a better
@@ -694,7 +698,7 @@ assert search(WholeHistory::new).fifo().hasViolation() : "rule 3";
 assert search(WholeHistory::new).fifo().hasViolation() : "rule 4";
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Wikipedia: [*Atomic broadcast*](https://en.wikipedia.org/wiki/Atomic_broadcast) and
 //   [*State machine replication*](https://en.wikipedia.org/wiki/State_machine_replication). 20 minutes.
@@ -724,7 +728,7 @@ assert search(WholeHistory::new).fifo().hasViolation() : "rule 4";
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. One server numbers all messages, and every server delivers them in numerical order. Is that atomic broadcast?
 // 2. Two replicas of a program get the same messages in the same order, and still diverge. How is that possible?
@@ -744,7 +748,7 @@ assert search(WholeHistory::new).fifo().hasViolation() : "rule 4";
 //    instead.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -752,7 +756,7 @@ assert search(WholeHistory::new).fifo().hasViolation() : "rule 4";
 // | primary order | what one leader has sent is delivered in its order and without gaps, and before anything from later leaders |
 // | zxid | the identifier of a transaction in Zab: the epoch of its leader, and a counter that restarts with each epoch |
 //
-// ## Further
+// ### Further
 //
 // - Change your `MyOrderer` so that the servers agree on all pending texts together instead of one at a time. How many decisions does it
 //   need then?

@@ -8,8 +8,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: locks (sections 1 and 2), Chubby (3 and 4), ZooKeeper (5 and 6) and the exercise · further 20 min: sections 8 and 9 · the readings 110 min |
-// | **Needs** | lesson 00: how a cell runs. Lesson 48 explains how several copies of such a service are kept identical |
+// | **Time** | @reading · exercise 30–60 min · the assigned readings 110 min |
+// | **Needs** | [45](45-raft-log.ipynb): a replicated log |
 // | **You can then** | explain why a lock with a timeout cannot guarantee mutual exclusion; build a lock on top of a coordination service; predict when a client notices that the service has failed, and when it reads stale data |
 // | **Its model** | *network:* delays messages · *processes:* pause for a while, or crash; the service is up, except where a section says otherwise · *timing:* sessions end after a timeout |
 
@@ -725,7 +725,7 @@ assert phoneCall(new Zoo.Sync(), new Zoo.GetData("/x", false)).hasViolation() : 
 assert reconfigure(true).hasViolation() : "rule 5";
 
 // %% [markdown]
-// ## 7 · Your turn: a line at the door (30 min)
+// ## 7 · Your turn: a line at the door
 //
 // Clients wait in line for the lock. `MyLocker` is one such client, which wants the lock now and then. It talks to a *registry*, our
 // simplified version of ZooKeeper, whose entries are both ephemeral and sequential.
@@ -806,8 +806,12 @@ grade("49-lock", MyLocker.class)
 // Once you have done the exercise, compare your lock with the ZooKeeper paper's. There, each client watches the entry just before its own,
 // so a release wakes one client. A woken client lists the entries again, because its predecessor may have crashed while waiting. Numbers
 // only grow, so no new entry can get ahead of the lowest: it stays the holder until it is deleted or its session ends.
-//
-// ## 8 · The real ZooKeeper (further)
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 8 · The real ZooKeeper
 //
 // The next cell starts three ZooKeeper servers on your machine, each in its own process. They need a few seconds to start, and the first
 // run downloads 7 MB. If ZooKeeper cannot be downloaded, the cells say so. We hold back the messages to one of the followers:
@@ -841,9 +845,9 @@ real.stop();
 real
 
 // %% [markdown]
-// ## 9 · More about both systems (further)
+// ### 9 · More about both systems
 //
-// ### Chubby
+// #### Chubby
 //
 // **The interface.** Clients look the replicas up in DNS, the Internet's name service, and ask one of them who the master is. The master
 // answers reads alone. That is safe because it holds a lease too: a majority has promised to elect no other master for a few seconds. Files
@@ -875,7 +879,7 @@ real
 // noticing changes quickly means polling often; a Chubby entry stays cached until it changes. Developers also misused it for bulk data,
 // which led to a limit of 256 KB per file, and tended to assume that it would never be down.
 //
-// ### ZooKeeper
+// #### ZooKeeper
 //
 // **Changing servers.** If a client's server fails, the client moves to another within its timeout, and keeps its session and its ephemeral
 // entries. It never goes back in time. Responses carry the server's latest zxid, and a client that reconnects presents the highest it has
@@ -891,7 +895,7 @@ real
 // there are enough.
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Mike Burrows, [*The Chubby lock service for loosely-coupled distributed systems*](http://static.googleusercontent.com/media/research.google.com/en//archive/chubby-osdi06.pdf), 2006, 16 pages. 60 minutes.
 // - Patrick Hunt and others, [*ZooKeeper: Wait-free coordination for Internet-scale systems*](https://www.usenix.org/legacy/event/usenix10/tech/full_papers/Hunt.pdf), 2010, 14 pages. 50 minutes.
@@ -918,7 +922,7 @@ real
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Why does it not help Ann to look at her clock just before she writes?
 // 2. Suppose that a storage server cannot check fencing tokens. What could the lock service do instead?
@@ -938,7 +942,7 @@ real
 //    Only you can answer that.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -949,7 +953,7 @@ real
 // | grace period | the time for which a Chubby client keeps trying to save its session after its lease has run out |
 // | znode | an entry in ZooKeeper's tree of data |
 //
-// ## Further
+// ### Further
 //
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - Make `LockService` wait an extra second before it passes the lock on. Does Bob's line survive in section 2? What does the wait cost
@@ -957,7 +961,7 @@ real
 // - A *read lock* admits many clients at the same time if they only read. Which entry must a writer watch, and which must a reader watch?
 //   Section 2.4 of the ZooKeeper paper has the answer.
 //
-// ## Appendix: ZooKeeper's throughput (optional)
+// ### Appendix: ZooKeeper's throughput
 //
 // Can "a read costs one server, a write costs the leader something per follower" explain table 1 of the ZooKeeper paper? We give each
 // server one processor and keep it busy. The three costs below are **fitted** to the paper's reads with 3 servers and its writes with 3 and

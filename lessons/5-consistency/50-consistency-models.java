@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 70 min: sections 1 to 7 and the exercise · further 20 min: sections 8 to 10, and the questions · the reading 25 min |
-// | **Needs** | lesson 00: how a cell runs, what a seed and a partition are |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 25 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums |
 // | **You can then** | judge a history by hand and by machine; tell linearizable, sequential, causal, PRAM and the four session guarantees apart with a few operations; build a linearizable register from majorities, and explain why it works |
 // | **Its model** | network: delays, loses, partitions · processes: do not crash in our runs · clocks: not used, except in section 10 |
 

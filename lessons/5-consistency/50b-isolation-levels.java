@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 8 and the exercise · further 30 min: sections 9 to 12, and the questions · the reading 20 min |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 20 min |
 // | **Needs** | [50 · consistency models](50-consistency-models.ipynb): histories, and the models for single objects |
 // | **You can then** | recognize read skew, lost updates, write skew and phantoms, and name the level that prevents each; find the cycle that makes a history non-serializable; explain how snapshots, locks and validation work; tell any two neighbouring models apart with a short history |
 // | **Its model** | one database, whose clients' steps interleave in any order · no crashes, no network faults |

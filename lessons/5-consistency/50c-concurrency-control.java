@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 50c · Concurrency control
 //
 // Two transactions want the same row. A database can make one of them wait, let both run and abort one, or show one of them an older
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 5 and the exercise · further 20 min: sections 6 and 7, and the questions · the readings 60 min |
+// | **Time** | @reading · exercise 70–130 min · the assigned readings 60 min |
 // | **Needs** | [41 · commit protocols](../4-consensus/41-commit-protocols.ipynb): two-phase commit · [50b · isolation levels](50b-isolation-levels.ipynb): serializability, write skew, the dependency graph |
 // | **You can then** | build locking, optimistic control and snapshot isolation across shards; prevent a deadlock that no server can see; predict how each scheme behaves under contention |
 // | **Its model** | network: delays but loses nothing · processes: shards crash only in the exercise, clients never · timing: perfect clocks, on which only snapshots depend |
@@ -513,101 +513,9 @@ checked
 // %% [markdown]
 // Locking and optimistic control pass both tests; snapshots pass only their own. *Try it:* delete rule 1, 2 or 3, and run the cells from
 // there to here again. A ✓ turns into a ✗.
-//
-// ## 6 · What contention costs (further)
-//
-// **Contention** means that transactions compete for the same data. In the extreme, every client wants to update one row, once.
-
-// %%
-var herd = "10 optimistic clients need 55 attempts to update one row once each. "
-        + "How many do 40 need?";
-predict(herd, "", "about 100", "about 200", "about 800", "they never finish")
-
-// %% jupyter={"source_hidden": true}
-// Helpers: hotRow(scheme, clients), the attempts that it takes until all have updated x; hotRowChart(clients, …)
-int hotRow(Supplier<Store> scheme, int clients) {
-    return attempts(twoShards(scheme).with(clients, () -> new Teller(List.of("update x").iterator())).withoutFields().run(seconds(10)));
-}
-Chart hotRowChart(int... clients) {
-    double[] ns = IntStream.of(clients).sorted().distinct().asDoubleStream().toArray();
-    return chart("Attempts until every client has updated one row").subtitle("all start together; every message takes 1 ms")
-            .x("clients, N").y("attempts")
-            .line("optimistic", ns, DoubleStream.of(ns).map(n -> hotRow(Optimistic::new, (int) n)).toArray())
-            .line("locking", ns, DoubleStream.of(ns).map(n -> hotRow(Locking::new, (int) n)).toArray())
-            .paper("N(N + 1)/2", ns, DoubleStream.of(ns).map(n -> n * (n + 1) / 2).toArray());
-}
-
-// %%
-hotRowChart(1, 5, 10, 20, 40)          // numbers of clients
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction, from a run with 40 clients
-int forForty = hotRow(Optimistic::new, 40);
-reveal(herd, forForty < 150 ? "about 100" : forForty < 500 ? "about 200" : forForty < 5000 ? "about 800" : "they never finish")
 
 // %% [markdown]
-// In each round all the remaining clients read the same version, and only one wins. That makes N + (N − 1) + … + 1 attempts: 820 for 40
-// clients.
-//
-// <!-- end of reveal -->
-//
-// With a lock, each client queues and runs once. Either way the time grows with N, but optimistic **work grows with N²**. The exact formula
-// needs clients in lockstep. [Lesson 19b](../1-the-problem/19b-overload.ipynb) finds the same growth with random delays, and reduces the
-// work with backoff and jitter.
-//
-// Most workloads lie between that and no conflict at all. Here eight clients run one transaction after another, each on three random keys.
-// The fewer keys there are, the higher the contention.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: rate(scheme, …), commits per second; throughput(updates, keys, …), a chart of it
-double rate(Supplier<Store> scheme, boolean sorted, int keys, int updates) {
-    return commits(busy(scheme, sorted, keys, updates, 125, 1)) * 8;
-}
-Chart throughput(int updates, int... keys) {
-    double[] ks = IntStream.of(keys).map(k -> Math.max(k, 3)).sorted().distinct().asDoubleStream().toArray();
-    BiFunction<Supplier<Store>, Boolean, double[]> rates =
-            (scheme, sorted) -> DoubleStream.of(ks).map(k -> rate(scheme, sorted, (int) k, updates)).toArray();
-    return chart("Throughput against contention").subtitle("8 clients update " + updates + " of 3 keys; one run of 125 ms per point")
-            .x("keys in the database").logX().y("commits per second").yFrom(0)
-            .line("snapshots", ks, rates.apply(Snapshots::new, false))
-            .line("optimistic", ks, rates.apply(Optimistic::new, false))
-            .line("locks in key order", ks, rates.apply(Locking::new, true))
-            .line("locks, 5–15 ms timeout", ks, rates.apply(() -> new Impatient(5, 15), false));
-}
-
-// %%
-knob("keys updated per transaction", 0, 3,
-        updates -> throughput(updates, 4, 16, 64, 1000)).at(1)
-
-// %% [markdown]
-// Read the chart from right to left, and ignore small gaps: the runs are short. With 1,000 keys conflicts are rare, and every scheme
-// commits about 900 transactions a second. With four keys, optimistic control and ordered locks both fall below 200: conflicting
-// transactions have to take turns, whether they wait or retry. Snapshots manage about 300, because they ignore conflicts between a read and
-// a write. Move the slider to 3, so that every key read is also written, and that advantage is gone.
-//
-// Locks with timeouts commit nothing at all in our run with four keys. Deadlocked transactions keep their locks while they wait, others
-// pile up behind them, and each victim rejoins the jam immediately. Our model is kind to optimistic control, though: its shards compute in
-// no time, so wasted attempts are free. On a busy server they take capacity from useful work.
-//
-// ## 7 · How real systems do it (further)
-//
-// - **Spanner** uses two-phase locking with wound-wait for transactions that write, and snapshots without locks for those that only read.
-// - **FoundationDB** is optimistic. A transaction reads a snapshot, and is rejected at commit if something that it read has changed.
-// - **PostgreSQL** uses MVCC, with row locks for writers. After a second of waiting, by default, it looks for a deadlock, but only within
-//   one server. Its serializable level is **serializable snapshot isolation** (SSI; see lesson 50b). It records an `rw` arrow when a read
-//   skips a newer version, or a write hits a key that was read. Every cycle under snapshot isolation has two such arrows in a row. Even
-//   such a pair causes an abort only once the writer at its end has committed, since that writer might still abort. SSI thus spares many
-//   transactions that rule 2 would reject.
-// - **VoltDB** runs one transaction at a time on each shard, so it needs no locks. That works if the data is in memory and transactions are
-//   short *stored procedures*, which never wait for a client. Transactions across shards are much slower.
-//
-// Real queries also search, and a lock on existing rows does not stop the insertion of a new match, a *phantom*. So a serializable database
-// must lock or validate the search condition. Testing such *predicate locks* is expensive, and most use a range of an index that covers it.
-//
-// All our schemes wait or abort. [Lesson 53](53-highly-available-transactions.ipynb) asks what is left if you may do neither.
-
-// %% [markdown]
-// ## Your turn: a shard with wound-wait (30 min)
+// ## Your turn: a shard with wound-wait
 //
 // Write a shard that uses two-phase locking and wound-wait. Clients run transactions on two such shards. Each attempt at a transaction is a
 // `Txn`: replies go to `txn.client()`, and `a.isOlderThan(b)` compares ages. `Txn`s sort oldest first, and a retry keeps its age.
@@ -729,7 +637,103 @@ grade("50c-wound-wait", MyShard.class)
 // </details>
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### 6 · What contention costs
+//
+// **Contention** means that transactions compete for the same data. In the extreme, every client wants to update one row, once.
+
+// %%
+var herd = "10 optimistic clients need 55 attempts to update one row once each. "
+        + "How many do 40 need?";
+predict(herd, "", "about 100", "about 200", "about 800", "they never finish")
+
+// %% jupyter={"source_hidden": true}
+// Helpers: hotRow(scheme, clients), the attempts that it takes until all have updated x; hotRowChart(clients, …)
+int hotRow(Supplier<Store> scheme, int clients) {
+    return attempts(twoShards(scheme).with(clients, () -> new Teller(List.of("update x").iterator())).withoutFields().run(seconds(10)));
+}
+Chart hotRowChart(int... clients) {
+    double[] ns = IntStream.of(clients).sorted().distinct().asDoubleStream().toArray();
+    return chart("Attempts until every client has updated one row").subtitle("all start together; every message takes 1 ms")
+            .x("clients, N").y("attempts")
+            .line("optimistic", ns, DoubleStream.of(ns).map(n -> hotRow(Optimistic::new, (int) n)).toArray())
+            .line("locking", ns, DoubleStream.of(ns).map(n -> hotRow(Locking::new, (int) n)).toArray())
+            .paper("N(N + 1)/2", ns, DoubleStream.of(ns).map(n -> n * (n + 1) / 2).toArray());
+}
+
+// %%
+hotRowChart(1, 5, 10, 20, 40)          // numbers of clients
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from a run with 40 clients
+int forForty = hotRow(Optimistic::new, 40);
+reveal(herd, forForty < 150 ? "about 100" : forForty < 500 ? "about 200" : forForty < 5000 ? "about 800" : "they never finish")
+
+// %% [markdown]
+// In each round all the remaining clients read the same version, and only one wins. That makes N + (N − 1) + … + 1 attempts: 820 for 40
+// clients.
+//
+// <!-- end of reveal -->
+//
+// With a lock, each client queues and runs once. Either way the time grows with N, but optimistic **work grows with N²**. The exact formula
+// needs clients in lockstep. [Lesson 19b](../1-the-problem/19b-overload.ipynb) finds the same growth with random delays, and reduces the
+// work with backoff and jitter.
+//
+// Most workloads lie between that and no conflict at all. Here eight clients run one transaction after another, each on three random keys.
+// The fewer keys there are, the higher the contention.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: rate(scheme, …), commits per second; throughput(updates, keys, …), a chart of it
+double rate(Supplier<Store> scheme, boolean sorted, int keys, int updates) {
+    return commits(busy(scheme, sorted, keys, updates, 125, 1)) * 8;
+}
+Chart throughput(int updates, int... keys) {
+    double[] ks = IntStream.of(keys).map(k -> Math.max(k, 3)).sorted().distinct().asDoubleStream().toArray();
+    BiFunction<Supplier<Store>, Boolean, double[]> rates =
+            (scheme, sorted) -> DoubleStream.of(ks).map(k -> rate(scheme, sorted, (int) k, updates)).toArray();
+    return chart("Throughput against contention").subtitle("8 clients update " + updates + " of 3 keys; one run of 125 ms per point")
+            .x("keys in the database").logX().y("commits per second").yFrom(0)
+            .line("snapshots", ks, rates.apply(Snapshots::new, false))
+            .line("optimistic", ks, rates.apply(Optimistic::new, false))
+            .line("locks in key order", ks, rates.apply(Locking::new, true))
+            .line("locks, 5–15 ms timeout", ks, rates.apply(() -> new Impatient(5, 15), false));
+}
+
+// %%
+knob("keys updated per transaction", 0, 3,
+        updates -> throughput(updates, 4, 16, 64, 1000)).at(1)
+
+// %% [markdown]
+// Read the chart from right to left, and ignore small gaps: the runs are short. With 1,000 keys conflicts are rare, and every scheme
+// commits about 900 transactions a second. With four keys, optimistic control and ordered locks both fall below 200: conflicting
+// transactions have to take turns, whether they wait or retry. Snapshots manage about 300, because they ignore conflicts between a read and
+// a write. Move the slider to 3, so that every key read is also written, and that advantage is gone.
+//
+// Locks with timeouts commit nothing at all in our run with four keys. Deadlocked transactions keep their locks while they wait, others
+// pile up behind them, and each victim rejoins the jam immediately. Our model is kind to optimistic control, though: its shards compute in
+// no time, so wasted attempts are free. On a busy server they take capacity from useful work.
+//
+// ### 7 · How real systems do it
+//
+// - **Spanner** uses two-phase locking with wound-wait for transactions that write, and snapshots without locks for those that only read.
+// - **FoundationDB** is optimistic. A transaction reads a snapshot, and is rejected at commit if something that it read has changed.
+// - **PostgreSQL** uses MVCC, with row locks for writers. After a second of waiting, by default, it looks for a deadlock, but only within
+//   one server. Its serializable level is **serializable snapshot isolation** (SSI; see lesson 50b). It records an `rw` arrow when a read
+//   skips a newer version, or a write hits a key that was read. Every cycle under snapshot isolation has two such arrows in a row. Even
+//   such a pair causes an abort only once the writer at its end has committed, since that writer might still abort. SSI thus spares many
+//   transactions that rule 2 would reject.
+// - **VoltDB** runs one transaction at a time on each shard, so it needs no locks. That works if the data is in memory and transactions are
+//   short *stored procedures*, which never wait for a client. Transactions across shards are much slower.
+//
+// Real queries also search, and a lock on existing rows does not stop the insertion of a new match, a *phantom*. So a serializable database
+// must lock or validate the search condition. Testing such *predicate locks* is expensive, and most use a range of an index that covers it.
+//
+// All our schemes wait or abort. [Lesson 53](53-highly-available-transactions.ipynb) asks what is left if you may do neither.
+
+// %% [markdown]
+// ### The reading
 //
 // M. Kleppmann and C. Riccomini, [*Designing Data-Intensive Applications*](https://dataintensive.net/), second edition, chapter 8 (chapter
 // 7 in the first): from snapshot isolation to serializable snapshot isolation. For each scheme, note who waits and who aborts.
@@ -737,7 +741,7 @@ grade("50c-wound-wait", MyShard.class)
 // P. Bernstein and N. Goodman, [*Concurrency Control in Distributed Database Systems*](https://doi.org/10.1145/356842.356846), 1981,
 // section 3: two-phase locking across sites, and how to prevent or detect its deadlocks.
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. Each shard runs a perfect deadlock detector on its own lock table. Which deadlocks remain?
 // 2. Under wound-wait, one client's clock is a minute slow. What goes wrong?
@@ -756,7 +760,7 @@ grade("50c-wound-wait", MyShard.class)
 // 5. Locking: the buyers queue instead of repeating their work. They still go one at a time, so to be faster, split the counter.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -767,7 +771,7 @@ grade("50c-wound-wait", MyShard.class)
 // | optimistic concurrency control | transactions run without locks, and commit only if what they read has not changed |
 // | starvation | one transaction keeps losing to others, and never finishes |
 //
-// ## Further
+// ### Further
 //
 // - D. Rosenkrantz, R. Stearns, P. Lewis, *System level concurrency control for distributed database systems*, ACM TODS 3(2), 1978: the
 //   origin of wound-wait and wait-die.

@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 6 with the exercise · the reading 30 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
+// | **Time** | @reading · exercise 20–40 min · the assigned reading 30 min |
+// | **Needs** | [50](50-consistency-models.ipynb): consistency models |
 // | **You can then** | name six guarantees that a read can offer; decide which of them your own program needs, and what a stronger one would cost; build session guarantees from two numbers |
 // | **Its model** | *network:* delays, and a partition where a section says so · *processes:* do not crash; one server takes all writes · *clocks:* agree |
 
@@ -522,7 +522,7 @@ byGuarantee("Reads that are answered while the primary is cut off", "answered (%
 // anyway. A store that spreads its keys over several servers has to do extra work to read them all as of the same moment.
 
 // %% [markdown]
-// ## 6 · Your turn: a session (20 min)
+// ## 6 · Your turn: a session
 //
 // A `Session` works out what each read must require of a server before it may answer. Write your own. A single client uses the session for
 // all its reads, and each read may ask for a different guarantee.
@@ -576,7 +576,10 @@ class MySession implements Session {
 grade("51-session", MySession.class)
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // Doug Terry,
 // [*Replicated Data Consistency Explained Through Baseball*](https://www.microsoft.com/en-us/research/publication/replicated-data-consistency-explained-through-baseball/),
@@ -608,7 +611,7 @@ grade("51-session", MySession.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Which of the six guarantees rule out 2-0 in section 1, and which do not?
 // 2. The scorekeeper's computer breaks, and he carries on with a different one. What does he lose?
@@ -634,23 +637,23 @@ grade("51-session", MySession.class)
 // 8. What can a reader see in the meantime, and for how long?
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | consistent prefix | a guarantee that a read sees all writes up to some moment and none after it |
 // | bounded staleness | a guarantee that a read sees at least all writes that are older than a given time |
 //
-// ## Further
+// ### Further
 //
 // - Make the client sticky in the first chart of section 5, too. Which bars change? What if it stayed with B instead?
 // - In the helper `Regular`, use `MySession` instead of `Memory`. Do the charts stay the same?
 // - Suppose that two servers accept writes. Why is one number no longer enough to say what a client has seen?
 
 // %% [markdown]
-// ## Appendix: two more experiments
+// ### Appendix: two more experiments
 //
-// ### One late message
+// #### One late message
 //
 // Here the primary makes the seven writes of section 1, and sends each to A and B. From left to right, the runs are scored by home,
 // **visitors**, home, home, **visitors**, home and home. Then the fan asks A for the visitors' runs and B for the home team's. Which write
@@ -684,7 +687,7 @@ game.touch().label("Update", "v{version}").label("Read", "read").label("Reply", 
 // for the home team. Delaying the third or fourth works too, because rule 1 makes the fifth wait for them.
 // </details>
 //
-// ### A heartbeat is not enough
+// #### A heartbeat is not enough
 //
 // Rule 3 protects bounded staleness. Below, a brief network fault loses all seven updates to A, but the later heartbeats arrive.
 // At 250 ms, a fan asks A for a score that includes all writes made until 100 ms.

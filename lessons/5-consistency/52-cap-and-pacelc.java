@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 70 min: sections 1 to 7 with the exercise · the appendix 15 min · the readings 90 min |
-// | **Needs** | lesson 50: what a consistency model is; the CAP theorem, from lesson 01 or the summary in section 2 |
+// | **Time** | @reading · exercise 15–30 min · the assigned readings 90 min |
+// | **Needs** | [50](50-consistency-models.ipynb): consistency models |
 // | **You can then** | explain why most databases are neither CP nor AP; measure a store's latency on a healthy network, and what it refuses during a partition; place a store in one of PACELC's four quadrants |
 // | **Its model** | *network:* delays, distances, and a partition where a section says so · *processes:* do not crash · *clocks:* agree |
 

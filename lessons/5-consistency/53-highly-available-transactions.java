@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: sections 1 to 7, with the exercise · further 25 min: sections 8 to 10, the questions and the appendix · the reading 60 min |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 60 min |
 // | **Needs** | lesson 50: what a consistency model is; lesson 50b: isolation levels and their anomalies |
 // | **You can then** | name the guarantees that a store can give if each server answers on its own, and explain why it cannot give the others; write a store that makes every transaction visible atomically and never makes a client wait |
 // | **Its model** | *network:* delays; during a partition, servers cannot reach each other, but clients can reach at least one · *processes:* do not crash · *clocks:* not used |
@@ -640,7 +640,7 @@ bank(true, "server1", "server2").verdict(view -> balances(view))
 // this without making any request wait.
 
 // %% [markdown]
-// ## 7 · Your turn: atomic visibility across servers (30 min)
+// ## 7 · Your turn: atomic visibility across servers
 //
 // A reader may ask a different server for each key. Write a server that prevents *fractured reads* even then: a reader that has seen one
 // write of a transaction must also see the others. Each write travels separately: the second write of a transaction may arrive long after
@@ -715,7 +715,10 @@ grade("53-atomic-view", MyServer.class)
 // </details>
 
 // %% [markdown]
-// ## 8 · The paper's algorithm for atomic visibility
+// ## Going further
+
+// %% [markdown]
+// ### 8 · The paper's algorithm for atomic visibility
 //
 // Read this after the exercise. How does the paper provide monotonic atomic view (**MAV**) when each server stores only some of the keys?
 // Applications need it whenever one transaction adds a row and a reference to it, such as an index entry or a foreign key: a reader who
@@ -760,7 +763,7 @@ sketch("The clerk brings the news that server 2 has missed", "writer", "server1 
 // MAV does not repair earlier reads. A clerk who reads Bob's old balance *first* may still see Ann's new one afterwards. The readers in the
 // exercise go further: they notice this from the list of keys, and read Bob's balance again.
 //
-// ## 9 · What coordination costs
+// ### 9 · What coordination costs
 //
 // Is there a reason to avoid coordination when nothing fails? Yes: distance. We put one server and one client in each region, and compare
 // the hiding store with the primary store, whose first server is in California. The second region is Oregon, to which the paper measured a
@@ -798,7 +801,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 // slower. That ratio depends on our choice of 0.5 ms, and our servers take no time to process a request. The paper's abstract speaks of two
 // to three orders of magnitude; in its own experiments across regions, latency differs by a factor of 10 to 100.
 //
-// ## 10 · When you need coordination
+// ### 10 · When you need coordination
 //
 // Can an application live with HATs? Ask whether two transactions that know nothing of each other can together break one of its rules.
 // Two deposits cannot, provided that the store replicates "add 30" rather than the new total: additions *commute*, which means that their
@@ -816,7 +819,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 //
 // So use coordination for the few operations that enforce such a rule, and HATs for the rest.
 //
-// ## The reading
+// ### The reading
 //
 // Peter Bailis, Aaron Davidson, Alan Fekete, Ali Ghodsi, Joseph Hellerstein and Ion Stoica,
 // [*Highly Available Transactions: Virtues and Limitations*](http://www.bailis.org/papers/hat-vldb2014.pdf), VLDB 2014, twelve pages. The
@@ -846,7 +849,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A shop's database provides read committed. Does a server have to contact other servers to provide that level?
 // 2. Why does the hiding store violate *read your writes*?
@@ -870,7 +873,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 // 8. Ask how a server responds while it cannot reach the others. Often "highly available" means that a majority can carry on.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -886,7 +889,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 // | regular register | a register whose reads return the latest completed write, or a write that they overlap |
 // | version vector | for each server, the last of its writes that a client has seen |
 //
-// ## Further
+// ### Further
 //
 // - In section 6, give the hiding store sticky clients. Which rows change?
 // - `cluster(3, MyServer::new).with(1, () -> new PageReader(3, List.of("x", "y"), 5, ms(1), ms(10)))` has a reader but no writer. Add a
@@ -894,7 +897,7 @@ responseChart(0.5)                     // the round trip within a region, in ms
 //   the run, and find the moment at which the first server may show both writes.
 // - Peter Bailis and others, *Scalable atomic visibility with RAMP transactions*, SIGMOD 2014, develops the idea of reading again.
 //
-// ## Appendix: what real databases call their levels (optional)
+// ### Appendix: what real databases call their levels
 //
 // Before you look up a database's level in our table, check what its name means there. The SQL standard's wording of *repeatable read* asks
 // for little more than item cut isolation, which is highly available. The stricter one of lesson 50b forbids lost updates and write

@@ -8,8 +8,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 55 min: sections 1 to 4 and the exercise · further 15 min: section 6, the questions and the appendix · the reading 45 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are; two-phase commit, from lesson 41 or the summary in section 2 |
+// | **Time** | @reading · exercise 25–50 min · the assigned reading 45 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): retries and duplicates · [41](../4-consensus/41-commit-protocols.ipynb): two-phase commit |
 // | **You can then** | explain why a system that has to scale avoids distributed transactions; keep a count correct even when messages are lost, duplicated or late; use reservations that are confirmed or cancelled |
 // | **Its model** | *network:* loses, duplicates and delays messages · *processes:* an entity may move to another machine, with its disk |
 
@@ -474,7 +474,7 @@ var remembers = market(Shelf::new, 3).loss(0.1).duplication(0.1).seeds(1, 300)
 remembers
 
 // %% [markdown]
-// ## 5 · Your turn: a stock entity that remembers its orders (25 min)
+// ## 5 · Your turn: a stock entity that remembers its orders
 //
 // `MyStock` starts with `PIECES` pieces. Its methods are called when a message arrives. Messages may be lost, duplicated, delayed or
 // reordered.
@@ -530,7 +530,10 @@ class MyStock extends Stock {
 grade("54-stock", MyStock.class)
 
 // %% [markdown]
-// ## 6 · What else follows from entities
+// ## Going further
+
+// %% [markdown]
+// ### 6 · What else follows from entities
 //
 // What else changes in an application when no transaction can span two entities?
 //
@@ -549,7 +552,7 @@ grade("54-stock", MyStock.class)
 // **Some steps cannot be reserved.** A related pattern, the *saga* (Garcia-Molina and Salem, 1987), lets each step take effect immediately.
 // If a later step fails, *compensating transactions* make up for the earlier ones: instead of holding a payment, we charge and then refund.
 //
-// ## The reading
+// ### The reading
 //
 // Pat Helland, [*Life beyond Distributed Transactions: an Apostate's Opinion*](https://www.ics.uci.edu/~cs223/papers/cidr07p15.pdf), CIDR 2007, 10 pages.
 
@@ -577,7 +580,7 @@ grade("54-stock", MyStock.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. In section 1 the shop kept a list of the orders that it had received. Why did that not help?
 // 2. Would it help if buyers waited longer before retrying or cancelling?
@@ -601,7 +604,7 @@ grade("54-stock", MyStock.class)
 //    confirmed or cancelled.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -611,14 +614,14 @@ grade("54-stock", MyStock.class)
 // | transactional outbox | outgoing messages that are stored in the same transaction as the change that causes them, and sent after it commits |
 // | saga | a sequence of local transactions; if one fails, compensating transactions make up for the earlier ones |
 //
-// ## Further
+// ### Further
 //
 // - Let reservations expire after a second. What must `Order` do if its confirmation comes too late?
 // - Give each `Order` its own ID, and let two of them compete for 15 tables and 15 chairs each. Can both be cancelled?
 // - In the appendix, let each machine be down 0.1% of the time. How many machines can a transaction involve if 99% of transactions must
 //   commit?
 //
-// ## Appendix: how often does two-phase commit succeed? (optional)
+// ### Appendix: how often does two-phase commit succeed?
 //
 // A transaction commits only if all its machines are up. If each is up 99% of the time, independently of the others, the chance for *n*
 // machines is 0.99ⁿ. The line shows this formula. The dots come from simulated transactions, so they scatter around it.

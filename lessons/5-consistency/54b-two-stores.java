@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 5 and the exercise · further 15 min: sections 7 and 8, the questions · the reading 35 min |
-// | **Needs** | [04 · broadcast, one node](../0-start-here/04-crash-broadcast-single.ipynb): what `sync` does · [54 · life beyond distributed transactions](54-life-beyond-distributed-transactions.ipynb): retries and duplicates |
+// | **Time** | @reading · exercise 40–80 min · the assigned reading 35 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): what `sync` does · [54](54-life-beyond-distributed-transactions.ipynb): entities that exchange messages |
 // | **You can then** | explain how dual writes fail; keep a copy in step through a log or an outbox; spot the polling trap; say what a saga guarantees, and what it does not |
 // | **Its model** | network: delays, reorders, loses, duplicates · processes: crash, even inside a handler, and restart with their disk · timing: matters only for how far the copy lags |
 
@@ -412,7 +412,7 @@ knob("Ann's transaction stays open (ms)", List.of(2, 14, 28, 34),
 //   that arrive out of order.
 
 // %% [markdown]
-// ## 6 · Your turn: an outbox, its relay and its consumer (25 min)
+// ## 6 · Your turn: an outbox, its relay and its consumer
 //
 // A shop records sales, and an index keeps a copy of its figures. Your class runs as both, on two nodes with separate disks: `shop()` is
 // n0, and `index()` is n1. For each item, both report a `Row(item, pieces, price)`: the **total** of the pieces sold, and the price of the
@@ -510,7 +510,10 @@ grade("54b-outbox", MyStore.class)
 // </details>
 
 // %% [markdown]
-// ## 7 · When the second store can say no: sagas
+// ## Going further
+
+// %% [markdown]
+// ### 7 · When the second store can say no: sagas
 //
 // An index has to accept whatever the database has committed. But a trip needs a flight, a hotel and a car, and each is a system of record
 // that may refuse. One transaction over all three would hold its locks until the slowest had answered.
@@ -582,7 +585,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // Logging a step and sending the next request would be a dual write, so a saga uses an outbox, and steps and compensations must be
 // idempotent. A compensation is not allowed to refuse: it is retried until it succeeds, or a person steps in.
 //
-// ## 8 · How real systems do it
+// ### 8 · How real systems do it
 //
 // **Reading the log.** Debezium reads MySQL's binlog or PostgreSQL's write-ahead log, usually into Kafka. It can also capture just an
 // outbox table, which avoids polling. PostgreSQL decodes transactions in commit order, and after a crash it may send changes again. It
@@ -600,7 +603,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // **Starting with the log.** In *event sourcing*, the application appends events such as "lamp discounted" to a log, which is the system
 // of record, and every table is derived. Such events describe actions and not whole rows, so a later one cannot replace an earlier one.
 //
-// ## The reading
+// ### The reading
 //
 // Martin Kleppmann, [*Using logs to build a solid data infrastructure (or: why dual writes are a bad
 // idea)*](https://martin.kleppmann.com/2015/05/27/logs-for-data-infrastructure.html), 2015. The book version is "Keeping Systems in Sync"
@@ -610,7 +613,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // For section 7: Hector Garcia-Molina and Kenneth Salem, [*Sagas*](https://doi.org/10.1145/38713.38742), SIGMOD 1987. Their sagas run
 // inside one database; the use across services came later.
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. Ann's server retries each write until it succeeds. Which flaw of dual writes does that fix?
 // 2. Suppose that a change said "add 2" instead of "the price is 12". Why must the index save its position together with the price?
@@ -627,7 +630,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // 5. The credit was visible, so the money may have been spent. Debit first and credit last.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -640,7 +643,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // | saga | a sequence of local transactions; if one fails, compensating transactions make up for the earlier ones |
 // | compensating transaction | a new transaction that makes up for a committed one, without restoring the earlier state |
 //
-// ## Further
+// ### Further
 //
 // - Let `DualWriter` send both writes without waiting for an `Ok`. How many orders are there now, and how many go wrong?
 // - Change `Cancel` to restore the number that `Book` found. With two seats, how many are free after Bob has taken one?

@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 65 min: sections 1 to 7 with the exercise · the readings 75 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
+// | **Time** | @reading · exercise 20–40 min · the assigned readings 75 min |
+// | **Needs** | [30](../3-gossip/30-epidemics.ipynb): eventual consistency |
 // | **You can then** | estimate how many acknowledged writes a crash loses; explain why replicas converge, and what that does not guarantee; measure how often a read is stale; weigh the cost of caution against the cost of apologies; write a data type that gives the same result in whatever order its changes arrive |
 // | **Its model** | *network:* delays messages; in section 3 it also loses, duplicates and partitions · *processes:* one crashes in section 1 · *clocks:* not needed |
 
@@ -492,7 +492,7 @@ nearby.touch().title("Which late message makes the read stale?")
 // </details>
 
 // %% [markdown]
-// ## 7 · Your turn: a cart that accepts changes in any order (20 min)
+// ## 7 · Your turn: a cart that accepts changes in any order
 //
 // Several replicas, or *copies*, of a shopping cart are modified independently and exchange their changes later. Write one replica:
 //
@@ -535,8 +535,12 @@ grade("55-cart", MyCart.class)
 // The price is memory: the cart keeps every change that was ever made to it. It cannot simply add up old changes and forget them, because
 // it would then count a late duplicate twice. Our ticket desks, like the counter of lesson 33, need only one number per replica. They can
 // do that because each sale is counted by exactly one desk, while a change to the cart may arrive at several replicas.
-//
-// ## The readings
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The readings
 //
 // - Pat Helland and David Campbell, [*Building on Quicksand*](https://arxiv.org/abs/0909.1788), CIDR 2009, 9 pages. Read it and summarize
 //   it: what does it claim, what does it assume, and what is its evidence?
@@ -565,7 +569,7 @@ grade("55-cart", MyCart.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. The shop ships its log every 20 ms and takes 3,000 orders a second. How many orders are lost in a crash, on average?
 // 2. One of three replicas is down. What stops working with R = 3 and W = 1? What about R = 1 and W = 3?
@@ -590,7 +594,7 @@ grade("55-cart", MyCart.class)
 //    first.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -600,7 +604,7 @@ grade("55-cart", MyCart.class)
 // | apology | what makes up for a promise that could not be kept |
 // | commutative | describes operations that give the same result in any order |
 //
-// ## Further
+// ### Further
 //
 // - Use five replicas instead of three. Which pairs of R and W prevent stale reads? Which of them let both reads and writes complete when
 //   two replicas are down?

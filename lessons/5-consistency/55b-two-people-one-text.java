@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 5 and the exercise · the reading 45 min |
+// | **Time** | @reading · exercise 50–100 min · the assigned reading 45 min |
 // | **Needs** | [15 · time and clocks](../1-the-problem/15-time-and-clocks.ipynb): Lamport and vector clocks · [33 · a global counter](../3-gossip/33-lab-global-counter.ipynb): what a CRDT is |
 // | **You can then** | explain why edits cannot be sent as positions; choose between FIFO, causal and total order; write causal delivery and a text CRDT; compare it with operational transformation |
 // | **Its model** | *network:* delays, reorders and duplicates, but every message eventually arrives · *processes:* do not crash · *clocks:* logical only |
@@ -441,7 +441,7 @@ knob("characters typed", 1, 60, n -> "the last number: " + lastNumber(n)
 // by storing a run of characters as one item and discarding the content of deleted ones.
 
 // %% [markdown]
-// ## Your turn: a shared text (30 min)
+// ## Your turn: a shared text
 //
 // Write one person's copy of a text, which starts empty. `insert` and `delete` get a valid position, and return a message. Every other
 // copy eventually gets that message in `receive`, in any order, and perhaps more than once. Each copy has a different name, and you don't
@@ -551,14 +551,17 @@ editors("Buy:", MyText::new).cut()
         .title("Two editors that run your class")
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // M. Kleppmann, [*Distributed Systems*](https://www.cl.cam.ac.uk/teaching/2122/ConcDisSys/dist-sys-notes.pdf), lecture notes, University of
 // Cambridge. Read the sections on broadcast, and on collaboration and conflict resolution. His text CRDT is our `Forgetful` on causal
 // broadcast, with a simpler id: only the number and the replica's name. Ask yourself what happens there when you type between two
 // characters that have the same number.
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. Would causal delivery have saved the editors of section 1?
 // 2. Ann and Bob concurrently delete the same character. What happens with positions, and with ids?
@@ -575,7 +578,7 @@ editors("Buy:", MyText::new).cut()
 // 5. `helllo`, on both screens. A CRDT keeps both edits; it cannot know that they had the same purpose.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -585,7 +588,7 @@ editors("Buy:", MyText::new).cut()
 // | RGA | replicated growable array: a list CRDT in which each element has a permanent id and names the element after which it was inserted |
 // | operational transformation | adjusting the positions in an incoming edit to allow for concurrent edits that have already been applied |
 //
-// ## Further
+// ### Further
 //
 // - H.-G. Roh, M. Jeon, J.-S. Kim, J. Lee, [*Replicated abstract data types*](https://doi.org/10.1016/j.jpdc.2010.12.006), 2011,
 //   introduces RGA.

@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 80 min: sections 1 to 7 with the exercise · further 35 min: sections 8 and 9, with a real Cassandra · the readings 90 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are. Lesson 15 (vector clocks) and lesson 18 (the hash ring) help |
+// | **Time** | @reading · exercise 20–40 min · the assigned readings 90 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums · [15](../1-the-problem/15-time-and-clocks.ipynb): vector clocks |
 // | **You can then** | trace a read and a write through a coordinator; tell whether two versions conflict or one supersedes the other; choose N, R and W, and explain what they do and do not guarantee; explain how replicas catch up after a failure |
 // | **Its model** | *network:* delays, loses, partitions · *processes:* servers may be unreachable, but keep their data · *timing:* timeouts, which may be wrong |
 

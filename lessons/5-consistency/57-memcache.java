@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: sections 1 to 8 with the exercise · the reading 75 min: 14 pages |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 75 min |
+// | **Needs** | [50](50-consistency-models.ipynb): stale reads |
 // | **You can then** | explain how a cache beside a database comes to hold a stale value forever; prevent that with a lease, which also keeps a thousand servers from sending the same query; predict what happens when a cache dies; explain how deletes reach other clusters and regions |
 // | **Its model** | *network:* delays each message differently; loses none, except in one puzzle · *processes:* a cache or a web server may crash · *database:* a single one, which never fails |
 
@@ -379,7 +379,7 @@ herdChart(20,                   // ms per query
 // keeps a deleted value aside for a short time, and can return it *marked as stale*.
 
 // %% [markdown]
-// ## 5 · Your turn: a cache that grants leases (30 min)
+// ## 5 · Your turn: a cache that grants leases
 //
 // `MyCache` is used by many web servers. For each message that arrives, one of these methods is called:
 //
@@ -620,8 +620,12 @@ sketch("A remote marker sends readers to the master region until the replica has
 // remote region to another, 99.9% did. That is good enough for a news feed, but not for a bank balance.
 //
 // The appendix answers three more questions from the paper, including how to start a cluster whose caches are all empty.
-//
-// ## The reading
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // Rajesh Nishtala and others,
 // [*Scaling Memcache at Facebook*](https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala), NSDI 2013, 14 pages.
@@ -651,7 +655,7 @@ sketch("A remote marker sends readers to the master region until the replica has
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Why does a writer delete the key from the cache instead of putting the new value there?
 // 2. A colleague suggests deleting the key *before* the database is updated. Does that prevent stale sets? Does it with tokens?
@@ -676,7 +680,7 @@ sketch("A remote marker sends readers to the master region until the replica has
 //    database's commit log.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -685,7 +689,7 @@ sketch("A remote marker sends readers to the master region until the replica has
 // | thundering herd | many clients that miss the same key at the same time and all ask the database |
 // | gutter | spare caches that stand in for a dead one |
 //
-// ## Further
+// ### Further
 //
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - Make `WebServer` delete the key first, and update the database when `Deleted` arrives. What does the model checker find?
@@ -694,9 +698,9 @@ sketch("A remote marker sends readers to the master region until the replica has
 //   `TokenCache` does, and you need `.clock(1)`, because it reads the time.
 
 // %% [markdown]
-// ## Appendix: three more questions from the paper
+// ### Appendix: three more questions from the paper
 //
-// ### How do you start a new cluster?
+// #### How do you start a new cluster?
 //
 // A new cluster is *cold*: its caches are empty, and its misses would flood the database. So during **warm-up**, a reader that misses
 // copies the value from a *warm* cluster's cache instead. That takes a cluster to full capacity in hours instead of days. But the warm
@@ -710,7 +714,7 @@ sketch("A remote marker sends readers to the master region until the replica has
 // is refused knows that the key has just changed, and queries the database. If the delete takes more than two seconds to reach the warm
 // cluster, the race is still possible; Facebook accepts that risk.
 //
-// ### One copy of a key, or several?
+// #### One copy of a key, or several?
 //
 // Partitioning stores each value once, so every new cache adds memory. **Replication** stores the same keys on several caches. It adds no
 // room for more keys, and each delete must reach every copy, but it spreads the load of a hot key.
@@ -723,7 +727,7 @@ sketch("A remote marker sends readers to the master region until the replica has
 // Large items that are rarely read go into a **regional pool**, which all clusters of a region share, because a copy per cluster would
 // waste memory. Other pools keep short-lived keys apart, so that they do not evict stable keys that are expensive to fetch.
 //
-// ### How does one page fetch hundreds of keys quickly?
+// #### How does one page fetch hundreds of keys quickly?
 //
 // A web server asks many caches in parallel, for many keys per request. Gets use UDP, which needs no connection but may lose packets. If a
 // reply is lost, the web server queries the database. It does not fill the cache afterwards, since the network or the cache may be

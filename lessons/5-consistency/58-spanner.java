@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 to 7 with the exercise · further 25 min: the questions and the appendix · the reading 90 min: 14 pages |
-// | **Needs** | lesson 15: what a clock can know; two-phase commit, from lesson 41 or from the summary in section 2 |
+// | **Time** | @reading · exercise 40–80 min · the assigned reading 90 min |
+// | **Needs** | [15](../1-the-problem/15-time-and-clocks.ipynb): clocks · [41](../4-consensus/41-commit-protocols.ipynb): two-phase commit · [50b](50b-isolation-levels.ipynb): snapshots and locks |
 // | **You can then** | follow a transaction through locks, two-phase commit and Paxos; prove that commit wait puts timestamps in real-time order; explain when a replica may answer a read without locks; write a leader that does both |
 // | **Its model** | *network:* delays messages, loses none · *processes:* do not crash, so leaders never change · *timing:* every clock's error is within a known bound · *transactions:* no two touch the same data |
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 59b · Chain replication
 //
 // Raft needs five servers to survive two crashes, and its leader handles every request. Put three servers in a line instead, and they
@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1 to 4 and the exercise · further 25 min: sections 5 and 6, and the questions · the paper 60 min |
+// | **Time** | @reading · exercise 30–60 min · the paper 60 min |
 // | **Needs** | [50 · consistency models](50-consistency-models.ipynb): linearizability · [59 · replication and failover](59-replication-and-failover.ipynb): primary and backups |
 // | **You can then** | explain why a chain is linearizable; repair it after any crash; calculate its throughput; say what a false suspicion breaks |
 // | **Its model** | network: delivers every message, in order · processes: fail-stop, and the master never fails · timing: none, until section 4 |
@@ -355,8 +355,107 @@ knob("lease (ms)", List.of(1000, 200, 150, 80),
 // fencing of [lesson 59](59-replication-and-failover.ipynb). Reads are harder to fence because they involve no second server.
 //
 // You now have all that the exercise needs. Sections 5 and 6 can wait until after it.
+
+// %% [markdown]
+// ## Your turn: repair the chain
 //
-// ## 5 · How fast is it?
+// `MyServer` is one server of a chain. Clients send `Write` to the head and `Read` to the tail. The head numbers its updates 1, 2, 3 and so
+// on, and a new head continues from the last one that it has. Updates travel down the chain, the tail replies, and `Ack(n)` travels up to
+// say that the tail has all updates up to *n*. Write `onUpdate` and `repair`, so that this survives crashes. You may change the rest, too.
+//
+// **What happens.** A chain has 2 to 5 servers. Any of them may crash between two handlers, even during a repair, until only one is left.
+// None comes back, and none is added.
+//
+// - After a crash, the master sends `NewChain(servers)` to the survivors and the clients. It may remove several servers at once, but never
+//   a running one. It reaches each node at a different time. Send nothing to the master, which is c0 in the check's pictures.
+// - Each link keeps its order, and loses nothing between running nodes, but may be slow. A crashed server's last messages may arrive
+//   however late, or never.
+// - Clients keep reading and writing during a repair, and never retry. Up to 300 updates may be pending.
+//
+// **What must hold.** A *survivor* is a server that never crashes. A run ends one second after its last request or fault.
+//
+// 1. What clients see is linearizable, so no write that got its reply is lost. A write's `Reply` carries the value written (3 points).
+// 2. A request gets a `Reply` if it reached a survivor that knew itself to be the head (a write) or the tail (a read). So does every write
+//    that a survivor has forwarded. A client uses the first reply and ignores repeats (3 points).
+// 3. A server sends `Ack(n)` only when updates 1 to *n* have reached every running server (2 points).
+// 4. Sent lists drain. By the end, each survivor except the tail has received an `Ack` that covers all updates it has forwarded. A server
+//    that has received `Ack(n)`, from any server, never again sends an update numbered *n* or lower (2 points).
+//
+// You inherit the list `chain`, and `isHead()`, `isTail()`, `predecessor()` and `successor()`, which consult it; a missing neighbour is
+// null. Servers may send each other `Update`, `Ack` and, if you want to report a server's last update, `Have(seq)`. Timers are allowed, but
+// a run may have at most 100,000 events.
+//
+// **Design questions.** Which three kinds of message can be lost with a server, and which server can repeat each? What harm can a repeated
+// update do? How much may a server in the middle acknowledge?
+
+// %%
+class MyServer extends ChainServer {
+    Map<String, Integer> data = new TreeMap<>();
+    List<Update> sent = new ArrayList<>();      // forwarded, not yet acknowledged
+    int last;                                   // seq of the last update applied
+
+    @Override protected void receive(NodeId from, Object msg) {
+        switch (msg) {
+            case Write(int request, String key, int value) ->
+                    apply(new Update(last + 1, from, request, key, value));
+            case Read(int request, String key) ->
+                    send(from, new Reply(request, data.getOrDefault(key, 0)));
+            case Update update -> onUpdate(from, update);
+            case Ack(int seq) -> acknowledge(seq);
+            case NewChain news -> repair(news.servers());
+            default -> {}
+        }
+    }
+    void apply(Update update) {
+        data.put(update.key(), update.value());
+        last = update.seq();
+        if (isTail()) {
+            reply(update);
+            acknowledge(last);
+        } else {
+            sent.add(update);
+            send(successor(), update);
+        }
+    }
+    void reply(Update u) { send(u.client(), new Reply(u.request(), u.value())); }
+    void acknowledge(int seq) {
+        sent.removeIf(u -> u.seq() <= seq);
+        if (!isHead()) send(predecessor(), new Ack(seq));
+    }
+    void onUpdate(NodeId from, Update update) {
+        // BEGIN SOLUTION
+        if (update.seq() > last) apply(update);
+        // END SOLUTION
+    }
+    void repair(List<NodeId> servers) {         // `chain` is still the old one
+        // BEGIN SOLUTION
+        chain = servers;
+        for (Update update : sent) {
+            if (isTail()) reply(update);
+            else send(successor(), update);
+        }
+        acknowledge(isTail() ? last : last - sent.size());
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("59b-chain-repair", MyServer.class)
+
+// %% [markdown]
+// <details><summary>Answers to the design questions</summary>
+//
+// Updates, which the predecessor repeats from its sent list; acknowledgements, which the successor repeats; and replies, which a new tail
+// sends for its sent list. A repeated update can overwrite a newer value, so a server must recognize it by its number. A server in the
+// middle may acknowledge only what has been acknowledged to it. Otherwise its predecessor forgets an update that a second crash could
+// keep from ever reaching the tail.
+// </details>
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 5 · How fast is it?
 //
 // In **primary-backup** replication, the primary computes each write, sends the result to all backups in parallel, and replies when all
 // have acknowledged. It also serves every read, and must hold the answer until earlier writes are acknowledged. A chain splits that job:
@@ -493,7 +592,7 @@ reveal(longer, ofTen < 37 ? "about 25" : ofTen < 65 ? "about 50" : ofTen < 160 ?
 // servers' delays: with three, 50 + 2 × 20 + 4 × 1 = 94 ms, the paper's figure. With primary-backup it waits only for the *slowest* backup.
 // In both, one slow server delays every write, whereas Raft's majority can leave it behind.
 //
-// ## 6 · In real systems
+// ### 6 · In real systems
 //
 // **Many chains.** Our model has one chain, no disks and no restarts. A large store hashes its objects into *volumes*, each with its own
 // chain, so that every machine is the head of some chains and the tail of others. That evens out the load; with 5,000 volumes, the paper
@@ -509,108 +608,14 @@ reveal(longer, ofTen < 37 ? "about 25" : ofTen < 65 ? "about 50" : ofTen < 160 ?
 // manager declares a server dead after *T* seconds of silence, and a server that cannot reach the manager for *T*/2 exits.
 
 // %% [markdown]
-// ## Your turn: repair the chain (25 min)
-//
-// `MyServer` is one server of a chain. Clients send `Write` to the head and `Read` to the tail. The head numbers its updates 1, 2, 3 and so
-// on, and a new head continues from the last one that it has. Updates travel down the chain, the tail replies, and `Ack(n)` travels up to
-// say that the tail has all updates up to *n*. Write `onUpdate` and `repair`, so that this survives crashes. You may change the rest, too.
-//
-// **What happens.** A chain has 2 to 5 servers. Any of them may crash between two handlers, even during a repair, until only one is left.
-// None comes back, and none is added.
-//
-// - After a crash, the master sends `NewChain(servers)` to the survivors and the clients. It may remove several servers at once, but never
-//   a running one. It reaches each node at a different time. Send nothing to the master, which is c0 in the check's pictures.
-// - Each link keeps its order, and loses nothing between running nodes, but may be slow. A crashed server's last messages may arrive
-//   however late, or never.
-// - Clients keep reading and writing during a repair, and never retry. Up to 300 updates may be pending.
-//
-// **What must hold.** A *survivor* is a server that never crashes. A run ends one second after its last request or fault.
-//
-// 1. What clients see is linearizable, so no write that got its reply is lost. A write's `Reply` carries the value written (3 points).
-// 2. A request gets a `Reply` if it reached a survivor that knew itself to be the head (a write) or the tail (a read). So does every write
-//    that a survivor has forwarded. A client uses the first reply and ignores repeats (3 points).
-// 3. A server sends `Ack(n)` only when updates 1 to *n* have reached every running server (2 points).
-// 4. Sent lists drain. By the end, each survivor except the tail has received an `Ack` that covers all updates it has forwarded. A server
-//    that has received `Ack(n)`, from any server, never again sends an update numbered *n* or lower (2 points).
-//
-// You inherit the list `chain`, and `isHead()`, `isTail()`, `predecessor()` and `successor()`, which consult it; a missing neighbour is
-// null. Servers may send each other `Update`, `Ack` and, if you want to report a server's last update, `Have(seq)`. Timers are allowed, but
-// a run may have at most 100,000 events.
-//
-// **Design questions.** Which three kinds of message can be lost with a server, and which server can repeat each? What harm can a repeated
-// update do? How much may a server in the middle acknowledge?
-
-// %%
-class MyServer extends ChainServer {
-    Map<String, Integer> data = new TreeMap<>();
-    List<Update> sent = new ArrayList<>();      // forwarded, not yet acknowledged
-    int last;                                   // seq of the last update applied
-
-    @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case Write(int request, String key, int value) ->
-                    apply(new Update(last + 1, from, request, key, value));
-            case Read(int request, String key) ->
-                    send(from, new Reply(request, data.getOrDefault(key, 0)));
-            case Update update -> onUpdate(from, update);
-            case Ack(int seq) -> acknowledge(seq);
-            case NewChain news -> repair(news.servers());
-            default -> {}
-        }
-    }
-    void apply(Update update) {
-        data.put(update.key(), update.value());
-        last = update.seq();
-        if (isTail()) {
-            reply(update);
-            acknowledge(last);
-        } else {
-            sent.add(update);
-            send(successor(), update);
-        }
-    }
-    void reply(Update u) { send(u.client(), new Reply(u.request(), u.value())); }
-    void acknowledge(int seq) {
-        sent.removeIf(u -> u.seq() <= seq);
-        if (!isHead()) send(predecessor(), new Ack(seq));
-    }
-    void onUpdate(NodeId from, Update update) {
-        // BEGIN SOLUTION
-        if (update.seq() > last) apply(update);
-        // END SOLUTION
-    }
-    void repair(List<NodeId> servers) {         // `chain` is still the old one
-        // BEGIN SOLUTION
-        chain = servers;
-        for (Update update : sent) {
-            if (isTail()) reply(update);
-            else send(successor(), update);
-        }
-        acknowledge(isTail() ? last : last - sent.size());
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("59b-chain-repair", MyServer.class)
-
-// %% [markdown]
-// <details><summary>Answers to the design questions</summary>
-//
-// Updates, which the predecessor repeats from its sent list; acknowledgements, which the successor repeats; and replies, which a new tail
-// sends for its sent list. A repeated update can overwrite a newer value, so a server must recognize it by its number. A server in the
-// middle may acknowledge only what has been acknowledged to it. Otherwise its predecessor forgets an update that a second crash could
-// keep from ever reaching the tail.
-// </details>
-//
-// ## The paper
+// ### The paper
 //
 // R. van Renesse, F. B. Schneider, [*Chain Replication for Supporting High Throughput and
 // Availability*](https://www.usenix.org/conference/osdi-04/chain-replication-supporting-high-throughput-and-availability), OSDI 2004.
 // Read §2 to §4 and §5.1. Its proof shows that each step of the chain, and each repair, is one of three things that a single server may do:
 // accept a request, ignore a pending one, or process it. Losing the head ignores some requests, and losing the tail processes some.
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. The tail has replied to Ann. How many servers have her write?
 // 2. The head's history has updates 1 to 9, and the tail's has 1 to 6. What can the head's sent list be?
@@ -627,7 +632,7 @@ grade("59b-chain-repair", MyServer.class)
 // 5. At one in seven, about 14%: the head works 50 ms, and the tail 20 + 6 × 5 = 50 ms.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -637,7 +642,7 @@ grade("59b-chain-repair", MyServer.class)
 // | CRAQ | chain replication in which any server answers reads, and asks the last server only if its own newest version may be uncommitted |
 // | fail-stop | a crash that other processes can reliably detect |
 //
-// ## Further
+// ### Further
 //
 // - J. Terrace, M. J. Freedman, [*Object Storage on CRAQ*](https://static.usenix.org/event/usenix09/tech/full_papers/terrace/terrace.pdf),
 //   USENIX ATC 2009. Add its reads to `Server`: a key is dirty while it occurs in `sent`. Does `race` become linearizable?

@@ -7,8 +7,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 85 min: sections 1 to 4, with parts A and B · further 60 min: sections 5 to 7, with part C, and the questions · the reading 15 min |
-// | **Needs** | [lesson 45](../4-consensus/45-raft-log.ipynb): when an entry is committed. Lab 46, parts A to D, if you want to build on your own Raft; otherwise use ours |
+// | **Time** | @reading · exercises 90–180 min · the assigned reading 15 min |
+// | **Needs** | [46](../4-consensus/46-lab-raft.ipynb): a Raft, yours or ours · [50](50-consistency-models.ipynb): linearizability |
 // | **You can then** | turn a replicated log into a service; explain why a request that is sent twice is executed once; tell a safe read from a stale one; decide what belongs in a snapshot |
 // | **Its model** | network: delays, loses, reorders and duplicates messages, and may be partitioned · processes: crash, and restart with their disk · timing: safety does not depend on it |
 

@@ -7,7 +7,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 75 min: sections 1 to 4, with part A · further 100 min: sections 5 and 6, with part B, and the questions |
+// | **Time** | @reading · exercises 100–200 min |
 // | **Needs** | [lesson 60](60-lab-kv.ipynb): why a request has a number, and what a server remembers about it |
 // | **You can then** | make a store faster by adding groups, not servers; rebalance its keys without moving more than necessary; hand a shard over so that no key is ever served by two groups |
 // | **Its model** | network: delays, loses, reorders and duplicates messages · processes: servers may crash, but each group keeps running · timing: no assumptions for safety |
@@ -429,7 +429,7 @@ reveal(question, Config.SHARDS / groupsNow + ", the new group's share. "
 // because every missing shard takes one move, and each of our moves supplies a missing shard. If the shards do not divide evenly, some
 // shares are larger by one; the exercise asks which groups should get those.
 //
-// ### Your turn: part A, assigning shards to groups (25 min)
+// ### Your turn: part A, assigning shards to groups
 //
 // The controller knows which groups exist and asks a `Balance` object to divide the shards among them. Redistributing the shards when
 // groups join or leave is called **rebalancing**. Implement `Balance` by writing its method `assign(owner, groups)`.
@@ -647,7 +647,7 @@ handover(losingFirst(move, "Taken")).between(start, start.plus(ms(150)))
 // So this group becomes settled and can advance, and then the same holds for whichever group is now furthest behind. This assumes that the
 // controller and every group keep running, and that repeated messages eventually get through.
 //
-// ### Your turn: part B, shards that move (60 min)
+// ### Your turn: part B, shards that move
 //
 // Your class, `MyShards`, holds the state of a group. Each server in the group has its own instance, and Raft ensures that all the
 // instances receive the same commands in the same order. So your code does not have to send messages or read clocks. An assignment of
@@ -811,8 +811,12 @@ stress(replicated, 10)
 // At MIT this exercise was [lab 4 of 6.824](http://nil.csail.mit.edu/6.824/2022/labs/lab-shard.html), the course's final lab. In that
 // version the controller is replicated on several servers, and the groups also take snapshots. A snapshot must then hold the configuration,
 // the awaited shards and the unacknowledged parcels, as well as the data and the sessions.
-//
-// ## Eight questions
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Eight questions
 //
 // 1. Why are there twelve shards, and not one per group?
 // 2. There are a thousand groups and twelve shards. How many groups have nothing to do?
@@ -838,14 +842,14 @@ stress(replicated, 10)
 // </details>
 
 // %% [markdown]
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | shard | a subset of the keys that is stored and moved as a unit |
 // | replica group | a set of servers that store the same shards and agree on the order of all operations on them |
 //
-// ## Further
+// ### Further
 //
 // - Let a group start the next configuration before all the shards from the previous one have arrived. Which of your methods would need
 //   more information?

@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 20 min: sections 1 and 2 · further 15 min: the path in section 3 · the rest whenever you come back |
+// | **Time** | @reading |
 // | **Needs** | lesson 00: how a cell runs |
 // | **You can then** | place a result among the field's main results; find a paper's claim, assumptions and evidence; go from a symptom in a real system to its name, its lesson and its paper; choose what to read next |
 // | **Its model** | none: this lesson is about reading |
@@ -175,14 +175,18 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 // That is why we also read **Jepsen** reports. Kyle Kingsbury and his colleagues install a real database, inject faults, and compare what
 // clients saw with what the documentation promises. In such a report, find the promise, the configuration, and the smallest example that
 // violates the promise. Note the version, too: a bug may be long fixed, while a limit of the design remains.
-//
-// ## 3 · The path we recommend
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### 3 · The path we recommend
 //
 // What should you read first? We suggest two books for reference, and twenty shorter texts in four stages. Each text is listed with its
 // lesson. Do the lesson first: a paper is much easier once you have seen its protocol run. If you have time for only five texts, read
 // those marked ★.
 //
-// ### Keep two books beside you
+// #### Keep two books beside you
 //
 // - Martin Kleppmann's [*Distributed Systems*](https://www.cl.cam.ac.uk/teaching/2122/ConcDisSys/dist-sys-notes.pdf), the free notes of
 //   his Cambridge course. If you want definitions and pseudocode, start here. They go from system models through clocks and broadcast to
@@ -191,7 +195,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //   instead. Begin with chapters 5, 7 and 9 of the first edition: replication, transactions, and consistency and
 //   consensus. It compares designs better than any single paper can, but it will not teach you to implement one.
 //
-// ### First, learn what goes wrong
+// #### First, learn what goes wrong
 //
 // 1. ★ Hodges, [*Notes on Distributed Systems for Young
 //    Bloods*](https://www.somethingsimilar.com/2013/01/14/notes-on-distributed-systems-for-young-bloods/) (lesson 11). It has no theory,
@@ -209,7 +213,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //    100 requests, a page that waits for 100 servers is slow 63% of the time. After this you will distrust every average in the papers
 //    that follow.
 //
-// ### Second, learn how nodes agree
+// #### Second, learn how nodes agree
 //
 // As you read, ask: where does each protocol depend on time, and what happens if the timing is wrong?
 //
@@ -239,7 +243,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //     its lock without noticing. The remedy is a *fencing token*: each new holder gets a higher number, and the protected resource rejects
 //     numbers lower than one that it has seen.
 //
-// ### Third, learn what you can do without agreement
+// #### Third, learn what you can do without agreement
 //
 // Ask: which operations have to wait for a distant server, and what may the others return?
 //
@@ -262,7 +266,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //     mature database still violated serializability, because of a bug that has since been fixed. Learn how the report proves this: if two
 //     transactions each miss the other's write, neither can have run first.
 //
-// ### Last, watch the ideas combine
+// #### Last, watch the ideas combine
 //
 // Ask: which job does each system leave to the application, and how does the next one take it over?
 //
@@ -276,7 +280,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //     (58). It comes last because it uses nearly everything: Paxos within a shard, two-phase commit across shards, and clocks with a known
 //     error. Take from it *commit wait*: a commit is held back until its timestamp is certainly in the past.
 //
-// ### What to postpone, and what comes next
+// #### What to postpone, and what comes next
 //
 // Postpone Lamport's first Paxos paper, *The Part-Time Parliament*, whose allegory gets in the way. Postpone three-phase commit, which is
 // unsafe under partitions. Postpone Byzantine faults unless your nodes belong to parties that distrust each other.
@@ -301,7 +305,7 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 //
 // </details>
 //
-// ## 4 · If something has gone wrong
+// ### 4 · If something has gone wrong
 //
 // What should you read when a real system misbehaves? Most failures have been seen before and have a name. Find your symptom in the table,
 // reproduce it in the lesson listed beside it, and then read how others dealt with it. One symptom can have several causes, so treat each
@@ -333,9 +337,9 @@ StateGraph.from("1 replicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(
 Readings.about("tail at scale")
 
 // %% [markdown]
-// ## 5 · Plan your reading
+// ### 5 · Plan your reading
 //
-// ### If you have two hours
+// #### If you have two hours
 //
 // What fits into one evening? The next cell picks unread texts from the lessons that you have finished, shortest first, by our estimate of
 // their reading time. Edit its first two lines whenever you come back.
@@ -367,7 +371,7 @@ knob("minutes", List.of(30, 60, 90, 120, 180, 240),
         minutes -> evening(minutes, finished, alreadyRead)).at(120)
 
 // %% [markdown]
-// ### Which lessons come first
+// #### Which lessons come first
 //
 // Choose a lesson to see what leads up to it. The arrows come from the *Needs* row at the top of each lesson. They suggest an order of
 // study and include some optional background; they do not say that one protocol is built on another.
@@ -386,7 +390,7 @@ Lessons.after(justFinished).title("Where lesson " + justFinished + " leads")
         .subtitle("each arrow leads to a lesson that uses the one before it")
 
 // %% [markdown]
-// ## 6 · Test yourself
+// ### 6 · Test yourself
 //
 // How do you keep what you have read? Rereading feels like learning, but recalling an answer does more for your memory. Doing so at
 // intervals of several days is called **spaced repetition**. The next cell asks six questions from lessons that you read on earlier days;
@@ -396,7 +400,7 @@ Lessons.after(justFinished).title("Where lesson " + justFinished + " leads")
 review()
 
 // %% [markdown]
-// ## 7 · Treasure hunts
+// ### 7 · Treasure hunts
 //
 // What would other teachers have you read? The next cell lists the texts that belong to no other lesson, among them several reading lists,
 // courses and blogs. To help you get to know those, the table below it gives you something to find in most of them.
@@ -431,7 +435,7 @@ Readings.has("The Google File System")
 // is "How to do distributed locking".
 // </details>
 //
-// ## Five questions
+// ### Five questions
 //
 // 1. FLP assumes that no message is lost. Does it apply to a network that loses messages?
 // 2. A vendor says that its database is linearizable and that every replica always answers. Which assumption do you look for?
@@ -448,20 +452,20 @@ Readings.has("The Google File System")
 // 5. Yes. The code may differ from the protocol, or the faults may be outside the proof's model.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | spaced repetition | reviewing what you have learned by answering questions about it again after some days |
 //
-// ## Further
+// ### Further
 //
 // - Take the oldest paper that you have read. Which of its assumptions no longer hold?
 // - Add a row to the table in section 4 for a failure that you have seen yourself. Can you reproduce it in a cell?
 // - Is a text missing? Adding it takes one line in `lib/src/main/resources/distsys/room/readings.txt`, and a link to it in its lesson.
 
 // %% [markdown]
-// ## Appendix A · Practise following a run
+// ### Appendix A · Practise following a run
 //
 // The second pass through a paper asks who learns what from whom. You can practise that on questions generated from a run. Here, four
 // bidders at an auction each remember the highest bid they know of. Now and then one raises it and tells a random other bidder.
@@ -498,7 +502,7 @@ quiz.questions()
 quiz.answers("", "", "")
 
 // %% [markdown]
-// ## Appendix B · The whole catalogue
+// ### Appendix B · The whole catalogue
 
 // %%
 Readings.about()

@@ -6,8 +6,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 90 min: sections 1 to 6, with the exercise · further 30 min: section 7, a worked project · your own project, as long as you like: two evenings, or two weeks |
-// | **Needs** | lesson 00; for your own project, the lessons on its subject |
+// | **Time** | @reading · exercise 40–80 min · your own project, as long as you like: two evenings, or two weeks |
+// | **Needs** | [50](../5-consistency/50-consistency-models.ipynb): histories and their checkers |
 // | **You can then** | write a test that finds bugs you have not thought of, and explain what it cannot find; state what a system promises, against which faults, and what that costs; build one |
 // | **Its model** | *network:* delays, loses and duplicates messages · *processes:* crash and come back with their disk · *clocks:* not synchronized; in section 7, they may run too fast or too slow |
 
@@ -533,7 +533,7 @@ reveal(question, afterOutage(300))
 // always a harder test.
 
 // %% [markdown]
-// ## 6 · Your turn: find five faults (40 min)
+// ## 6 · Your turn: find five faults
 //
 // A lock server grants its lock for 200 ms at a time, and makes three promises:
 //
@@ -882,7 +882,10 @@ mine.crash(0, ms(15), ms(35)).run().spaceTime()
 // </details>
 
 // %% [markdown]
-// ## The reading
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // - Cary G. Gray, David R. Cheriton, [*Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache
 //   Consistency*](https://doi.org/10.1145/74850.74870), 1989, 9 pages. 40 minutes. Section 7 above covers its §2, §3 and §5.
@@ -892,7 +895,7 @@ mine.crash(0, ms(15), ms(35)).run().spaceTime()
 // - The 35-step bug: C. Newcombe and others, [*Use of Formal Methods at Amazon Web
 //   Services*](https://lamport.azurewebsites.net/tla/formal-methods-amazon.pdf), 2014.
 //
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A test runs on a million seeds, and each run has one client. What have you learned?
 // 2. A write times out, and a later read returns its value. Your test reports a bug. Where do you look first?
@@ -915,7 +918,7 @@ mine.crash(0, ms(15), ms(35)).run().spaceTime()
 // 8. It saves about six requests per 100 reads; a write may wait 20 s longer.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -924,7 +927,7 @@ mine.crash(0, ms(15), ms(35)).run().spaceTime()
 // | fault plan | what goes wrong in a run, and when |
 // | shrinking | removing parts of a failing test for as long as it still fails |
 //
-// ## Further
+// ### Further
 //
 // - Run your hunter from section 6 against your own lock service from section 8.
 // - Write a sixth faulty server, one that your own hunter does not catch. Then improve the hunter.

@@ -9,8 +9,8 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 5 min for the shift · the repair 10 min |
-// | **Needs** | lesson 00: how a cell runs |
+// | **Time** | @reading · shift and repair 15–30 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): what a crash does to a disk |
 // | **You can then** | read a dashboard, act on it, and tell a trigger from a weakness |
 // | **Its model** | unknown: finding out what can fail is your job |
 

@@ -5,7 +5,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 30 min |
+// | **Time** | @reading · shift and repair 30–60 min |
 // | **Needs** | lesson 80: how the room works |
 // | **You can then** | trace this symptom to its cause, stop it without doing more harm, and prevent it |
 // | **Its model** | unknown: finding out what can fail is your job |

@@ -5,7 +5,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | core 60 min: sections 1–5 · further 20 min: the questions · the reading 30 min |
+// | **Time** | @reading · exercise 20–40 min · the paper 30 min |
 // | **Needs** | [00 · start here](../0-start-here/00-start-here.ipynb): how a cell runs, what a node and a seed are |
 // | **You can then** | say in one sentence what breaks without what this lesson builds; … |
 // | **Its model** | network: delays messages, loses none · processes: none crashes · timing: asynchronous |
