@@ -10,11 +10,15 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -25,7 +29,29 @@ import org.junit.jupiter.api.Order;
                 + "the database, and digests grow with it. The paper has dormant death certificates for the one, "
                 + "and Merkle trees help with the other.",
         visible = @Runs(seeds = 30, length = 4, nodes = {3, 6, 10}), submission = @Runs(seeds = 200, length = 6, nodes = {3, 6, 10}))
+@Stage(id = "versions", title = "The newer wins", in = AntiEntropyStages.class, seeds = 1, checks = {"keepsNewer"},
+        task = "In `write`, store an item by this node, numbered one above the key's old item, or 1 if there is none. In `take`, keep "
+                + "each received item that is newer than yours. Ignore `wanted` for now.",
+        calls = {"new Item(value, number, id()): a value and its version, written by this node",
+                "item.number(): the item's version number",
+                "item.isNewerThan(other): compares their versions; true if other is null"})
+@Stage(id = "pull", title = "Pull", in = AntiEntropyStages.class, seeds = 3, checks = {"spreads", "newest", "deleted", "agree", "frugal"},
+        task = "In `call`, send a random peer a digest of all your versions, including death certificates. In `compare`, reply with "
+                + "your items that are newer than the digest's, or missing from it. Send no empty reply.",
+        calls = {"send(anyPeer(), new Digest(versions)): calls a random peer; versions is a TreeMap<String, Item.Version>",
+                "item.version().compareTo(version): positive if the item is newer, negative if it is older",
+                "send(from, new Items(newer, List.of())): replies; newer is a new TreeMap<String, Item>"})
+@Stage(id = "push-pull", title = "Push-pull", checks = {"bothWays", "frugal", "mixes"},
+        task = "Make one call repair both nodes. In `compare`, also ask for the keys that you lack or that are newer in the digest. "
+                + "In `take`, send back the `wanted` items. Never send `Items` with both parts empty.",
+        calls = {"new Items(newer, wanted): also asks for the keys in wanted, a List<String>"})
 public final class AntiEntropyExercise implements Exercise {
+
+    @Override public Description view() {
+        var cards = new Description.Cards(Template.of("{items." + AntiEntropyStages.KEY + ".value}"), null, null, null);
+        return new Description(null, null, cards, Description.NONE.messages(), Description.NONE.places(), Description.NONE.focus(),
+                List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {

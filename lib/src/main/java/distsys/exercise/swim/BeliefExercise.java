@@ -12,9 +12,13 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -28,9 +32,31 @@ import org.junit.jupiter.api.Order;
         explanation = "News arrives late, twice and out of order. A number that only the accused node raises restores the order: "
                 + "so a node that runs has the last word, and one that has crashed has none.",
         visible = @Runs(seeds = 20, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
+@Stage(id = "suspect", title = "Suspect", in = BeliefStages.class, seeds = 1, checks = {"crash"},
+        task = "In `accuse`, return a suspicion by `me`, with the incarnation number of `known`. In `overrides`, accept `heard` only if "
+                + "its status is strictly worse than that of `known`.",
+        calls = {"new Belief(Status.SUSPECT, incarnation, by): a belief; by is the node that makes the claim",
+                "belief.status(), belief.incarnation(): its parts",
+                "status.compareTo(other): positive if status is worse; the order is ALIVE, SUSPECT, DEAD, LEFT"})
+@Stage(id = "refute", title = "Refute", in = BeliefStages.class, seeds = 1, checks = {"pause"},
+        task = "In `overrides`, let the higher incarnation win; the status only breaks a tie. In `answer`, return your next incarnation "
+                + "if `heard` suspects you in your current one, `mine`. Otherwise keep `mine`.")
+@Stage(id = "rejoin", title = "Rejoin", in = BeliefStages.class, seeds = 1, checks = {"restart"},
+        task = "A restarted node begins at incarnation 0. In `answer`, refute every status except `ALIVE`, unless its incarnation is "
+                + "below `mine`. Return a number that will override `heard`. In `overrides`, a higher incarnation beats even `DEAD` "
+                + "and `LEFT`.")
 public final class BeliefExercise implements Exercise {
 
     private static final String REPLACED = "did your rule ever replace a belief";
+
+    @Override public Description view() {
+        var rows = List.of(new Description.Row("suspects", Template.of("{beliefs.keys(SUSPECT)}")),
+                new Description.Row("declared dead", Template.of("{beliefs.keys(DEAD)}")));
+        var cards = new Description.Cards(Template.of("{beliefs.keys(SUSPECT)?has a suspect}"), Template.of("incarnation {incarnation}"),
+                null, rows);
+        return new Description(null, null, cards, Description.NONE.messages(), Description.NONE.places(), Description.NONE.focus(),
+                List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
@@ -156,11 +182,11 @@ public final class BeliefExercise implements Exercise {
         trials.ifNever(REPLACED).andOnce(trial -> Rumours.everyCase(trial, breach)).each(trial -> Rumours.run(trial, breach));
     }
 
-    private static String heardOfItself(Belief heard, int mine) {
+    static String heardOfItself(Belief heard, int mine) {
         return "A node in incarnation " + mine + " heard about itself: " + words(heard) + ".";
     }
 
-    private static String words(Belief belief) {
+    static String words(Belief belief) {
         return belief.status() + " in incarnation " + belief.incarnation();
     }
 }

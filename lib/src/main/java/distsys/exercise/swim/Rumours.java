@@ -82,7 +82,7 @@ final class Rumours {
         if (found != null) throw found;
     }
 
-    private static Belief said(Belief said) {
+    static Belief said(Belief said) {
         if (said != null && said.status() != null) return said;
         throw broken("There is no accusation.", "accuse(…) returned " + said
                 + ". It must return what you tell the others about the node that did not answer.");
@@ -98,7 +98,7 @@ final class Rumours {
         everyCase(rule, breach, List.of(0, 1, 2), NodeId.of(0), NodeId.of(0), NodeId.of(200));
     }
 
-    private static void everyCase(BeliefRule rule, Breach breach, List<Integer> incarnations, NodeId me, NodeId other, NodeId third) {
+    static void everyCase(BeliefRule rule, Breach breach, List<Integer> incarnations, NodeId me, NodeId other, NodeId third) {
         for (int mine : incarnations) {
             for (Status before : Status.values()) {
                 var known = new Belief(before, mine, other);
