@@ -21,6 +21,8 @@ import org.junit.jupiter.api.TestFactory;
 /** The stages of all exercises, and their worked solutions in lessons/stages. */
 class StagesTest {
 
+    private static final Path FROM_THE_CORE = Path.of("src", "test", "resources", "from-the-core");
+
     private static Stream<Exercise> staged() {
         return Exercises.ids().stream().map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
     }
@@ -46,14 +48,28 @@ class StagesTest {
         return staged().map(exercise -> dynamicTest(exercise.id(), () -> checkSolutions(exercise)));
     }
 
+    /** A model that had seen only the lesson's core and the stages' tasks wrote these, so a check that asks for more fails here. */
+    @Tag("slow")
+    @TestFactory Stream<DynamicTest> eachAnswerFromTheCoreAlonePassesItsStageAndFailsTheNext() {
+        return staged().filter(e -> Files.isDirectory(FROM_THE_CORE.resolve(e.id()))).map(exercise -> dynamicTest(exercise.id(), () -> {
+            List<Stage> stages = Stages.of(exercise);
+            for (int i = 0; i < stages.size(); i++) {
+                passes(i + 1, exercise, compiled(exercise.id(), FROM_THE_CORE.resolve(exercise.id(), stages.get(i).id() + ".jsh")));
+            }
+        }));
+    }
+
+    private static Class<?> compiled(String id, Path file) throws IOException {
+        return Reference.replaced(Path.of("..", "solutions", id, id + ".ipynb"), id, Files.readString(file));
+    }
+
     private static void checkSolutions(Exercise exercise) throws IOException {
         String id = exercise.id();
         List<Stage> stages = Stages.of(exercise);
         for (int i = 0; i < stages.size(); i++) {
             Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
             if (i == stages.size() - 1 && !Files.exists(file)) break;
-            Class<?> solution = Reference.replaced(Path.of("..", "solutions", id, id + ".ipynb"), id, Files.readString(file));
-            assertFalse(passes(i + 1, exercise, solution).workingRun(i).picture().isEmpty(), file + " has no run to show");
+            assertFalse(passes(i + 1, exercise, compiled(id, file)).workingRun(i).picture().isEmpty(), file + " has no run to show");
         }
         passes(stages.size(), exercise, Answers.right(id));
     }
