@@ -39,8 +39,12 @@ export class JupyterLab {
   }
 
   /** Leaves the request for a kernel unanswered: saved outputs must work without one, and a JVM takes seconds to start. */
-  async showWithoutKernel(path) {
+  async withholdKernels() {
     await this.page.route(/\/api\/sessions\?/, (route) => route.request().method() === 'POST' || route.continue());
+  }
+
+  async showWithoutKernel(path) {
+    await this.withholdKernels();
     await this.show(path);
   }
 

@@ -190,8 +190,8 @@ def main(arguments: list[str]) -> int:
         built = [outcome.lesson for outcome in outcomes if outcome.ok or options.check]
         parts = assignments.build(built + borrowed * whole, check=options.check, complete=not options.lessons and built == chosen)
         failed += report_parts(parts)
-        from . import glossary, index
-        failed += report_parts([("glossary", glossary.build(options.check)), ("index", index.build(options.check))])
+        from . import glossary, index, routes
+        failed += report_parts([("glossary", glossary.build(options.check)), ("index", index.build(options.check)), *routes.check()])
     if not options.json:
         verb = "compared" if options.check else "made"
         taken = f"{len(borrowed)} borrowed, " if borrowed else ""

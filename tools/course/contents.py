@@ -11,13 +11,13 @@ from itertools import takewhile
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from . import cores
 from .paths import EXERCISES, NOTEBOOKS
 from .predictions import asked_by, first_wordings, wording
 
 GRADED = re.compile(r'grade\("([\w-]+)",\s*(\w+)\.class\)')
 PREDICTION = re.compile(r"^[^/\"]*\bpredict\(", re.M)  # not in a comment or a text
 HEADING = re.compile(r"^(#+) +(.+?) *$", re.M)
-DIVIDER = "## Going further"
 QUESTION = re.compile(r"^\*\*([^*]+\?)\*\*$", re.M)
 NEEDS = re.compile(r"^(?:// )?\| \*\*Needs\*\* \|(.*)$", re.M)  # in a notebook, or in a lesson's text
 NUMBER = r"\d\d[a-z]?\b"
@@ -55,7 +55,7 @@ class Cell(NamedTuple):
 
     @property
     def first_line(self) -> str:
-        """What tells a cell from others: no two begin with the same line under different headings."""
+        """What tells a cell from others: only an exercise's checks begin with the same line under different headings."""
         return next((line.strip() for line in self.text.splitlines() if line.strip()), "")
 
 
@@ -121,7 +121,7 @@ def lesson(file: Path) -> Lesson:
     title = next((match[2] for cell in found if cell.kind == "markdown" and (match := HEADING.search(cell.text))), file.stem)
     code = [cell for cell in found if cell.kind == "code"]
     exercises = [match[1] for cell in code if (match := GRADED.fullmatch(cell.text.strip()))]
-    core = takewhile(lambda cell: cell.text.strip() != DIVIDER, found)
+    core = takewhile(lambda cell: cell.kind != "markdown" or not cores.HEADING.search(cell.text), found)
     in_core = {match[1] for cell in core if (match := GRADED.fullmatch(cell.text.strip()))}
     prose = [cell.text for cell in found if cell.kind == "markdown"]
     question = QUESTION.search(prose[0]) if prose else None

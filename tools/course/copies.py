@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from html import escape
 from typing import Any
 
+from .cores import DIVIDER
 from .merge import Cell, text
 from .paths import COMMAND, UPDATE
 from .predictions import ANSWER_ENDS, ANSWER_STARTS, wording
@@ -17,6 +18,7 @@ GUESS = re.compile(r"\bpredict\(")
 CUT = re.compile(r"^(#{2,6} .*\n?)", re.M)
 WRITTEN = re.compile(r"written:([\w-]+)")
 FOLD = re.compile(r"<details><summary>.*", re.S)
+COLLAPSED = "jp-MarkdownHeadingCollapsed"  # MarkdownCell.headingCollapsed in @jupyterlab/cells
 YOURS = "*Your answer: a double click on this line opens the cell.*"
 
 
@@ -28,7 +30,11 @@ def working_copy(notebook: dict[str, Any], top: str = "") -> dict[str, Any]:
     cells = [part for cell in notebook["cells"] for part in without_outputs(cell)]
     if top:
         cells = [cell | {"source": seen_from_outside(text(cell), top)} if cell["cell_type"] == "markdown" else cell for cell in cells]
-    return notebook | {"cells": fold_answers(cells)}
+    return notebook | {"cells": [closed_if_divider(cell) for cell in fold_answers(cells)]}
+
+
+def closed_if_divider(cell: Cell) -> Cell:
+    return cell | {"metadata": cell["metadata"] | {COLLAPSED: True}} if text(cell).strip() == DIVIDER else cell
 
 
 def seen_from_outside(prose: str, top: str) -> str:

@@ -1,41 +1,39 @@
-"""notebooks/README.md: all lessons on one page, gathered from their texts.
+"""notebooks/README.md, which has all routes and lessons on one page, and the routes' tables in README.md.
 
-What a lesson takes and what it is for stands in its head: "core 75 min" and the row "You can then". Its graded parts are the cells that
-assignments are cut from.
+A lesson's head says how long it takes and what it is for. Its graded parts are the cells that assignments are cut from.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 
-from . import borrowing
+from . import borrowing, route_tables, routes, times
 from .contents import GRADED
 from .copies import WRITTEN
-from .paths import NOTEBOOKS, OURS, shown
+from .lessons import notebook_of, number_of
+from .paths import COURSE, NOTEBOOKS, OURS, SYLLABUS, shown
 from .steps import write_atomically
 from .text_files import read_text
 
 FILE = NOTEBOOKS / "README.md"
+README = COURSE / "README.md"
 TITLE = re.compile(r"^// # (.+)$", re.M)
-MINUTES = re.compile(r"\b(?:core|about) (\d+) min", re.I)
 ABILITY = re.compile(r"^// \| \*\*You can then\*\* \| (.+) \|$", re.M)
 ABILITIES = re.compile(r"^// After this lesson you can\n//\n((?:// .+\n)+)", re.M)
 ITEM = re.compile(r"^// - ", re.M)
 
 HEAD = """# The lessons
 
-Each lesson is a notebook with its outputs: read it here, or work in it with `./course lab`. Minutes are those of a lesson's core; its
-head lists what comes on top. Exercises are checked in the lesson itself, written ones by a person; the links lead to what a class receives.
+Each lesson is a notebook with its outputs: read it here, or work in it with `./course lab`. Times are estimates, in minutes, for
+a lesson's core. Exercises are checked in the lesson itself, written ones by a person; the links lead to what a class receives.
 
-`./course build` makes this page from the lessons; to change a line, edit the head of the lesson.
+`./course build` makes this page from the lessons and `course.toml`; to change a row, edit the head of the lesson.
 """
 TABLE = """
-## {number} · {name}
-
-| lesson | minutes | afterwards you can | graded exercises |
-|---|--:|---|---|
+| lesson | reading | exercise | afterwards you can | graded exercises |
+|---|--:|--:|---|---|
 """
 
 
@@ -45,14 +43,18 @@ class Entry:
 
     lesson: Path
     title: str
-    minutes: str
+    minutes: times.Times
     ability: str
     code: list[str]     # ids of the exercises that a program checks
     written: list[str]  # ids of the questions that a person marks
 
+    def stop(self, folder: str = "") -> route_tables.Stop:
+        return route_tables.Stop(self.title, f"{folder}{self.lesson.parent.name}/{self.lesson.stem}.ipynb", self.minutes)
+
     def line(self) -> str:
         graded = [exercise(identity) for identity in self.code] + [exercise(identity) + " (written)" for identity in self.written]
-        return (f"| [{self.title}]({self.lesson.parent.name}/{self.lesson.stem}.ipynb) | {self.minutes} | {self.ability} "
+        reading, low, high = self.minutes
+        return (f"| [{self.title}]({self.stop().notebook}) | {reading or ''} | {route_tables.span(low, high) if high else ''} | {self.ability} "
                 f"| {', '.join(graded) or 'none'} |\n")
 
 
@@ -73,7 +75,7 @@ def ability(text: str) -> str:
 
 
 def entry(lesson: Path, text: str) -> Entry:
-    """What the text of a lesson says about it; empty where it does not say."""
+    """Empty where the lesson does not say. A reading time that the build computes is only in the notebook."""
     code: list[str] = []
     written: list[str] = []
     for line in text.splitlines():
@@ -81,26 +83,55 @@ def entry(lesson: Path, text: str) -> Entry:
             code.append(graded[1])
         elif line.startswith("// %%") and (question := WRITTEN.search(line)):
             written.append(question[1])
-    return Entry(lesson, first(TITLE, text), first(MINUTES, text), ability(text), code, written)
+    minutes = times.of(notebook_of(lesson))
+    minutes = minutes._replace(reading=minutes.reading or int(first(times.READING, text) or 0))
+    return Entry(lesson, first(TITLE, text), minutes, ability(text), list(dict.fromkeys(code)), written)
 
 
-def page(entries: Iterable[Entry]) -> str:
-    """A table for each part, in the order of the entries."""
+def table(entries: Iterable[Entry]) -> str:
+    return TABLE + "".join(row.line() for row in entries)
+
+
+def route_sections(entries: dict[str, Entry], default: routes.Route, *others: routes.Route) -> str:
+    stops = {name: row.stop() for name, row in entries.items()}
+    text = f"\n## {default.title}\n\n{route_tables.summary(default, stops)}"
+    for number, unit in enumerate(default.units, 1):
+        text += (unit.title and f"\n### Unit {number}: {unit.title}\n") + (unit.question and f"\n{unit.question}\n")
+        text += table(entries[stop] for stop in unit.stops)
+        for stop in filter(default.electives.get, unit.stops):
+            links = ", ".join(f"[{stops[name].title}]({stops[name].notebook})" for name in default.electives[stop])
+            text += f"\nElectives after {number_of(stop)}: {links}.\n"
+    return text + "".join(f"\n## {route.title}\n\n{route_tables.table(route, stops)}" for route in others)
+
+
+def page(entries: Sequence[Entry], declared: Sequence[routes.Route] = ()) -> str:
+    """The default route in full, the other routes in brief, and then the remaining lessons by part."""
     text = HEAD if OURS else HEAD.replace("./course", "distsys")
+    if declared:
+        text += route_sections({row.lesson.stem: row for row in entries}, *declared)
+        entries = [row for row in entries if row.lesson.stem not in declared[0].stops]
+        text += "\n## Electives and other lessons\n" if entries else ""
     for part, rows in groupby(entries, key=lambda entry: entry.lesson.parent.name):
         number, _, name = part.partition("-")
-        text += TABLE.format(number=number, name=name.replace("-", " ").capitalize()) + "".join(row.line() for row in rows)
+        text += f"\n{'###' if declared else '##'} {number} · {name.replace('-', ' ').capitalize()}\n{table(rows)}"
     return text
 
 
 def build(check: bool) -> str:
-    """Writes the page, or with `check` only looks; what is wrong, or nothing."""
-    fresh = page(entry(lesson, read_text(lesson)) for lesson in borrowing.whole_course())
-    if FILE.exists() and FILE.read_text(encoding="utf-8") == fresh:
-        return ""
-    if not OURS and FILE.exists() and b"Each lesson is a notebook with its outputs" not in FILE.read_bytes():
-        return ""  # the instructor's own page
-    if check:
-        return f"{shown(FILE)} is not what the lessons' heads say; ./course build writes it"
-    write_atomically(FILE, fresh)
+    """Writes the pages, or with `check` only looks; what is wrong, or nothing."""
+    entries = [entry(lesson, read_text(lesson)) for lesson in borrowing.whole_course()]
+    declared = routes.declared([row.lesson.stem for row in entries])
+    is_instructors = not OURS and FILE.exists() and b"Each lesson is a notebook with its outputs" not in FILE.read_bytes()
+    pages = {} if is_instructors else {FILE: page(entries, declared)}
+    if README.is_file() and b"<!-- route " in README.read_bytes():
+        stops = {row.lesson.stem: row.stop("notebooks/") for row in entries}
+        try:
+            pages[README] = route_tables.filled_in(read_text(README), declared, stops)
+        except KeyError as unknown:
+            return f"{shown(README)} has a marker for route {unknown.args[0]}, which is not in {SYLLABUS}; correct or remove the marker"
+    for file, fresh in pages.items():
+        if not file.exists() or read_text(file) != fresh:
+            if check:
+                return f"{shown(file)} is not what the lessons' heads and {SYLLABUS} say; ./course build writes it"
+            write_atomically(file, fresh)
     return ""

@@ -1,4 +1,4 @@
-"""./course lab: JupyterLab on the learner's desk, at the first lesson."""
+"""./course lab: JupyterLab on the learner's desk, at the next stop of their route."""
 
 import json
 import os
@@ -15,11 +15,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote
 
-from . import environment, setup
+from . import contents, environment, routes, setup
 from .cli_parser import Parser
 from .failure import OUR_FAULT, WRONG_USE, YES, Failure
 from .paths import DESK, LOGS, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME, shown
 from .process import stop
+from .progress import overview, read
 from .say import progress, result
 
 FIRST_PORT, LAST_PORT = 8888, 8938
@@ -73,7 +74,7 @@ def port_number(text: str) -> int:
 
 def parser() -> Parser:
     parser = Parser("lab", "set up what is missing and open the notebooks in JupyterLab; Ctrl-C ends it")
-    parser.add_argument("notebook", nargs="?", metavar="NOTEBOOK", help="what to open; default: the welcome page")
+    parser.add_argument("notebook", nargs="?", metavar="NOTEBOOK", help="what to open; default: the next stop of your route")
     parser.add_argument("--no-browser", action="store_true", help="only print the address")
     parser.add_argument("--port", type=port_number, help=f"default: the first free one from {FIRST_PORT} on")
     parser.add_argument("--json", action="store_true", help="print the address as JSON")
@@ -125,13 +126,22 @@ def trust_notebooks() -> None:
             continue
 
 
+def next_stop() -> Path:
+    """The first lesson, if the course has no routes or the reader's is finished."""
+    lessons, noted = contents.lessons(), {}
+    with suppress(Failure):  # a kernel reports a damaged file, and puts it aside
+        noted = read(DESK / "progress.json")
+    found = overview(noted, lessons, DESK, routes.all_routes(lessons))
+    return NOTEBOOKS / str(found["next"]["notebook"]) if found["next"] and not found["route"]["implicit"] else WELCOME
+
+
 def start_page(notebook: str | None) -> str:
     """A lesson opens as the learner's copy of it, also if its built notebook was named."""
     from .desk import copy_of
     from .run import find
     if notebook is None and not WELCOME.exists():
         return "/lab"
-    file = find(notebook) if notebook else WELCOME
+    file = find(notebook) if notebook else next_stop()
     if file.is_relative_to(NOTEBOOKS) and copy_of(file).exists():
         file = copy_of(file)
     if not file.is_relative_to(TOP):

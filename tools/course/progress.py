@@ -5,7 +5,7 @@ Kernels write the file (distsys.judge.progress); docs/progress.md describes it. 
 
 import fcntl
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -16,15 +16,18 @@ from .contents import Lesson
 from .failure import WRONG_USE, YES, Failure
 from .lessons import number_of
 from .paths import COMMAND, DESK, UPDATE, shown
+from .routes import Route, all_routes, implicit
 from .say import counted, result
 from .steps import write_atomically
 
 VERSION = 1
+WHOLE = {"id": "all"}  # the only stage of an exercise that declares none: distsys.judge.grade.Stages
 Part = dict[str, Any]  # an object of the file
 
 
 def parser() -> Parser:
     parser = Parser("progress", "show what you have done, lesson by lesson, where you were, and what comes next")
+    parser.add_argument("--route", metavar="ID", help="follow this route from now on; without this option, the command lists the ids")
     parser.add_argument("--forget", metavar="NAME",
                         help="begin a lesson or an exercise anew: forget its guesses, points, stages and hints; your notebook stays")
     parser.add_argument("--json", action="store_true", help="print all lessons as JSON; with --forget, what was forgotten")
@@ -67,11 +70,13 @@ def standing(progress: Part, lesson: Lesson, lessons: list[Lesson]) -> Part:
     own = noted(progress, lesson, lessons)
     results = [part(part(progress, "exercises"), exercise) for exercise in lesson.exercises]
     exercises = [{"exercise": name, "points": number(found, "points"), "of": number(found, "of"), "hints": uncovered(found),
-                  "stages": stages(found, lesson.stages.get(name, [])), "solutionSeen": bool(part(found, "solutions"))}
+                  "stages": stages(found, lesson.stages.get(name, [])), "solutionSeen": bool(part(found, "solutions")),
+                  "core": name in lesson.core_exercises, "passed": passed(found, lesson.stages.get(name, []))}
                  for name, found in zip(lesson.exercises, results, strict=True)]
     guessed = min(len(part(own, "guesses")), lesson.predictions)
     worked = all(solved(exercise) for exercise in exercises) if exercises else lesson.last.startswith(str(own.get("cell", "\n")))
     state = "done" if guessed == lesson.predictions and worked else "begun" if own or any(results) else "new"
+    core = [exercise["passed"] for exercise in exercises if exercise["core"]]
 
     def remains(task: dict[str, str]) -> bool:
         if task["kind"] == "guess":
@@ -79,13 +84,17 @@ def standing(progress: Part, lesson: Lesson, lessons: list[Lesson]) -> Part:
         return not (solved(exercises[lesson.exercises.index(task["name"])]) if task["kind"] == "exercise" else worked)
 
     return {"lesson": lesson.name, "title": lesson.title, "part": lesson.part, "notebook": lesson.notebook, "state": state,
-            "guessed": guessed, "predictions": lesson.predictions, "exercises": exercises,
+            "done": all(core) if core else state == "done", "guessed": guessed, "predictions": lesson.predictions, "exercises": exercises,
             "remaining": [{key: task[key] for key in ("kind", "name", "cell")} for task in lesson.tasks if remains(task)]}
 
 
 def stages(exercise: Part, declared: list[dict[str, str]]) -> list[Part]:
     """A solved exercise has passed them all, even if it was solved before it had stages."""
     return [{**stage, "passed": solved(exercise) or stage["id"] in part(exercise, "stages")} for stage in declared]
+
+
+def passed(exercise: Part, declared: list[dict[str, str]]) -> bool:
+    return all(stage["passed"] for stage in stages(exercise, declared or [WHOLE]))
 
 
 def number(of: Part, name: str) -> int | None:
@@ -115,41 +124,67 @@ def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
     return {"lesson": lesson.name, "title": lesson.title, "notebook": notebook, "heading": heading, "cell": cell, "at": at}
 
 
-def coming(lessons: list[Part], where: Part | None) -> Part | None:
-    """The lesson where one was, if it is not done; else the next one that is not; with the first exercise that lacks points."""
-    at = next((i for i, lesson in enumerate(lessons) if where and lesson["lesson"] == where["lesson"]), 0)
-    for lesson in lessons[at:] + lessons[:at]:
-        if lesson["state"] != "done":
-            exercise = next((each["exercise"] for each in lesson["exercises"] if not solved(each)), None)
+def followed(progress: Part, routes: Sequence[Route], last: str) -> Route:
+    """The route that was chosen; or else the first that includes the lesson `last`; or else the default."""
+    return max(routes, key=lambda route: (route.id == progress.get("route"), route.stop_of(last) is not None))
+
+
+def coming(stops: list[Part], start: str | None) -> Part | None:
+    """The first stop from `start` on that is not done, or else one that was skipped; with its first open core exercise."""
+    at = next((i for i, lesson in enumerate(stops) if lesson["lesson"] == start), 0)
+    for lesson in stops[at:] + stops[:at]:
+        if not lesson["done"]:
+            exercise = next((each["exercise"] for each in lesson["exercises"] if each["core"] and not each["passed"]), None)
             known = {key: lesson[key] for key in ("lesson", "title", "notebook")}
             return known | {"exercise": exercise if lesson["state"] == "begun" else None}
     return None
 
 
-def overview(progress: Part, lessons: list[Lesson], desk: Path) -> Part:
+def overview(progress: Part, lessons: list[Lesson], desk: Path, routes: Sequence[Route] = ()) -> Part:
     """All that `--json` prints."""
     standings = [standing(progress, lesson, lessons) for lesson in lessons]
     where = place(progress, lessons, desk)
-    return {"where": where, "next": coming(standings, where), "lessons": standings}
+    last = where["lesson"] if where else ""
+    route = followed(progress, routes or [implicit(lessons)], last)
+    named = {lesson["lesson"]: lesson for lesson in standings}
+    stops = [named[stop] for stop in route.stops]
+    return {"where": where, "next": coming(stops, route.stop_of(last)), "lessons": standings,
+            "route": route.json() | {"done": sum(stop["done"] for stop in stops)}}
+
+
+def mark(lesson: Part) -> str:
+    return "✓" if lesson["done"] else "" if lesson["state"] == "new" else "…"
+
+
+def route_lines(route: Part, lessons: dict[str, Part]) -> Iterator[str]:
+    if route["implicit"]:
+        yield f"{route['done']} of {len(route['stops'])} lessons done"
+        return
+    yield f"{route['title']}: {route['done']} of {counted(len(route['stops']), 'stop')} done"
+    width = max(len(unit["title"]) for unit in route["units"])
+    for unit in route["units"]:
+        yield f"  {unit['title']:<{width}}  " + "  ".join(f"{number_of(stop)} {mark(lessons[stop])}".strip() for stop in unit["stops"])
 
 
 def text(all_of_it: Part) -> str:
-    """The lessons that were begun, then the two sentences that somebody who comes back wants to read."""
-    lessons, where, then = all_of_it["lessons"], all_of_it["where"], all_of_it["next"]
-    begun = [lesson for lesson in lessons if lesson["state"] != "new"]
-    lines = [f"{sum(lesson['state'] == 'done' for lesson in lessons)} of {len(lessons)} lessons done", ""]
+    """The route, the lessons that were begun, then the two sentences that somebody who comes back wants to read."""
+    route, where, then = all_of_it["route"], all_of_it["where"], all_of_it["next"]
+    lessons = {lesson["lesson"]: lesson for lesson in all_of_it["lessons"]}
+    begun = [lessons[name] for name in dict.fromkeys([*route["stops"], *lessons]) if lessons[name]["state"] != "new"]
+    lines = [*route_lines(route, lessons), ""]
     width = max((len(lesson["title"]) for lesson in begun), default=0)
     for lesson in begun:
         guesses = f"{lesson['guessed']} of {lesson['predictions']} guessed"
-        lines.append(f"{'✓' if lesson['state'] == 'done' else '…'} {lesson['title']:<{width}}  {guesses}")
-        lines += [f"    {exercise['exercise']:<{width}}{earned(exercise)}" for exercise in lesson["exercises"]]
-        if all(map(solved, lesson["exercises"])):  # otherwise the lines above show why it is not done
+        lines.append(f"{mark(lesson)} {lesson['title']:<{width}}  {guesses}")
+        lines += [f"    {exercise['exercise']:<{width}}{earned(exercise)}" + ("" if exercise["core"] else " (optional)")
+                  for exercise in lesson["exercises"]]
+        if all(map(solved, lesson["exercises"])):  # otherwise the lines above show what is left
             lines += [f"    still to guess: {task['name']}" if task["kind"] == "guess" else "    still to do: run the last cell"
                       for task in lesson["remaining"]]
     if where:
         lines += ["", f"You were in {where['title']}" + (f", at “{where['heading']}”." if where["heading"] else ".")]
     if then is None:
-        return "\n".join([*lines, "All lessons are done."])
+        return "\n".join([*lines, "All lessons are done." if route["implicit"] else "You have finished this route."])
     return "\n".join([*lines, f"Next: {then['title']}" + (f", the exercise {then['exercise']}." if then["exercise"] else ".")])
 
 
@@ -178,6 +213,14 @@ def changing(desk: Path) -> Iterator[Part]:
         yield now
         if json.dumps(now) != before:
             write_atomically(file, json.dumps(now, indent=2, ensure_ascii=False) + "\n")
+
+
+def choose(wanted: str, routes: Sequence[Route], desk: Path) -> None:
+    if all(route.id != wanted for route in routes):
+        raise Failure(f"there is no route {wanted}; choose from {', '.join(route.id for route in routes)}.", WRONG_USE)
+    desk.mkdir(parents=True, exist_ok=True)
+    with changing(desk) as progress:
+        progress["route"] = wanted
 
 
 def forget(name: str, lessons: list[Lesson], desk: Path) -> Part:
@@ -211,10 +254,15 @@ def told(name: str, forgotten: Part) -> str:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     lessons = contents.lessons()
+    routes = all_routes(lessons)
+    if options.route is not None:
+        choose(options.route, routes, DESK)
     if options.forget:
         forgotten = forget(options.forget, lessons, DESK)
         result(json.dumps(forgotten, ensure_ascii=False) if options.json else told(options.forget, forgotten))
         return YES
-    all_of_it = overview(read(DESK / "progress.json"), lessons, DESK)
+    all_of_it = overview(read(DESK / "progress.json"), lessons, DESK, routes)
     result(json.dumps(all_of_it, ensure_ascii=False) if options.json else text(all_of_it))
+    if not options.json and (others := [route.id for route in routes if route.id != all_of_it["route"]["id"]]):
+        result(f"\nOther routes: {', '.join(others)}. To switch: {COMMAND} progress --route {others[0]}")
     return YES

@@ -37,10 +37,13 @@ class Route:
     def stops(self) -> tuple[str, ...]:
         return tuple(stop for unit in self.units for stop in unit.stops)
 
+    def stop_of(self, lesson: str) -> str | None:
+        """A stop itself, or the one after which an elective fits; None for any other lesson."""
+        return next((stop for stop in self.stops if lesson in (stop, *self.electives.get(stop, ()))), None)
+
     def after(self, lesson: str) -> str | None:
         """The stop that follows a stop or an elective; None at the end of the route, and for any other lesson."""
-        stop = next((stop for stop, electives in self.electives.items() if lesson in electives), lesson)
-        return dict(zip(self.stops, self.stops[1:], strict=False)).get(stop)
+        return dict(zip(self.stops, self.stops[1:], strict=False)).get(self.stop_of(lesson) or "")
 
     def json(self) -> dict[str, Any]:
         units = [{"title": unit.title, "question": unit.question, "picture": unit.picture, "stops": [*unit.stops]} for unit in self.units]

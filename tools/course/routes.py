@@ -4,12 +4,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from . import contents, syllabus
+from . import borrowing, contents, syllabus
 from .contents import Lesson
 from .lessons import number_of
+from .paths import OURS, SYLLABUS
 from .route_format import Route as Route
 from .route_format import Unit as Unit
 from .route_format import repeated
+from .text_files import read_text
 
 
 def full_names(names: Iterable[str]) -> dict[str, str]:
@@ -65,3 +67,10 @@ def mistakes(route: Route, needs: Mapping[str, Sequence[str]], self_contained: b
                 yield f"on route {route.id}, {stop} needs {needed}, which comes later; reorder the stops, or correct the Needs row"
             elif self_contained:
                 yield f"on route {route.id}, {stop} needs {needed}, which is not a stop; add it, or correct the Needs row"
+
+
+def check() -> list[tuple[str, str]]:
+    """The mistakes in this course's routes, as the build reports them."""
+    needs = {lesson.stem: contents.needs(read_text(lesson)) for lesson in borrowing.whole_course()}
+    return [(SYLLABUS, mistake) for position, route in enumerate(syllabus.current().routes)
+            for mistake in mistakes(route, needs, self_contained=OURS and position == 0)]

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from . import attachments, contents, copies, jdk, kernel, library, maven, syllabus
+from . import attachments, contents, copies, jdk, kernel, library, maven, routes, syllabus
 from .failure import Failure
 from .linking import linked
 from .paths import NOTEBOOKS, OURS, STATE, WEB
@@ -200,8 +200,9 @@ def java_files() -> list[str]:
 def settings() -> str:
     """For web/notebook/worker.js. `scripts` are the files that the worker itself consists of, which the page cannot see it load."""
     scripts = ["worker.js", "progress.js", "settings.js", *machine_scripts()]
-    lessons = [asdict(lesson) for lesson in contents.lessons()]
-    return f"export default {json.dumps({'packs': lesson_packs(), 'scripts': scripts, 'lessons': lessons, 'attachments': attached()})};\n"
+    lessons = contents.lessons()
+    course = {"lessons": [asdict(lesson) for lesson in lessons], "routes": [route.json() for route in routes.all_routes(lessons)]}
+    return f"export default {json.dumps({'packs': lesson_packs(), 'scripts': scripts, **course, 'attachments': attached()})};\n"
 
 
 def licenses(folder: Path) -> None:

@@ -103,9 +103,9 @@ def varying_job(chosen: Sequence[Path]) -> Job:
 def generated_job(release: bool) -> Job:
     """Compares what ./course build makes from the lessons' text: solutions/, the glossary, the index and, with `release`, exercises/."""
     def work() -> Result:
-        from . import assignments, glossary, index
+        from . import assignments, glossary, index, routes
         parts = assignments.build(lessons.all_lessons(), check=True, complete=True, release=release)
-        parts += [("glossary", glossary.build(True)), ("index", index.build(True))]
+        parts += [("glossary", glossary.build(True)), ("index", index.build(True)), *routes.check()]
         failures = [f"{name}: {problem}" for name, problem in parts if problem]
         return Result(len(parts) - len(failures), failures)
 

@@ -1,8 +1,9 @@
 import re
 import unittest
 from pathlib import Path
+from unittest import mock
 
-from course import index, lessons
+from course import index, lessons, times
 
 LESSON = """// %% [markdown]
 // # 14 · Failure modes
@@ -11,6 +12,9 @@ LESSON = """// %% [markdown]
 // |---|---|
 // | **Time** | core 85 min: sections 1–6 · further 15 min: section 7 |
 // | **You can then** | name the ways in which a process can fail; choose a time-out |
+
+// %%
+grade("14-detector", MyDetector.class)
 
 // %%
 grade("14-detector", MyDetector.class)
@@ -35,16 +39,17 @@ LIST = """// # 00 · Start here
 
 class Index(unittest.TestCase):
     def test_a_lesson_s_head_and_its_graded_cells_make_a_row(self) -> None:
+        self.enterContext(mock.patch.object(times, "of", return_value=times.Times(25, 20, 40)))
         self.assertEqual(index.entry(Path("1-the-problem/14-failure-modes.java"), LESSON).line(),
-                         "| [14 · Failure modes](1-the-problem/14-failure-modes.ipynb) | 85 "
+                         "| [14 · Failure modes](1-the-problem/14-failure-modes.ipynb) | 25 | 20–40 "
                          "| name the ways in which a process can fail; choose a time-out. "
                          "| [14-detector](../exercises/14-detector/14-detector.ipynb), "
                          "[14-reading](../exercises/14-reading/14-reading.ipynb) (written) |\n")
 
     def test_a_list_of_abilities_becomes_a_sentence(self) -> None:
-        entry = index.entry(Path("0-start-here/00-start-here.java"), LIST)
-        self.assertEqual((entry.minutes, entry.ability),
-                         ("60", "say why two programs may disagree; write a client that loses nothing and counts nothing twice."))
+        entry = index.entry(Path("0-start-here/00-unbuilt.java"), LIST)
+        self.assertEqual((entry.minutes.reading, entry.ability),
+                         (60, "say why two programs may disagree; write a client that loses nothing and counts nothing twice."))
 
     def test_each_part_has_a_table(self) -> None:
         rows = [index.entry(Path(f"{name}.java"), LESSON) for name in ("0-start-here/00-a", "1-the-problem/14-b", "1-the-problem/15-c")]
@@ -54,7 +59,7 @@ class Index(unittest.TestCase):
         for lesson in lessons.all_lessons():
             with self.subTest(lesson.stem):
                 entry = index.entry(lesson, lesson.read_text(encoding="utf-8"))
-                self.assertTrue(entry.title and entry.minutes and entry.ability)
+                self.assertTrue(entry.title and entry.minutes.reading and entry.ability)
 
     def test_the_page_holds_all_lessons_and_its_links_lead_somewhere(self) -> None:
         self.assertEqual(index.build(check=True), "")

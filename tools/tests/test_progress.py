@@ -66,7 +66,8 @@ class StagesAndWhatRemains(Desk):
                    exercises={"31-belief": {"hints": {"forward": ["79fcccae"]}} | FULL | at})
         lesson = self.shown()["lessons"][0]
         self.assertEqual([stage["passed"] for stage in lesson["exercises"][0].pop("stages")], [True, True])
-        self.assertEqual(lesson["exercises"], [{"exercise": "31-belief", "hints": 1, "solutionSeen": False} | FULL])
+        self.assertEqual(lesson["exercises"],
+                         [{"exercise": "31-belief", "hints": 1, "solutionSeen": False, "core": True, "passed": True} | FULL])
         self.assertEqual(lesson["remaining"], [{"kind": "guess", "name": "Who?", "cell": "c2"}])
         self.assertIn("10 of 10 points, 2 of 2 stages\n    still to guess: Who?", progress.text(self.shown()))
 
@@ -196,14 +197,15 @@ class Contents(unittest.TestCase):
         for lesson in contents.lessons():
             above: dict[str, str] = {}
             for cell, heading in contents.headings(contents.cells(contents.NOTEBOOKS / lesson.notebook)):
-                self.assertEqual(above.setdefault(cell.first_line, heading), heading, f"{lesson.name}: {cell.first_line}")
+                if not contents.GRADED.fullmatch(cell.first_line):  # each stage repeats its exercise's check
+                    self.assertEqual(above.setdefault(cell.first_line, heading), heading, f"{lesson.name}: {cell.first_line}")
 
 
 class Command(Desk):
     def test_prints_the_same_for_people_and_for_programs(self) -> None:
         with mock.patch.object(progress, "DESK", self.desk):
-            for arguments, expected in (([], "lessons done"), (["--json"], '"next": {"lesson": "00-start-here"'),
-                                        (["--forget", "00"], "nothing to forget")):
+            for arguments, expected in (([], "stops done"), (["--json"], '"next": {"lesson": "00-start-here"'),
+                                        (["--route", "crash"], "The crash course: 0 of"), (["--forget", "00"], "nothing to forget")):
                 out = io.StringIO()
                 with contextlib.redirect_stdout(out):
                     self.assertEqual(progress.main(arguments), 0)

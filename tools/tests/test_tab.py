@@ -11,7 +11,7 @@ import unittest
 from dataclasses import asdict
 from pathlib import Path
 
-from course import contents, importing, progress, tab
+from course import contents, importing, progress, routes, tab
 from course.combine import combine
 from course.merge import merge, text
 from course.paths import ROOT, WEB
@@ -129,10 +129,12 @@ class Tab(unittest.TestCase):
     @needs_node
     def test_progress_in_a_tab_is_what_the_command_says(self):
         lessons, draw = contents.lessons(), random.Random(1)
-        files = [some_progress(lessons, draw) for _ in range(40)]
-        said = in_node("progress.js", "overview", [[file, [asdict(one) for one in lessons]] for file in files])
+        files = [some_progress(lessons, draw) | {"route": draw.choice([None, "gone", "crash", "semester"])} for _ in range(40)]
+        ways = routes.all_routes(lessons)
+        course = [[asdict(one) for one in lessons], [route.json() for route in ways]]
+        said = in_node("progress.js", "overview", [[file, *course] for file in files])
         for file, in_tab in zip(files, said, strict=True):
-            on_desk = without(progress.overview(file, lessons, Path("no desk")), "hints")
+            on_desk = without(progress.overview(file, lessons, Path("no desk"), ways), "hints")
             self.assertEqual(in_tab, on_desk | {"where": without(on_desk["where"], "heading", "cell", "at")})
 
     @needs_node

@@ -67,7 +67,7 @@ const host = {
     return true;
   },
   pause: sleeper(),
-  overview: progress => JSON.stringify(overview(JSON.parse(progress), settings.lessons)),
+  overview: progress => JSON.stringify(overview(JSON.parse(progress), settings.lessons, settings.routes)),
   hasSolution(file) {
     solutions ??= JSON.parse(solution('index.json'));
     return Boolean(solutions?.includes(file));

@@ -28,7 +28,7 @@ export const progressText = () => transaction('readonly', textIn).catch(() => un
 export const progress = async () => understood(await progressText()) ?? {};
 /** What `./course progress --json` prints. */
 export async function standing() {
-  const all = await progress(), { where, ...rest } = overview(all, settings.lessons);
+  const all = await progress(), { where, ...rest } = overview(all, settings.lessons, settings.routes);
   return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at) } };
 }
 

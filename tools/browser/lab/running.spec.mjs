@@ -103,4 +103,31 @@ test('Shift-Enter alone goes through the first lesson, and keeps each output in 
     await expect(page.locator('.jp-Cell.jp-mod-active')).toContainText('predict(');
     await expect(page.locator('.jp-Cell.jp-mod-active')).toBeInViewport();
   });
+
+  await test.step('Next follows the route that the reader chooses', async () => {
+    const box = page.getByRole('navigation', { name: 'Your route' });
+    await box.scrollIntoViewIfNeeded();
+    await expect(box).toContainText('Next: 13 ·');
+    lab.write('progress.json', { ...lab.read('progress.json'), route: 'crash' });
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    lab.write('shift-enter/0-start-here/01-crash-setup-and-cap.ipynb', notebookOf(['# The second stop']));
+    await lab.withholdKernels();
+    await box.getByRole('link', { name: '01 ·' }).press('Enter');
+    await expect(page.getByRole('heading', { name: 'The second stop' })).toBeVisible();
+  });
+});
+
+test('a link opens "Going further", from the same lesson and from another', async ({ page, lab }) => {
+  const closed = notebookOf(['## Going further']), filler = 'A paragraph.\n\n'.repeat(60);
+  const prose = (id, source) => ({ cell_type: 'markdown', id, source, metadata: {} });
+  for (const [name, other] of [['one', 'two'], ['two', 'one']]) {
+    lab.write(`further/${name}.ipynb`, { ...closed, cells: [prose('core', `[the reading](#Reading:-${name})`), ...closed.cells,
+      prose('long', filler), prose('end', `${filler}### Reading: *${name}*\n\n[elsewhere](${other}.ipynb#Reading:-${other})`)] });
+  }
+  await lab.showWithoutKernel('further/one.ipynb');
+  await expect(page.getByText('2 cells hidden')).toBeVisible();
+  await page.getByRole('link', { name: 'the reading' }).click();
+  await expect(page.getByRole('heading', { name: 'Reading: one' })).toBeInViewport();
+  await page.getByRole('link', { name: 'elsewhere' }).click();
+  await expect(page.getByRole('heading', { name: 'Reading: two' })).toBeInViewport();
 });

@@ -58,9 +58,10 @@
     },
     get: async () => {
       const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, { hideHelpers },
-        ...ui] = await Promise.all([
+        { offerNext }, { openLinkedFolds }, ...ui] = await Promise.all([
         shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
         import(new URL('remaining.js', here)), import(new URL('helpers.js', here)),
+        import(new URL('route.js', here)), import(new URL('anchors.js', here)),
         shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
@@ -71,6 +72,8 @@
           hideHelpers(tracker, NotebookActions);
           supplyScripts(tracker);
           offerRemaining(tracker, ...ui);
+          offerNext(tracker);
+          openLinkedFolds(tracker);
         },
       };
       return () => ({ default: plugin, __esModule: true });

@@ -3,8 +3,9 @@ import { send } from './outputs.js';
 
 const TITLE = 'What remains', WORDS = { guess: 'Make a guess: ', exercise: 'Solve the exercise ', end: 'Run the last cell' };
 /** A lesson is a notebook such as 1-the-problem/15-time-and-clocks.ipynb: tools/course/contents.py. */
-const LESSON = /(^|\/)\d[^/]*\/\d[^/]*\.ipynb$/;
-const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
+export const LESSON = /(^|\/)\d[^/]*\/\d[^/]*\.ipynb$/;
+export const LINK = 'color:var(--jp-content-link-color);text-decoration:underline';
+export const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
 function goTo(notebook, id) {
   const index = notebook.widgets.findIndex((cell) => cell.model.id === id);
@@ -12,24 +13,32 @@ function goTo(notebook, id) {
   notebook.scrollToItem(index, 'center');
 }
 
-/** Promises a sentence or a list. `choose(id)` is called with the cell that the learner picks. */
+/** Promises what `./course progress --json` prints, with this notebook's `lesson`; or else a `problem`. */
+export async function standingOf(panel) {
+  const course = JSON.parse(await send(panel, '{"name":"progress"}'));
+  if (!course.lessons) return { problem: course.problem ?? 'Start this notebook’s kernel to see your progress.' };
+  const lesson = course.lessons.find(({ notebook }) => `/${panel.context.path}`.endsWith(`/${notebook}`));
+  return lesson ? { ...course, lesson } : { problem: 'This notebook is not one of the lessons. Run progress() in a cell to see them all.' };
+}
+
+/** Promises a sentence, a list, or both. `choose(id)` is called with the cell that the learner picks. */
 async function listFor(panel, choose) {
-  const { lessons, problem } = JSON.parse(await send(panel, '{"name":"progress"}'));
-  if (!lessons) return problem ?? 'Start this notebook’s kernel, then try again.';
-  const lesson = lessons.find(({ notebook }) => `/${panel.context.path}`.endsWith(`/${notebook}`));
-  if (!lesson) return 'This notebook is not one of the lessons. Run progress() in a cell to see them all.';
-  if (lesson.state === 'done') return '✓ You have finished this lesson.';
+  const { lesson, problem } = await standingOf(panel);
+  if (!lesson) return [problem];
+  if (lesson.state === 'done') return ['✓ You have finished this lesson.'];
+  const required = lesson.exercises.filter((one) => one.core && !one.passed).map((one) => one.exercise);
   const list = element('ul', { style: 'max-width:40em;margin:0;padding-left:1.2em' });
   for (const { kind, name, cell } of lesson.remaining) {
     const textContent = WORDS[kind] + name, item = list.appendChild(element('li', { style: 'margin:.5em 0' }));
-    const link = element('a', { href: '#', textContent, style: 'color:var(--jp-content-link-color);text-decoration:underline' });
+    const link = element('a', { href: '#', textContent, style: LINK });
     link.onclick = (event) => {
       event.preventDefault();
       choose(cell);
     };
     item.append(panel.content.widgets.some((one) => one.model.id === cell) ? link : textContent);
+    if (required.length && !required.includes(name)) item.append(' (optional)');
   }
-  return list;
+  return lesson.done ? ['✓ This lesson is done. If you would like more:', list] : [list];
 }
 
 /** `tracker` is an INotebookTracker; the others are the modules @jupyterlab/apputils and @lumino/widgets. */
@@ -41,7 +50,7 @@ export function offerRemaining(tracker, { Dialog, ToolbarButton }, { Widget }) {
     const passKeys = (event) => event.key === 'Enter' && node.contains(event.target) && event.stopPropagation();
     addEventListener('keydown', passKeys, true);
     const closed = dialog.launch().finally(() => removeEventListener('keydown', passKeys, true));
-    node.replaceChildren(await listFor(panel, (id) => {
+    node.replaceChildren(...await listFor(panel, (id) => {
       dialog.reject();
       closed.then(() => goTo(panel.content, id));
     }));

@@ -33,21 +33,17 @@ public final class NextStep {
     static ObjectNode after(String exercise, JsonNode course, String up) {
         for (JsonNode lesson : course.path("lessons")) {
             if (!lesson.path("exercises").findValuesAsText("exercise").contains(exercise)) continue;
+            if (lesson.path("done").asBoolean()) break;
             var open = new ArrayList<String>();
             for (JsonNode one : lesson.path("exercises")) {
-                if (one.path("points").asInt(-1) < one.path("of").asInt(0)) open.add(one.path("exercise").asText());
+                if (one.path("core").asBoolean() && !one.path("passed").asBoolean()) open.add(one.path("exercise").asText());
             }
-            int guesses = lesson.path("predictions").asInt() - lesson.path("guessed").asInt();
-            var parts = new ArrayList<String>();
-            if (!open.isEmpty()) parts.add(Plural.of(open.size(), "exercise"));
-            if (guesses > 0) parts.add(Plural.of(guesses, "prediction"));
-            if (parts.isEmpty()) break;
-            String left = "Still to do in this lesson: " + String.join(" and ", parts) + ".";
-            return open.isEmpty() ? saying(left) : saying(left + " Next:").put("title", open.getFirst()).put("exercise", open.getFirst())
-                    .put("notebook", up + lesson.path("notebook").asText());
+            if (open.isEmpty()) return saying("Continue below.");
+            return saying("Still to do in this lesson: " + Plural.of(open.size(), "exercise") + ". Next:").put("title", open.getFirst())
+                    .put("exercise", open.getFirst()).put("notebook", up + lesson.path("notebook").asText());
         }
         JsonNode next = course.path("next");
-        return !next.isObject() ? saying("All lessons are done.") : saying("This lesson is done. Next:")
+        return !next.isObject() ? saying("You have finished this route.") : saying("This lesson is done. Next:")
                 .put("title", next.path("title").asText()).put("notebook", up + next.path("notebook").asText());
     }
 

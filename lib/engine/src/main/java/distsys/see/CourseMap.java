@@ -32,8 +32,7 @@ public final class CourseMap implements Shown {
     public static CourseMap of(JsonNode said, String up) throws IOException {
         Course course = JSON.treeToValue(said, Course.class);
         if (course == null || course.lessons() == null) throw new IOException("./course progress gave no lessons");
-        long done = course.done();
-        return new CourseMap("Your progress: " + done + " of " + course.lessons().size() + " lessons done", "", course, up);
+        return new CourseMap(course.title(), "", course, up);
     }
 
     /** Where there is nothing to show: what is so, and a remark on it. */

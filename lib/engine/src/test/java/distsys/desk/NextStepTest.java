@@ -9,16 +9,17 @@ import org.junit.jupiter.api.Test;
 
 class NextStepTest {
 
-    private static JsonNode after(int guessed, Integer points) throws IOException {
+    private static JsonNode after(boolean passed) throws IOException {
         return NextStep.after("a", new ObjectMapper().readTree("""
-                {"next": {"title": "Two", "notebook": "p/two.ipynb"}, "lessons": [{"notebook": "p/one.ipynb", "predictions": 2,
-                 "guessed": %s, "exercises": [{"exercise": "a", "points": 5, "of": 5}, {"exercise": "b", "points": %s, "of": %s}]}]}
-                """.formatted(guessed, points, points)), "../");
+                {"next": {"title": "Two", "notebook": "p/two.ipynb"}, "lessons": [{"notebook": "p/one.ipynb", "done": %s, "exercises": [
+                  {"exercise": "a", "core": true, "passed": true}, {"exercise": "b", "core": true, "passed": %s},
+                  {"exercise": "c", "core": false, "passed": false}]}]}
+                """.formatted(passed, passed)), "../");
     }
 
-    @Test void namesWhatRemainsAndThenTheNextLesson() throws IOException {
-        assertEquals("b", after(2, null).path("exercise").asText());
-        assertEquals("Still to do in this lesson: 2 predictions.", after(0, 5).path("sentence").asText());
-        assertEquals("../p/two.ipynb", after(2, 5).path("notebook").asText());
+    @Test void namesWhatRemainsOfTheCoreAndThenTheNextStop() throws IOException {
+        assertEquals("b", after(false).path("exercise").asText());
+        assertEquals("Still to do in this lesson: 1 exercise. Next:", after(false).path("sentence").asText());
+        assertEquals("../p/two.ipynb", after(true).path("notebook").asText());
     }
 }

@@ -68,6 +68,16 @@ class CourseMapTest {
         }
     }
 
+    @Test @DisplayName("counts the stops of the route, and shows them in its order")
+    void route() throws IOException {
+        CourseMap map = map(SAID.replace("\"state\": \"begun\"", "\"state\": \"begun\", \"done\": true").replace("{\"where\"", """
+                {"route": {"title": "Short", "done": 1, "stops": ["31-swim", "15-clocks"],
+                  "units": [{"title": "A & B", "stops": ["31-swim", "15-clocks"]}]}, "where"
+                """));
+        assertTrue(map.text().startsWith("Short: 1 of 2 stops done"), map.text());
+        assertTrue(map.html().matches("(?s).*A &amp; B.*>31<.*>15 ✓<.*Electives and other lessons.*>00 ✓<.*"), map.html());
+    }
+
     @Test @DisplayName("is one remark where there is nothing to show")
     void none() {
         CourseMap none = CourseMap.none("Nothing", "a < b");

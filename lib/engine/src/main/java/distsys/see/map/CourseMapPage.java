@@ -19,7 +19,7 @@ public final class CourseMapPage {
             PART = "text-align:left;font-weight:500;font-size:13px;padding:2px 18px 2px 0;border:0;background:#fff;color:#5f6673;"
                     + "white-space:nowrap",
             TILES = "text-align:left;padding:2px 0;border:0;background:#fff;color:#1f2430;white-space:normal",
-            TILE = "display:inline-block;box-sizing:border-box;width:48px;text-align:center;margin:2px 4px 2px 0;padding:3px 0;"
+            TILE = "display:inline-block;box-sizing:border-box;min-width:48px;text-align:center;margin:2px 4px 2px 0;padding:3px 0;"
                     + "border-radius:6px;font-size:13px;font-weight:600;text-decoration:none;",
             DONE = "background:#00795c;color:#fff;border:1px solid #00795c",
             BEGUN = "background:#e3eef8;color:#005a8f;border:1px solid #0072B2",
@@ -40,13 +40,15 @@ public final class CourseMapPage {
     public String of(String title, String remark, Course course) {
         var card = new HtmlCard("").title(title);
         if (course == null) return card.subtitle(remark).html();
-        sentences(course.where(), course.next());
-        parts(course.lessons());
+        sentences(course);
+        if (course.route() == null) parts(course.lessons());
+        else route(course);
         if (!course.begun().isEmpty()) rows(course.begun());
         return card.add(out.toString()).html();
     }
 
-    private void sentences(Place where, Place next) {
+    private void sentences(Course course) {
+        Place where = course.where(), next = course.next();
         open("div", BOX);
         if (where != null) {
             out.append("You were in ");
@@ -54,7 +56,7 @@ public final class CourseMapPage {
             out.append(Markup.xml(where.at())).append(".<br>");
         }
         if (next == null) {
-            out.append("All lessons are done.");
+            out.append(course.finished());
         } else {
             out.append("Next: ");
             link(next.notebook(), LINK, "", next.title());
@@ -72,20 +74,33 @@ public final class CourseMapPage {
         var parts = new LinkedHashMap<String, List<Lesson>>();
         for (Lesson l : lessons) parts.computeIfAbsent(l.part(), _ -> new ArrayList<>()).add(l);
         open("table", TABLE);
-        parts.forEach((part, own) -> {
-            open("tr", "background:#fff");
-            out.append("<th scope=\"row\" style=\"").append(PART).append("\">").append(Markup.xml(part)).append("</th>");
-            open("td", TILES);
-            for (Lesson l : own) {
-                String number = l.title().split(" ", 2)[0];
-                if (l.isDone()) link(l.notebook(), TILE + DONE, l.title() + ": done", number + " ✓");
-                else if (l.isNew()) link(l.notebook(), TILE + NEW, l.title(), number);
-                else link(l.notebook(), TILE + BEGUN, l.title() + ": begun", number + " …");
-            }
-            close("td");
-            close("tr");
-        });
+        parts.forEach(this::tiles);
         close("table");
+    }
+
+    private void route(Course course) {
+        open("table", TABLE);
+        course.route().units().forEach(unit -> tiles(unit.title().isEmpty() ? "Stops" : unit.title(), course.named(unit.stops())));
+        close("table");
+        if (course.offRoute().isEmpty()) return;
+        open("details", "margin:0 0 12px;font-size:13px");
+        element("summary", "cursor:pointer", "Electives and other lessons");
+        parts(course.offRoute());
+        close("details");
+    }
+
+    private void tiles(String heading, List<Lesson> lessons) {
+        open("tr", "background:#fff");
+        out.append("<th scope=\"row\" style=\"").append(PART).append("\">").append(Markup.xml(heading)).append("</th>");
+        open("td", TILES);
+        for (Lesson l : lessons) {
+            String number = l.title().split(" ", 2)[0];
+            if (l.isDone()) link(l.notebook(), TILE + DONE, l.title() + ": done", number + " ✓");
+            else if (l.isNew()) link(l.notebook(), TILE + NEW, l.title(), number);
+            else link(l.notebook(), TILE + BEGUN, l.title() + ": begun", number + " …");
+        }
+        close("td");
+        close("tr");
     }
 
     private void rows(List<Lesson> lessons) {
@@ -118,7 +133,7 @@ public final class CourseMapPage {
 
     private void remaining(Lesson lesson) {
         open("details", "font-size:13px");
-        element("summary", "cursor:pointer", lesson.remaining().size() + " still to do");
+        element("summary", "cursor:pointer", lesson.remaining().size() + (lesson.isDone() ? " more, if you like" : " still to do"));
         for (Task task : lesson.remaining()) {
             open("div", "margin:4px 0");
             link(lesson.notebook() + fragment(task.cell()), LINK + ";font-weight:400", "", task.text());
