@@ -1,16 +1,7 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 14 · Failure modes
 //
-// A database promises to "survive the failure of a server". Does that include a server that is merely slow? One that comes back with an
-// empty disk? One that gives wrong answers? Each is a different problem, and a protocol that meets the wrong kind of failure can lose
-// your data without reporting an error. This lesson names the kinds, and works out what it costs to survive each.
-//
-// | | |
-// |---|---|
-// | **Time** | core 85 min: sections 1–5, 7 and both exercises · further 25 min: sections 6 and 8 · the reading 20 min |
-// | **Needs** | lesson 00: how a cell runs, what a seed and a partition are |
-// | **You can then** | name the ways in which a process can fail, and explain which class contains which; state for which failures a protocol is correct; choose a timeout and explain what it costs; read a trace and diagnose what went wrong |
-// | **Its model** | all of them: this lesson explains the terms *network · processes · timing* that appear at the top of the other lessons |
+// **What can we do if a dead server and a slow one look alike?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -22,11 +13,35 @@ import java.time.Duration;
 
 lesson("14-failure-modes", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: a crash and a delay, as a third node sees them
+cluster(1, () -> new Watcher(seconds(60))).with(2, Heart::new).names("watcher", "A", "B").latency(constant(ms(20)))
+        .crash(1, ms(350)).fault(new Fault.Slow(ms(350), null, 2, ms(400))).run(ms(1000))
+        .timeline().rows("A", "watcher", "B").between(ms(0), ms(1000))
+        .messages(e -> e.to().index() != 0 ? "" : e.time() < ms(350).toNanos() ? "alive" : "late")
+        .bar("A", ms(0), ms(350), "running").bar("B", ms(0), ms(1000), "running").bar("watcher", ms(320), ms(820), "hears from neither")
+        .tone("good", "running").tone("wait", "hears", "late")
+        .title("A has crashed and B is only slow, but the silence is the same").subtitle("each says “I am alive” every 100 ms")
+
 // %% [markdown]
+// Time runs to the right. At 350 ms, A crashes and the network starts to delay B's messages. The watcher in the middle should replace A and
+// wait for B, but for half a second it has no way to tell which is which.
+//
+// There are two ways to live with that. In sections 1 to 3 you learn to guess well. In sections 4 to 6, which make a good second sitting,
+// we build a store that does not have to guess.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 25–40 min · the reading 20 min |
+// | **Needs** | [00](../0-start-here/00-start-here.ipynb): nodes, timers and partitions · [13](13-rpc-and-threads.ipynb): retries and disks |
+// | **You can then** | choose a timeout; name a protocol's failure and timing models; tell safety from liveness; size a quorum |
+// | **Its model** | all of them: this lesson explains the terms that appear in this row |
+//
 // ## 1 · Three silences
 //
-// Every 100 ms, process A sends a **heartbeat**, a message that says "I am alive". A second process, the *watcher*, declares A dead when it
-// has heard nothing for 200 ms. Here is the watcher. `after` sets a timer, or restarts it if it is already running.
+// Every 100 ms, node A sends a **heartbeat**, a message that says "I am alive". The watcher *suspects* A of having crashed when it has
+// heard nothing for 200 ms. That makes it a **failure detector**. (Papers on this subject call a node a *process*, and so will we.) Each
+// heartbeat restarts the watcher's timer, because `after` replaces a timer that has an equal message.
 
 // %%
 class HeartbeatWatcher extends Node<Object> {
@@ -58,12 +73,14 @@ String seenBy(Run<?> run) {
 
 // %% [markdown]
 // In each of three runs, something different goes wrong at 350 ms. A crashes; or its messages become a minute late; or a network partition
-// isolates it. What does the watcher see? (A is node 1. `Fault.Slow` takes a start, an end or `null` for never, a node and a delay.)
+// isolates it. Our helper `seenBy` lists all that the watcher observes.
 
 // %%
-var watch = cluster(1, () -> new HeartbeatWatcher(ms(200))).with(1, Heart::new)
-        .names("watcher", "A").seed(7).until(seconds(1));
+var watch = cluster(1, () -> new HeartbeatWatcher(ms(200)))
+        .with(1, Heart::new)                       // adds node 1: sends heartbeats
+        .names("watcher", "A").seed(7).until(seconds(1));   // each run lasts 1 s
 var crashed = watch.crash(1, ms(350)).run();
+// From 350 ms on, with no end (null), node 1's messages take 60 s longer.
 var slow = watch.fault(new Fault.Slow(ms(350), null, 1, seconds(60))).run();
 var cutOff = watch.partition(ms(350), seconds(60), 1).run();
 "crashed: %s\nslow:    %s\ncut off: %s"
@@ -74,7 +91,54 @@ var cutOff = watch.partition(ms(350), seconds(60), 1).run();
 // on what it has observed. Runs in which a process observes exactly the same events are **indistinguishable** to it, and it must do the
 // same in all of them.
 //
-// So let's make the watcher more patient. How long must it wait before it can say "A is dead" and *never* be wrong?
+// Suspecting a live process is a **false alarm**, or *false positive*. A detector must be able to take its suspicion back.
+//
+// ### Your turn: a failure detector
+//
+// In three stages, you will write a detector that finds its own timeout. It needs no timer: we call `heartbeat(now)` when a heartbeat
+// arrives, and `suspects(now)` whenever we want its opinion.
+//
+// Read the time, in milliseconds, from `now.steady()`. That is a *monotonic clock*, which only goes forward. Don't use `now.wall()`, the
+// time of day: it can be reset, and that must not affect your detector.
+//
+// **Stage 1.** In `heartbeat`, add the *gap* since the previous heartbeat, if there was one, to `gaps`, and update `last`. In `suspects`,
+// return `false` until ten gaps are known. From then on, suspect the process whenever it has been silent for over 300 ms. Ignore `budget`
+// for now.
+
+// %%
+class MyDetector implements Detector {
+    final double budget;
+    final List<Long> gaps = new ArrayList<>();      // in milliseconds
+    long last = -1;                                 // latest heartbeat; -1: none yet
+
+    MyDetector(double budget) { this.budget = budget; }
+
+    public void heartbeat(Clocks now) {
+        // BEGIN SOLUTION
+        if (last >= 0) gaps.add(now.steady() - last);
+        if (gaps.size() > 200) gaps.removeFirst();  // networks change
+        last = now.steady();
+        // END SOLUTION
+    }
+
+    public boolean suspects(Clocks now) {
+        // BEGIN SOLUTION
+        if (gaps.size() < 10) return false;
+        List<Long> sorted = gaps.stream().sorted().toList();
+        int exceeding = (int) (budget * sorted.size());   // gaps that may be longer
+        long timeout = sorted.get(sorted.size() - 1 - exceeding);
+        return now.steady() - last > timeout;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("14-detector", MyDetector.class)
+
+// %% [markdown]
+// ## 2 · What silence proves
+//
+// Let's make the watcher more patient. How long must it wait before it can say "A is dead" and *never* be wrong?
 
 // %%
 var question = "After how much silence can you be certain that a process is dead?";
@@ -82,32 +146,11 @@ predict(question, "", "after 200 ms", "after a second", "after an hour",
         "it depends on what you may assume")
 
 // %% [markdown]
-// ## 2 · How it works
+// Our helper `roundTrips` times 10,000 requests to a live process, and `missedDeadlines` draws how many exceed each timeout. On one
+// network, no message takes over 50 ms. On the other, half take under 10 ms, but one in a hundred takes over half a second, and there is no
+// upper limit (a *Pareto* distribution).
 //
-// A process **fails** when it departs from its specification, which says what it must answer and by when. A process that never fails is
-// called *correct*. No protocol survives every failure of every process, so a designer first writes down a **model**: what is assumed about
-// timing, about the processes and about the network. We take these in turn. Section 3 then designs a protocol for one model.
-//
-// ### What silence proves
-//
-// There are three **timing models**.
-//
-// - **Synchronous.** There are known bounds on how long messages and computing take, and on how far clocks can drift.
-// - **Asynchronous.** There are no bounds. A message that is not lost arrives eventually, and nothing more is promised.
-// - **Partially synchronous.** Either there are bounds but you do not know them, or they hold only after some unknown moment, the *global
-//   stabilization time*. This fits most real networks, which behave well most of the time.
-//
-// Suppose that the system is synchronous, no message is lost, and each takes at most 50 ms. You send a request that A can answer instantly.
-// If A is correct, the request arrives within 50 ms and the response within another 50. So silence beyond 100 ms *proves* that A has
-// failed.
-//
-// Now suppose that the system is asynchronous, and take any watcher that detects crashes. In a run in which A crashes, it says "dead" at
-// some time T. Build a second run, in which A stays alive but its further messages are delayed until after T. The model allows that. Up to
-// T the two runs are indistinguishable, so the watcher says "dead" in the second run too. **In an asynchronous system, a watcher that
-// detects every crash must sometimes accuse a correct process.**
-//
-// Let's send 10,000 requests to a live process over two networks. One has the 50 ms bound. The other has no bound: half of its messages
-// take under 10 ms, but one in a hundred takes over half a second, and one in ten thousand over fifty seconds (a *Pareto* distribution).
+// <!-- reveal -->
 
 // %% jupyter={"source_hidden": true}
 // Helper: roundTrips(latency), the times in ms that 10,000 requests to a live process take
@@ -151,6 +194,29 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
 // %% [markdown]
 // Pick a timeout and go up to a line. With bounded delays, wrong verdicts end at 100 ms. With unbounded delays, waiting ten times as long
 // cuts them to about a tenth, but no timeout eliminates them.
+//
+// <!-- end of reveal -->
+//
+// What a designer assumes about delays is called the **timing model**. There are three.
+//
+// - **Synchronous.** There are known bounds on how long messages and computing take, and on how far clocks can drift.
+// - **Asynchronous.** There are no bounds. A message that is not lost arrives eventually, and nothing more is promised.
+// - **Partially synchronous.** Either there are bounds but you do not know them, or they hold only after some unknown moment, the *global
+//   stabilization time*. This fits most real networks, which behave well most of the time.
+//
+// Suppose that the system is synchronous, no message is lost, and each takes at most 50 ms. You send a request that A can answer instantly.
+// Silence beyond 100 ms then *proves* that A has failed.
+//
+// Now suppose that the system is asynchronous, and take any watcher that detects crashes. In a run in which A crashes, it says "dead" at
+// some time T. Build a second run, in which A stays alive but its further messages are delayed until after T. The model allows that. Up to
+// T the two runs are indistinguishable, so the watcher says "dead" in the second run too. **In an asynchronous system, a watcher that
+// detects every crash must sometimes suspect a live process.**
+//
+// So of the two things that we want from a detector, we can guarantee only one. **Completeness** means that every crashed process is
+// eventually suspected for good. **Accuracy** means that no live process is suspected. A detector that has both is *perfect*.
+//
+// Partial synchrony lets us get close. If we raise the timeout after each false alarm, it eventually reaches the unknown bound, and the
+// false alarms end, although we never know when. Such a detector is *eventually perfect*.
 
 // %% tags=["check"]
 {
@@ -164,11 +230,391 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
 }
 
 // %% [markdown]
+// ### Stage 2: learn the timeout
+//
+// Heartbeats may now be sent every 10 ms or only once a second, and they can be late or lost. No fixed timeout suits all of these networks.
+// Suspect the process only if its silence is longer than the longest gap that you have seen.
+
+// %%
+grade("14-detector", MyDetector.class)
+
+// %% [markdown]
+// ## 3 · The price of a timeout
+//
+// A long timeout has a cost too: the **detection time**, from a crash until it is suspected. All that while, requests go to a dead server.
+//
+// Let's measure both costs. A sends a heartbeat every 100 ms, one in fifty is lost, and after a minute A crashes. Our helper `minutes`
+// records 50 such runs, and `tradeOff` draws what each timeout would have made of them.
+
+// %%
+var question2 = "The timeout is raised from 150 to 180 ms. "
+        + "How many false alarms does that avoid?";
+predict(question2, "", "hardly any", "about half", "nine in ten")
+
+// %% jupyter={"source_hidden": true}
+// Helpers: minutes(network) records 50 runs that end in a crash; falseAlarms and detectionTime average over them
+record Minute(Arrivals heartbeats, double crashMillis) {}
+List<Minute> minutes(Cluster<Node<?>> network) {
+    return IntStream.rangeClosed(1, 50).mapToObj(seed -> {
+        long crash = 60_000 + (37L * seed) % 100;                          // at a different point between two heartbeats in each run
+        return new Minute(Arrivals.of(network.withoutFields().crash(1, ms(crash)).seed(seed).run(ms(crash + 400)).trace()), crash);
+    }).toList();
+}
+double falseAlarms(List<Minute> runs, double timeout) {
+    return runs.stream().mapToInt(run -> run.heartbeats().falseAlarms(timeout)).average().orElseThrow();
+}
+double detectionTime(List<Minute> runs, double timeout) {
+    return runs.stream().mapToDouble(run -> run.heartbeats().detection(timeout, run.crashMillis())).average().orElseThrow();
+}
+
+// %% jupyter={"source_hidden": true}
+// Helper: tradeOff(runs), a chart of false alarms against detection time
+Chart tradeOff(List<Minute> runs) {
+    double[] timeouts = DoubleStream.iterate(105, t -> t <= 300 && falseAlarms(runs, t) > 0, t -> t + 5).toArray();
+    var chart = chart("False alarms against detection time").subtitle("50 runs of a minute each; the labels are timeouts")
+            .x("mean detection time (ms)").y("false alarms per minute").logY();
+    if (timeouts.length == 0) return chart.label(detectionTime(runs, 105), 1, "no false alarms, even at 105 ms");
+    chart.line("one point per timeout", Arrays.stream(timeouts).map(t -> detectionTime(runs, t)).toArray(),
+            Arrays.stream(timeouts).map(t -> falseAlarms(runs, t)).toArray());
+    for (int t : List.of(110, 150, 180, 220, 280)) {
+        if (falseAlarms(runs, t) > 0) chart.label(detectionTime(runs, t), falseAlarms(runs, t), t + " ms");
+    }
+    return chart;
+}
+
+// %%
+var delay = exponential(ms(5), ms(8));     // 5 ms plus a random 8 ms on average
+var recorded = minutes(watch.latency(delay).loss(0.02));
+tradeOff(recorded)
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from those runs
+double avoided = 1 - falseAlarms(recorded, 180) / falseAlarms(recorded, 150);
+reveal(question2, avoided > 0.7 ? "nine in ten" : avoided > 0.25 ? "about half" : "hardly any")
+
+// %% [markdown]
+// We would like to be in the bottom left corner, but a timeout only moves us along the curve. The reason is simple: a false alarm is a gap
+// between heartbeats that is longer than the timeout, and a crash is detected one timeout after the last heartbeat.
+//
+// The gaps also explain the staircase. Normally a gap is close to 100 ms. A lost heartbeat makes one of about 200 ms, which happens 12
+// times a minute, and a timeout of 180 ms is hardly better against that than one of 150. Two losses in a row make the next step.
+//
+// <!-- end of reveal -->
+//
+// Your detector sits at the far right of such a curve: after one long partition, it is slow forever. It is better to decide how many false
+// alarms we can afford, and ignore that share of the longest gaps. Here is a recording of our solution, beside the rules of stages 1 and 2.
+
+// %% tags=["recorded"]
+// Recorded: three detectors hear the same heartbeats
+Object threeDetectors() {
+    var run = cluster(1, () -> new Watcher(seconds(60))).with(1, () -> new Heart(ms(500))).names("watcher", "A")
+            .latency(constant(ms(10))).partition(ms(6200), ms(8800), 1).crash(1, ms(11_200)).run(seconds(16));
+    var beats = Arrivals.events(run.trace()).stream().map(e -> e.time() / 1_000_000).toList();
+    var picture = run.timeline().bar("A", seconds(5), ms(6200), "running").bar("A", ms(6200), ms(8800), "running, but cut off")
+            .bar("A", ms(8800), ms(11_200), "running");
+    var ours = new MyDetector(0.1);
+    var lanes = List.of("300 ms", "longest gap", "ours");
+    for (int i = 0; i < beats.size(); i++) {
+        boolean isLast = i + 1 == beats.size();
+        long at = beats.get(i), next = isLast ? 16_000 : beats.get(i + 1);
+        ours.heartbeat(new Clocks(at, at));
+        if (i < 10) continue;
+        long learned = LongStream.iterate(0, t -> t + 10).filter(t -> ours.suspects(new Clocks(0, at + t + 1))).findFirst().orElseThrow();
+        long[] timeouts = {300, Collections.max(ours.gaps), learned};
+        assert !isLast || timeouts[1] == 3000 && learned == 500 : Arrays.toString(timeouts);
+        for (int lane = 0; lane < 3; lane++) {
+            if (at + timeouts[lane] >= next) continue;
+            picture = picture.bar(lanes.get(lane), ms(at + timeouts[lane]), ms(next), isLast ? "crash detected" : "false alarm");
+        }
+    }
+    return picture.rows("A", "300 ms", "longest gap", "ours").between(seconds(5), seconds(16))
+            .tone("harm", "false").tone("good", "crash detected").tone("work", "running")
+            .title("Ignoring the longest gaps finds the crash 2.5 s sooner")
+            .subtitle("a heartbeat every 500 ms; a detector has a bar while it suspects A, in red if it is wrong");
+}
+threeDetectors()
+
+// %% [markdown]
+// ### Stage 3: a detector with a budget
+//
+// `budget`, between 0.02 and 0.4, is the share of gaps that may end in a false alarm. Choose as your timeout the gap that only this share
+// of all gaps exceeds; such a value is called a *quantile*. With 100 gaps and a budget of 0.05, it is the sixth longest.
+//
+// The check leaves room for chance. It counts false alarms after the first 40 gaps, and allows twice the budget, plus ten. You must suspect
+// a crashed process within twice the *ideal timeout*, the quantile of the whole run, plus half a heartbeat interval.
+
+// %%
+grade("14-detector", MyDetector.class)
+
+// %% [markdown]
+// ## 4 · Ways to fail
+//
+// Crashing and being slow are two **failure modes**: ways in which a process can depart from what it should do, as others see it. A process
+// that never fails is called *correct*. Say that a server should answer "What is 5²?" with 25, within 50 ms.
+//
+// | mode | what the server may do | what you might see | a typical cause |
+// |---|---|---|---|
+// | **fail-stop** | stop forever, in a way that others can reliably detect | no answer, and proof that none will come | a crash, with a perfect detector |
+// | **crash-stop** | stop forever, without notice | no answer, now or later | broken hardware |
+// | **omission** | fail to send or receive some messages | no answer now, but one next time | a full buffer |
+// | **timing** | give the right value at the wrong time | 25, after a second | overload |
+// | **Byzantine** | anything, including lying | 17, while another user is told 25 | a bug or an intruder |
+//
+// Each row includes those above it: a crash omits every further message, and an omitted message is infinitely late. So a protocol that
+// tolerates one mode tolerates the milder ones. Real servers also restart. Under **crash-recovery**, a process may come back without its
+// memory, but with what it had synced to its disk.
+//
+// Networks have modes too. A *reliable* one delivers every message once. A **fair-loss** one may lose, duplicate and reorder messages, but
+// a sender that keeps trying gets through. The retries and duplicate filter of [lesson 13](13-rpc-and-threads.ipynb) turn the second into
+// the first.
+//
+// Our assumptions about network, processes and timing together form the **system model**, and a protocol promises nothing outside its
+// model. Most databases choose fair loss, crash-recovery and partial synchrony. Tolerating Byzantine failures takes more servers and
+// messages, and pays mainly where their owners don't trust each other.
+//
+// ## 5 · Wait forever, or be wrong
+//
+// Let's store a number, initially 0, so that it survives a crash. We keep it on several **replicas**, servers that each hold a copy, along
+// with a *version* that is higher for a newer value. A writer changes it to 42, and then tells a reader that it is `Done`. The reader must
+// get 42.
+//
+// Our base class `StoreNode` holds only the message records and two ways to send them. An `Ack` is an acknowledgement: "I have stored it."
+
+// %% jupyter={"source_hidden": true}
+// Helper: StoreNode, with the store's messages
+abstract class StoreNode extends Node<Object> {
+    record Write(int version, int value) {}
+    record Ack() {}
+    record Done() {}
+    record Read() {}
+    record Value(int version, int value) {}
+
+    // The last two members are the writer and the reader.
+    List<NodeId> replicas() { return members().subList(0, size() - 2); }
+    void sendToReplicas(Object msg) { for (NodeId r : replicas()) send(r, msg); }
+    void sendToReader(Object msg) { send(members().getLast(), msg); }
+}
+
+// %%
+class StoreReplica extends StoreNode {
+    int version, value;
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Write w) {
+            if (w.version() > version) { version = w.version(); value = w.value(); }
+            send(from, new Ack());
+        }
+        if (msg instanceof Read) send(from, new Value(version, value));
+    }
+}
+class StoreWriter extends StoreNode {
+    final int needed;                              // how many replicas to wait for
+    Set<NodeId> acks = new TreeSet<>();
+    boolean done;
+    StoreWriter(int needed) { this.needed = needed; }
+
+    @Override protected void start() { after(ms(10), new Write(1, 42)); }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Write) { sendToReplicas(msg); return; }
+        acks.add(from);
+        if (acks.size() < needed) return;          // RULE 1: wait for enough acks
+        finish();
+    }
+    void finish() { if (!done) sendToReader(new Done()); done = true; }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: store(n, writer, reader) builds a cluster, and store(n, writer) one that never reads; showWrite(run) draws it
+Cluster<Node<?>> store(int n, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
+    var names = Stream.concat(IntStream.range(0, n).mapToObj(i -> "r" + i), Stream.of("writer", "reader")).toArray(String[]::new);
+    return cluster(n, StoreReplica::new).with(1, writer).with(1, reader).names(names).until(seconds(1));
+}
+Cluster<Node<?>> store(int n, Supplier<Node<?>> writer) { return store(n, writer, StoreReplica::new); }
+Object showWrite(Run<Node<?>> run) {
+    int n = run.nodes().size() - 2;
+    String title = run.node(n) instanceof StoreWriter w
+            ? "The writer gets %d acks, needs %d, and %s".formatted(w.acks.size(), w.needed, w.done ? "finishes" : "waits forever")
+            : "The writer has crashed";
+    return run.spaceTime().rows(IntStream.rangeClosed(0, n).mapToObj(i -> i < n ? "r" + i : "writer").toArray(String[]::new))
+            .title(title).subtitle("Write carries a version and a value");
+}
+
+// %% [markdown]
+// The obvious plan is to wait for all three replicas, so that the reader can ask any of them. Our helper `store` builds the cluster, and
+// `showWrite` draws the run.
+
+// %%
+var stuck = store(3, () -> new StoreWriter(3)).crash(0, ms(5)).run();
+showWrite(stuck)
+
+// %% [markdown]
+// Now any one of three servers can stop every write, which is worse than having a single server. So let's add a failure detector: after 30
+// ms, the writer considers the silent replicas dead. Here is that writer, and the reader.
+
+// %%
+class TimeoutWriter extends StoreWriter {
+    record Timeout() {}
+    TimeoutWriter(int replicas) { super(replicas); }
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Write) after(ms(30), new Timeout());
+        if (!(msg instanceof Timeout)) super.receive(from, msg);
+        else if (!done) { log("the rest are dead"); finish(); }
+    }
+}
+class StoreReader extends StoreNode {
+    final int needed;
+    Map<NodeId, Value> responses = new TreeMap<>();
+    Integer result;                                // null until the read returns
+    StoreReader(int needed) { this.needed = needed; }
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Done) sendToReplicas(new Read());
+        if (!(msg instanceof Value response) || result != null) return;
+        responses.put(from, response);
+        if (responses.size() < needed) return;     // RULE 2: wait for enough values
+        result = newest(responses.values());
+    }
+    Integer newest(Collection<Value> values) {
+        return Collections.max(values, Comparator.comparing(Value::version)).value();
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: outcome(run) says what the reader got; lateWrite(store, delay) runs with a late Write to r0; showRead and showStore draw
+Integer result(List<Node<?>> nodes) { return nodes.getLast() instanceof StoreReader reader ? reader.result : null; }
+String outcome(Run<Node<?>> run) { return result(run.nodes()) == null ? "waits forever" : "gets " + result(run.nodes()); }
+Run<Node<?>> lateWrite(Cluster<Node<?>> store, Duration delay) {
+    var steady = store.latency(constant(ms(5)));
+    int writer = steady.run(ms(1)).nodes().size() - 2;
+    return steady.fault(new Fault.Lag(ms(0), null, List.of(writer), List.of(0), delay)).run();
+}
+Object showRead(Run<Node<?>> run) {
+    return run.spaceTime().withArguments().title("The reader " + outcome(run)).subtitle("Write and Value carry a version and a value")
+            .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Write") && e.node().index() == 0, "42 reaches r0");
+}
+Object showStore(Run<Node<?>> run) {
+    return run.view().tiers("writer", "StoreReplica", "reader").clients("writer reader").rows("value", "result").request("Write")
+            .title("The reader " + outcome(run));
+}
+
+// %%
+var impatient = store(3, () -> new TimeoutWriter(3), () -> new StoreReader(1));
+var stale = lateWrite(impatient, ms(50));  // helper: a run with a late Write to r0
+showRead(stale)                            // helper: draws it
+
+// %% [markdown]
+// Follow the long arrow, the `Write` to r0. The writer gives up on r0 and reports success. But r0 is alive, and is the first to answer the
+// reader. The result is a *stale read*: it misses a write that was acknowledged before the read began. We assumed fail-stop, and got a
+// timing failure.
+//
+// Our two attempts break two different kinds of promise.
+//
+// - **Safety** says that something bad never happens: "no read is stale". A violation happens at a definite moment, and nothing can undo
+//   it.
+// - **Liveness** says that something good eventually happens: "every write completes". However long you have waited, it might still come
+//   true.
+//
+// Waiting for all is safe but not live, and the timeout is live but not safe. A good protocol stays safe whatever the delays, and is live
+// whenever enough nodes can talk to each other. A false alarm may cost it time, but never data.
+//
+// ## 6 · A protocol that needs no timeout
+//
+// The writer cannot wait for every replica, so the reader has to ask more than one. Let both wait for a **majority**, more than half of all
+// replicas, and repeat the run.
+
+// %%
+var twoOfThree = store(3, () -> new StoreWriter(2), () -> new StoreReader(2));
+showRead(lateWrite(twoOfThree, ms(50)))
+
+// %% [markdown]
+// Again r0 answers 0, but the reader waits for a second response, which has a higher version. This is the whole protocol:
+//
+// 1. The writer sends `Write(version 1, value 42)` to all replicas.
+// 2. A replica stores the value if its version is newer than its own, and replies `Ack`.
+// 3. When a majority has acknowledged, the write is complete. The writer sends `Done` to the reader.
+// 4. The reader sends `Read` to all replicas, and each responds with its version and value.
+// 5. When a majority has responded, the reader takes the value with the highest version.
+//
+// ### Why the reader gets 42
+//
+// Say there are *n* replicas, of which at most *f* fail. The writer waits for *w* of them, and the reader for *r*.
+//
+// **Safety needs *w* + *r* > *n*.** Then the two groups must share a replica, and its version wins. With five replicas and groups of three:
+//
+// | replica | r0 | r1 | r2 | r3 | r4 |
+// |---|---|---|---|---|---|
+// | acknowledged the write | ● | ● | ● | | |
+// | responds to the reader | | | **42, version 1** | 0, version 0 | 0, version 0 |
+//
+// A group that is large enough to overlap every other group that matters is a **quorum**. Majorities are the usual choice.
+//
+// **Liveness needs *w* and *r* to be at most *n* − *f*,** because *f* replicas may never answer. Together, the two conditions give 2(*n* −
+// *f*) > *n*, or ***n* ≥ 2*f* + 1**. Three replicas tolerate one failure, and five tolerate two. The argument never mentions time or asks
+// which replica has failed, so it covers crashes, omissions and timing failures alike.
+//
+// Here are five replicas, one of which has crashed. Press **Play**: neither client ever finds out, or needs to. *Try it:* crash a second
+// replica, and then a third.
+
+// %%
+var oneDown = store(5, () -> new StoreWriter(3), () -> new StoreReader(3))
+        .latency(constant(ms(5))).crash(0, ms(5)).run();
+showStore(oneDown)                                 // helper: the cluster view
+
+// %% [markdown]
+// With three down, the store stops, but gives no wrong answer. The same happens on the smaller side of a partition, since only one side can
+// have a majority. That is the price of quorums, along with 2*f* + 1 copies and a round trip to a majority for every read and write.
+// Databases such as etcd and Cassandra use quorums to protect their data, and heartbeats to decide which servers to stop waiting for.
+//
+// **What our model leaves out.** There is one write, and the read begins after it. Clients neither fail nor resend lost messages. Replicas
+// neither lie nor forget; agreeing despite *f* liars generally takes at least 3*f* + 1 nodes. Above all, at most *f* fail, whereas five
+// replicas with the same bug fail together.
+
+// %% tags=["check"]
+{
+    assert stuck.node(3) instanceof StoreWriter writer && !writer.done && writer.acks.size() == 2 : "waiting for all blocks";
+    var repaired = lateWrite(twoOfThree, ms(50));
+    assert outcome(repaired).equals("gets 42") : outcome(repaired);
+    assert ((StoreReader) repaired.node(4)).responses.containsValue(new StoreNode.Value(0, 0)) : "r0 still answers 0";
+}
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **A timeout is a guess,** unless delays have a known bound. It trades false alarms against detection time.
+// 2. **A protocol is correct only within its model** of network, processes and timing. Keep its safety independent of timeouts.
+// 3. **Quorums overlap,** so 2*f* + 1 replicas can do without any *f*, and need not know whether those are dead or slow.
+//
+// Test yourself:
+//
+// 1. Is a detector's completeness a safety or a liveness property? And its accuracy?
+// 2. Do four replicas tolerate more crashes than three?
+// 3. Writes wait for four of five replicas. How many must a read wait for, and what happens if two crash?
+// 4. Java's garbage collector freezes a server for 20 s. Which failure mode is that, and why is it risky to give its job to another server?
+//
+// <details><summary>Answers</summary>
+//
+// 1. Completeness is liveness: the suspicion may still come. Accuracy is safety: one false alarm violates it.
+// 2. No. A majority of four is three, so only one may crash.
+// 3. Two, since 4 + 2 > 5. After two crashes, reads still work, but writes wait forever.
+// 4. A timing failure. The server wakes up and carries on, so two servers now do the same job.
+// </details>
+//
+// For more on the failure modes, see [the reading](#The-reading).
+//
+// ## The next problem
+//
+// So far, we have told you what failed and when. In production you get only an alert and some charts. In your first incident, a shop keeps
+// every order on three replicas and waits for a majority, just as we did. Yet orders are missing, and you are on call.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### Six ways to fail
 //
-// A **failure mode**, or *failure class*, describes a failure as the users of a server see it, whatever its cause. The users may be people
-// or other servers. Say that a server's specification is to answer "What is 5²?" with 25, within 50 ms. From the mildest mode to the most
-// severe:
+// The reading splits Byzantine failures in two, and calls crash-stop simply *crash*. Again, the server should answer "What is 5²?" with 25,
+// within 50 ms.
 //
 // | mode | what the server may do | what you might see | a typical cause |
 // |---|---|---|---|
@@ -216,8 +662,8 @@ sketch("Signatures expose only one of A's two lies", "B", "A", "Ann Bob").subtit
 //   all *timing failures* in a broad sense: whatever does arrive is right, and only its time is wrong.
 // - **Consistent or inconsistent?** A failure is **consistent** if all users perceive the same failure, and **inconsistent** if they can
 //   perceive different things. The Byzantine modes are inconsistent, since the server can tell one user "yes" and another "no". The classic
-//   scheme counts the milder modes as consistent. (That takes a network that treats all users alike. Real ones do not, as section 5 will
-//   show.)
+//   scheme counts the milder modes as consistent. (That takes a network that treats all users alike. Real ones do not, as section 5
+//   showed.)
 //
 // ### Diagnosing a failure
 //
@@ -240,7 +686,7 @@ exam.spaceTime().withArguments().toScale().title("Six questions: one answer is m
 // Time runs to the right. When question 2 goes unanswered, a crash would explain it. Then A answers question 3, so the failure is at least
 // an omission. That answer is also late, which makes it a timing failure. The fifth answer is wrong, which makes it Byzantine. A diagnosis
 // of "crash" is never final: a process that omits everything, is an hour late or chooses to be silent looks just the same so far. In
-// exercise 1 you will automate this reasoning.
+// the next exercise you will automate this reasoning.
 
 // %% tags=["check"]
 {
@@ -253,6 +699,39 @@ exam.spaceTime().withArguments().toScale().title("Six questions: one answer is m
     assert Stream.<Fault>of(new Fault.Cut(ms(350), ms(450), List.of(1), List.of(0), true), new Fault.Slow(ms(350), ms(450), 1, ms(250)))
             .noneMatch(looksLikeCrash) : "each can do more than a crash";
 }
+
+// %% [markdown]
+// ### The diagnosis
+//
+// An examiner has asked a process some questions, numbered from 1, one every 100 ms. You get the list of the process's answers, in the
+// order in which they arrived. An `Answer` tells you which `question()` it answers, how many `millis()` after that question it arrived, and
+// whether it is `right()`. There is at most one answer to each question, and answers can overtake each other. A process that has not failed
+// answers every question correctly within `boundMillis`.
+//
+// Name the **smallest** class that explains everything you observe: `"none"`, `"crash"`, `"omission"`, `"timing"` or `"byzantine"`. If
+// every question from some point onwards is unanswered and nothing else is wrong, then as far as you can tell the process has crashed.
+
+// %%
+class MyDiagnosis implements Diagnosis {
+    public String of(int questions, int boundMillis, List<Answer> answers) {
+        // BEGIN SOLUTION
+        boolean wrong = false, late = false;
+        int last = 0;                                           // the last question that was answered
+        for (Answer a : answers) {
+            if (!a.right()) wrong = true;
+            if (a.millis() > boundMillis) late = true;
+            last = Math.max(last, a.question());
+        }
+        if (wrong) return "byzantine";
+        if (late) return "timing";
+        if (answers.size() < last) return "omission";           // some are missing before it
+        return last < questions ? "crash" : "none";
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("14-diagnosis", MyDiagnosis.class)
 
 // %% [markdown]
 // ### Failure semantics: which mode should you assume?
@@ -280,53 +759,9 @@ exam.spaceTime().withArguments().toScale().title("Six questions: one answer is m
 // that lesson's assumptions. Note what crash-recovery promises: the disk survives. A process that comes back without data that it had
 // promised to keep has **amnesia**. It may now give wrong answers, although it never meant to lie.
 //
-// ## 3 · A protocol that needs no timeout
+// ### Replicas that lie
 //
-// If we cannot tell which server has crashed, can we build something that does not need to know? Our task is to store one number, initially
-// 0, on several **replicas**, servers that each hold a copy. A writer changes it to 42. Once the write is complete, a reader must get 42.
-//
-// The writer and the reader are the *clients*. Each replica keeps a *value* and a *version* number, which is higher for a newer value. Each
-// client keeps track of which replicas have responded, and waits for a **majority**: more than half of all replicas.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: one write and one read, with three replicas
-cluster(3, Replica::new).with(1, () -> new WriteClient(Rule.MAJORITY)).with(1, () -> new ReadClient(Rule.MAJORITY))
-        .names("r0", "r1", "r2", "writer", "reader").latency(constant(ms(5)))
-        .fault(new Fault.Cut(ms(0), null, List.of(3), List.of(0), true)).run(ms(100))
-        .view().tiers("writer", "r0 r1 r2", "reader").clients("writer reader").rows("version", "value").timers()
-        .label("Put", "Write").label("Ack", "Ack").label("Written", "Done").label("Get", "Read").label("Has", "Value")
-        .note("Put", "The writer sends version 1, value 42 to every replica.")
-        .note("Ack", "Each replica that gets it stores it and acknowledges.")
-        .note("Written", "Two of three are a majority, so the write is complete. The writer tells the reader.")
-        .note("Get", "The reader asks every replica.")
-        .note("Has", "The replicas respond. The reader waits for two, and takes the one with the higher version.")
-        .request("Put").title("r0 misses the write, yet any two responses include the 42").diagram()
-
-// %% [markdown]
-// 1. The writer sends `Write(version 1, value 42)` to all replicas.
-// 2. A replica stores the value if its version is newer than its own, and replies `Ack`.
-// 3. When a majority has acknowledged, the write is complete. The writer sends `Done` to the reader.
-// 4. The reader sends `Read` to all replicas, and each responds with its version and value.
-// 5. When a majority has responded, the reader takes the value with the highest version.
-//
-// ### Why the reader gets 42
-//
-// Say there are *n* replicas, of which at most *f* fail, and each client waits for *q* responses. We need two things.
-//
-// **The clients must not wait forever.** The *f* faulty replicas may stay silent, so a client can count on only *n* − *f* responses: *q* ≤
-// *n* − *f*.
-//
-// **The reader must hear of the write.** *q* replicas have acknowledged the 42, and *q* respond to the reader. There are only *n* in all,
-// so at least 2*q* − *n* belong to both groups. With five replicas and *q* = 3, that is one:
-//
-// | replica | r0 | r1 | r2 | r3 | r4 |
-// |---|---|---|---|---|---|
-// | acknowledged the write | ● | ● | ● | | |
-// | responds to the reader | | | **42, version 1** | 0, version 0 | 0, version 0 |
-//
-// If replicas neither lie nor forget, one is enough, because its version is the highest. Groups that are large enough always to overlap are
-// called **quorums**. Put the largest permitted *q* into 2*q* − *n* ≥ 1, and you get **n ≥ 2f + 1**. The argument never mentions time or
-// asks which replica has failed, so it covers crashes, omissions and timing failures alike.
+// Let both clients wait for *q* ≤ *n* − *f* replicas, so that their quorums share at least 2*q* − *n*.
 //
 // **What if replicas lie?** One liar can report "17, version 99". So the reader should believe a response only if *f* + 1 replicas give it,
 // since one of those must be honest. The overlap must then hold *f* + 1 honest replicas besides *f* liars: 2*q* − *n* ≥ 2*f* + 1, which
@@ -346,129 +781,37 @@ cluster(3, Replica::new).with(1, () -> new WriteClient(Rule.MAJORITY)).with(1, (
 // | authenticated Byzantine, if the writer signs its values | 3*f* + 1 | 4 |
 // | Byzantine | 4*f* + 1 | 5 |
 //
-// **The limits of our model.** There is one write, and the read begins after it. The clients do not fail, and they do not resend lost
-// messages. Above all, at most *f* replicas fail: five replicas with the same bug fail together. Other protocols have other prices: with
-// more rounds and a synchronous network, lesson 17 tolerates *f* liars among 3*f* + 1 without signatures.
-//
-// ## 4 · The protocol in Java
-//
-// **First, the messages and the replica.** It keeps its data only in memory, so a restart gives it amnesia.
+// Other protocols have other prices: with more rounds and a synchronous network, lesson 17 tolerates *f* liars among 3*f* + 1 without
+// signatures. In this reader, `witnesses` is the number of replicas that must give a response before it counts.
 
 // %%
-abstract class StoreNode extends Node<Object> {
-    record Write(int version, int value) {}
-    record Ack() {}
-    record Done() {}
-    record Read() {}
-    record Value(int version, int value) {}
-
-    // The last two members are the writer and the reader.
-    List<NodeId> replicas() { return members().subList(0, size() - 2); }
-    void sendToReplicas(Object msg) { for (NodeId r : replicas()) send(r, msg); }
-}
-class StoreReplica extends StoreNode {
-    int version, value;
-
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Write w) {
-            if (w.version() > version) { version = w.version(); value = w.value(); }
-            send(from, new Ack());
-        }
-        if (msg instanceof Read) send(from, new Value(version, value));
-    }
-}
-
-// %% [markdown]
-// **Second, the clients.** `quorum` is *q*, and `witnesses` is the number of replicas that must give a response before the reader believes
-// it. In section 6 you can delete the lines marked `RULE`.
-
-// %%
-class QuorumWriter extends StoreNode {
-    record Begin() {}
-    final int quorum;
-    Set<NodeId> acks = new TreeSet<>();
-    boolean done;
-
-    QuorumWriter(int quorum) { this.quorum = quorum; }
-
-    @Override protected void start() { after(ms(10), new Begin()); }
-
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Begin) sendToReplicas(new Write(1, 42));
-        if (!(msg instanceof Ack)) return;
-        acks.add(from);
-        if (acks.size() < quorum) return;          // RULE 1: write to a quorum
-        finish();
-    }
-    void finish() {
-        if (!done) send(members().getLast(), new Done());
-        done = true;
-    }
-}
-class QuorumReader extends StoreNode {
-    final int quorum, witnesses;
-    Map<NodeId, Value> responses = new TreeMap<>();
-    Integer result;                                // null until the read returns
-
-    QuorumReader(int quorum, int witnesses) {
-        this.quorum = quorum;
+class MaskingReader extends StoreReader {
+    final int witnesses;
+    MaskingReader(int needed, int witnesses) {
+        super(needed);
         this.witnesses = witnesses;
     }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Done) sendToReplicas(new Read());
-        if (!(msg instanceof Value response) || result != null) return;
-        responses.put(from, response);
-        if (responses.size() < quorum) return;     // RULE 2: read from a quorum
-        Value newest = null;
-        for (Value v : responses.values()) {
-            int copies = Collections.frequency(responses.values(), v);
+    @Override Integer newest(Collection<Value> values) {
+        var credible = new ArrayList<Value>();
+        for (Value v : values) {
+            int copies = Collections.frequency(values, v);
             if (copies < witnesses) continue;      // RULE 3: outnumber the liars
-            if (newest == null || v.version() > newest.version()) newest = v;
+            credible.add(v);
         }
-        if (newest != null) result = newest.value();
+        return credible.isEmpty() ? null : super.newest(credible);
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: store(n, writer, reader) builds a cluster; result(nodes) and outcome(run) say what the reader got
-Cluster<Node<?>> store(int n, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
-    var names = Stream.concat(IntStream.range(0, n).mapToObj(i -> "r" + i), Stream.of("writer", "reader")).toArray(String[]::new);
-    return cluster(n, StoreReplica::new).with(1, writer).with(1, reader).names(names).until(seconds(1));
-}
-Integer result(List<Node<?>> nodes) { return nodes.getLast() instanceof QuorumReader reader ? reader.result : null; }
-String outcome(Run<Node<?>> run) { return result(run.nodes()) == null ? "waits forever" : "gets " + result(run.nodes()); }
-
 // %% [markdown]
-// Here are five replicas, one of which has crashed. Press **Play**: neither client ever finds out, or needs to. *Try it:* crash a second
-// replica, and then a third.
-
-// %%
-var oneDown = store(5, () -> new QuorumWriter(3), () -> new QuorumReader(3, 1))
-        .latency(constant(ms(5))).crash(0, ms(5)).run();
-oneDown.view().tiers("writer", "StoreReplica", "reader").clients("writer reader")
-        .rows("value", "result").request("Write")
-        .title("The reader " + outcome(oneDown))
-
-// %% [markdown]
-// ## 5 · A protocol is correct for a class of failures
+// ### A protocol is correct for a class of failures
 //
-// Waiting for three replicas on every read seems wasteful. A tempting alternative is to assume fail-stop, and to treat 30 ms of silence as
-// proof of a crash. The writer waits for all the replicas that it considers alive, and the reader needs only one.
+// Waiting for three replicas on every read seems wasteful, so let's give the `TimeoutWriter` of section 5 a fair trial. Its cheapest
+// partner is a reader that asks one replica at a time. Our replicas keep their data only in memory, so a restart gives them amnesia.
 
 // %%
-class TimeoutWriter extends QuorumWriter {
-    record Timeout() {}
-    TimeoutWriter(int replicas) { super(replicas); }
-
-    @Override protected void receive(NodeId from, Object msg) {
-        super.receive(from, msg);
-        if (msg instanceof Begin) after(ms(30), new Timeout());
-        if (msg instanceof Timeout && !done) { log("the rest are dead"); finish(); }
-    }
-}
-class TimeoutReader extends QuorumReader {
+class TimeoutReader extends StoreReader {
     int asked;
-    TimeoutReader() { super(1, 1); }
+    TimeoutReader() { super(1); }
 
     @Override protected void receive(NodeId from, Object msg) {
         if (!(msg instanceof Done)) super.receive(from, msg);
@@ -528,11 +871,11 @@ void addColumn(Matrix table, String name, Supplier<Node<?>> writer, Supplier<Nod
 // %%
 var table = Matrix.of("Does the reader get 42?", "failure of r0");
 addColumn(table, "wait for all",
-        () -> new QuorumWriter(5), () -> new QuorumReader(5, 1));
+        () -> new StoreWriter(5), () -> new StoreReader(5));
 addColumn(table, "timeout", () -> new TimeoutWriter(5), TimeoutReader::new);
-addColumn(table, "majority", () -> new QuorumWriter(3), () -> new QuorumReader(3, 1));
+addColumn(table, "majority", () -> new StoreWriter(3), () -> new StoreReader(3));
 addColumn(table, "masking quorum",
-        () -> new QuorumWriter(4), () -> new QuorumReader(4, 2));
+        () -> new StoreWriter(4), () -> new MaskingReader(4, 2));
 table
 
 // %% [markdown]
@@ -545,20 +888,8 @@ table
 //   may be the one that forgets or lies.
 // - **Masking quorum** survives everything here, with *f* = 1. But it blocks if two replicas crash, which the majority protocol survives.
 //
-// The timeout protocol's mistake deserves a closer look. We need only three replicas, and 50 ms of extra delay for the write to r0.
-
-// %%
-var stale = store(3, () -> new TimeoutWriter(3), TimeoutReader::new)
-        .latency(constant(ms(5)))
-        .fault(new Fault.Slow(ms(0), ms(30), 0, ms(50))).run();
-stale.spaceTime().withArguments().title("The reader " + outcome(stale))
-        .subtitle("timeout protocol; Write and Value carry a version and a value")
-
-// %% [markdown]
-// Follow the long arrow, the `Write` to r0. The writer gives up on r0 and reports success. The reader has no reason to suspect r0, and its
-// `Read` gets there first. No replica lied and no message was lost; the two clients merely disagree about whether r0 is alive. The timeout
-// would be safe if *every* client stopped using r0 before the write completed. Reaching such agreement is the job of *consensus* protocols,
-// in part 4.
+// The timeout protocol fails because its two clients disagree about whether r0 is alive. It would be safe if *every* client stopped using
+// r0 before the write completed. Reaching such agreement is the job of *consensus* protocols, in part 4.
 
 // %% tags=["check"]
 {
@@ -569,17 +900,17 @@ stale.spaceTime().withArguments().title("The reader " + outcome(stale))
     assert outcome(oneDown).equals("gets 42") && outcome(stale).equals("gets 0") && stale.lost() == 0 : outcome(stale);
     var twoDown = oneDown.crashing("r1", ms(5), null);
     assert outcome(twoDown).equals("gets 42") && outcome(twoDown.crashing("r2", ms(5), null)).equals("waits forever") : outcome(twoDown);
-    var masking = store(5, () -> new QuorumWriter(4), () -> new QuorumReader(4, 2));
+    var masking = store(5, () -> new StoreWriter(4), () -> new MaskingReader(4, 2));
     assert outcome(masking.crash(0, ms(5)).crash(1, ms(5)).run()).equals("waits forever") : "two crashes block masking quorums";
 }
 
 // %% [markdown]
-// ## 6 · Break the majority (further)
+// ### Break the majority
 //
 // Click a message to lose it, or a replica's line to crash it.
 
 // %%
-var majority = store(5, () -> new QuorumWriter(3), () -> new QuorumReader(3, 1))
+var majority = store(5, () -> new StoreWriter(3), () -> new StoreReader(3))
         .latency(constant(ms(5))).run();
 majority.touch().title("Can you make the reader get 0?")
         .measure("the reader", run -> outcome(run))
@@ -596,20 +927,20 @@ majority.touch().title("Can you make the reader get 0?")
 
 // %%
 Exploration<Node<?>> search() {
-    return explore(3, StoreReplica::new).with(1, () -> new QuorumWriter(2))
-            .with(1, () -> new QuorumReader(2, 1)).crashesBetween()
+    return explore(3, StoreReplica::new).with(1, () -> new StoreWriter(2))
+            .with(1, () -> new StoreReader(2)).crashesBetween()
             .always("no stale read", s -> !Objects.equals(result(s.nodes()), 0));
 }
 search().crashes(1).restarts(0).verdict()
 
 // %% [markdown]
-// **Now you.** Delete one `RULE` line in section 4, run that cell again, and repeat the search. One deletion seems harmless. Why?
+// **Now you.** Delete one `RULE` line above, run that cell again, and repeat the search. One deletion seems harmless. Why?
 //
 // <details><summary>What goes wrong without each rule</summary>
 //
 // 1. The write completes when one replica has it, and the reader can hear from the other two.
 // 2. The reader takes the first response, which can come from the replica that the write has not reached.
-// 3. Nothing, because no replica lies in this search. In section 5's table, the masking quorum now believes the liar.
+// 3. Nothing, because no replica lies in this search. In the table above, the masking quorum now believes the liar.
 // </details>
 
 // %% tags=["check"]
@@ -631,77 +962,12 @@ assert search().hasViolation() : "without rule 2";
 // %% tags=["check"] without="RULE 3"
 {
     assert search().crashes(1).holds("no stale read") : "without rule 3";
-    var fooled = trial(store(5, () -> new QuorumWriter(4), () -> new QuorumReader(4, 2)), failuresOfR0().get("Byzantine: lies"));
+    var fooled = trial(store(5, () -> new StoreWriter(4), () -> new MaskingReader(4, 2)), failuresOfR0().get("Byzantine: lies"));
     assert fooled.startsWith("wrong") : fooled;
 }
 
 // %% [markdown]
-// ## 7 · The price of a timeout
-//
-// Quorums hide a failed replica, but sooner or later it must be replaced, so we still need timeouts. A component that decides which
-// processes to suspect, such as our watcher, is a **failure detector**. It can fall short in two ways:
-//
-// - it suspects a process that is alive: a **false alarm**, or *false positive*;
-// - it is slow to suspect a process that has crashed: a long **detection time**.
-//
-// A process sends a heartbeat every 100 ms. Each takes 5 ms plus a random delay of 8 ms on average, and one in fifty is lost. After a
-// minute, the process crashes. We record when the heartbeats arrive, and work out what each timeout would have made of *the same* runs.
-
-// %%
-var question2 = "The timeout is raised from 150 to 180 ms. "
-        + "How many false alarms does that avoid?";
-predict(question2, "", "hardly any", "about half", "nine in ten")
-
-// %% jupyter={"source_hidden": true}
-// Helpers: minutes(network) records 50 runs that end in a crash; falseAlarms and detectionTime average over them
-record Minute(Arrivals heartbeats, double crashMillis) {}
-List<Minute> minutes(Cluster<Node<?>> network) {
-    return IntStream.rangeClosed(1, 50).mapToObj(seed -> {
-        long crash = 60_000 + (37L * seed) % 100;                          // at a different point between two heartbeats in each run
-        return new Minute(Arrivals.of(network.withoutFields().crash(1, ms(crash)).seed(seed).run(ms(crash + 400)).trace()), crash);
-    }).toList();
-}
-double falseAlarms(List<Minute> runs, double timeout) {
-    return runs.stream().mapToInt(run -> run.heartbeats().falseAlarms(timeout)).average().orElseThrow();
-}
-double detectionTime(List<Minute> runs, double timeout) {
-    return runs.stream().mapToDouble(run -> run.heartbeats().detection(timeout, run.crashMillis())).average().orElseThrow();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: tradeOff(runs), a chart of false alarms against detection time
-Chart tradeOff(List<Minute> runs) {
-    double[] timeouts = DoubleStream.iterate(105, t -> t <= 300 && falseAlarms(runs, t) > 0, t -> t + 5).toArray();
-    var chart = chart("False alarms against detection time").subtitle("50 runs of a minute each; the labels are timeouts")
-            .x("mean detection time (ms)").y("false alarms per minute").logY();
-    if (timeouts.length == 0) return chart.label(detectionTime(runs, 105), 1, "no false alarms, even at 105 ms");
-    chart.line("one point per timeout", Arrays.stream(timeouts).map(t -> detectionTime(runs, t)).toArray(),
-            Arrays.stream(timeouts).map(t -> falseAlarms(runs, t)).toArray());
-    for (int t : List.of(110, 150, 180, 220, 280)) {
-        if (falseAlarms(runs, t) > 0) chart.label(detectionTime(runs, t), falseAlarms(runs, t), t + " ms");
-    }
-    return chart;
-}
-
-// %%
-var recorded = minutes(watch.latency(exponential(ms(5), ms(8))).loss(0.02));
-tradeOff(recorded)
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction, from those runs
-double avoided = 1 - falseAlarms(recorded, 180) / falseAlarms(recorded, 150);
-reveal(question2, avoided > 0.7 ? "nine in ten" : avoided > 0.25 ? "about half" : "hardly any")
-
-// %% [markdown]
-// We would like to be in the bottom left corner, but a timeout only moves us along the curve. The reason is simple: a false alarm is a gap
-// between heartbeats that is longer than the timeout, and a crash is detected one timeout after the last heartbeat.
-//
-// The gaps also explain the staircase. Normally a gap is 100 ms, give or take some *jitter*, the variation in delays; by 150 ms, the
-// timeout covers nearly all of that. A lost heartbeat makes a gap of about 200 ms, which happens 600 × 0.02 = 12 times a minute, and a
-// timeout of 180 ms is hardly better against it than one of 150. Two losses in a row make the next step, at about 600 × 0.02² ≈ 0.2 a
-// minute. So a good timeout depends on the network, which is why exercise 2 asks for a detector that learns it.
-//
-// ## 8 · Partial synchrony: wrong, but not forever (further)
+// ### Partial synchrony: wrong, but not forever
 //
 // We ask two things of a failure detector: that it suspects crashed processes, and that it does not suspect live ones. Either alone is
 // easy and useless: suspect every process, or none. Give each process its own detector, and each demand has a strong and a weak form:
@@ -784,89 +1050,7 @@ alarms
 }
 
 // %% [markdown]
-// ## 9 · Your turn
-//
-// ### Exercise 1 · The diagnosis (15 min)
-//
-// An examiner has asked a process some questions, numbered from 1, one every 100 ms. You get the list of the process's answers, in the
-// order in which they arrived. An `Answer` tells you which `question()` it answers, how many `millis()` after that question it arrived, and
-// whether it is `right()`. There is at most one answer to each question, and answers can overtake each other. A process that has not failed
-// answers every question correctly within `boundMillis`.
-//
-// Name the **smallest** class that explains everything you observe: `"none"`, `"crash"`, `"omission"`, `"timing"` or `"byzantine"`. If
-// every question from some point onwards is unanswered and nothing else is wrong, then as far as you can tell the process has crashed.
-
-// %%
-class MyDiagnosis implements Diagnosis {
-    public String of(int questions, int boundMillis, List<Answer> answers) {
-        // BEGIN SOLUTION
-        boolean wrong = false, late = false;
-        int last = 0;                                           // the last question that was answered
-        for (Answer a : answers) {
-            if (!a.right()) wrong = true;
-            if (a.millis() > boundMillis) late = true;
-            last = Math.max(last, a.question());
-        }
-        if (wrong) return "byzantine";
-        if (late) return "timing";
-        if (answers.size() < last) return "omission";           // some are missing before it
-        return last < questions ? "crash" : "none";
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("14-diagnosis", MyDiagnosis.class)
-
-// %% [markdown]
-// ### Exercise 2 · A detector with a budget (25 min)
-//
-// Write a failure detector that works on *any* network, whether heartbeats are sent every 10 ms or every second. The detector is given a
-// **budget** for false alarms, between 0.02 and 0.4. A budget of 0.05 means that about 5% of the heartbeats may arrive while their sender
-// is suspected. The detector must learn everything else from the gaps between the heartbeats that it has seen.
-//
-// - `heartbeat(now)`: a heartbeat arrived. `suspects(now)`: is the process suspected at this moment? Both methods are given the time in
-//   milliseconds, as read from two clocks. `now.wall()` is the time of day, which people and time servers can *reset*. `now.steady()` is a
-//   *monotonic clock*, which only ever goes forward. (In Java: `System.currentTimeMillis()` and `System.nanoTime()`.)
-// - Until the detector has seen ten gaps, it knows too little and suspects no process. False alarms are counted only after 40 gaps.
-//
-// These properties must hold. A process that has just been heard from is not suspected. The number of false alarms stays within twice what
-// the budget allows, plus ten to allow for chance. A crashed process is suspected within twice the *ideal* timeout plus half the time
-// between two heartbeats. (With a budget of 0.05, the ideal timeout is the one that exactly 5% of the gaps exceed.) Finally, a jump in the
-// wall clock has no effect.
-
-// %%
-class MyDetector implements Detector {
-    final double budget;
-    final List<Long> gaps = new ArrayList<>();      // in milliseconds
-    long last = -1;                                 // when the last heartbeat came; -1: none yet
-
-    MyDetector(double budget) { this.budget = budget; }
-
-    public void heartbeat(Clocks now) {
-        // BEGIN SOLUTION
-        if (last >= 0) gaps.add(now.steady() - last);
-        if (gaps.size() > 200) gaps.removeFirst();              // networks change: forget the old ones
-        last = now.steady();
-        // END SOLUTION
-    }
-
-    public boolean suspects(Clocks now) {
-        // BEGIN SOLUTION
-        if (gaps.size() < 10) return false;
-        List<Long> sorted = gaps.stream().sorted().toList();
-        int exceeding = (int) (budget * sorted.size());         // so many gaps may be longer
-        long timeout = sorted.get(sorted.size() - 1 - exceeding);
-        return now.steady() - last > timeout;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("14-detector", MyDetector.class)
-
-// %% [markdown]
-// ## The reading
+// ### The reading
 //
 // Alvaro Videla, [*Failure Modes in Distributed Systems*](http://alvaro-videla.com/2013/12/failure-modes-in-distributed-systems.html),
 // 2013: a short article, and the source of our six modes, of the two ways to group them, and of our definition of failure semantics. Read
@@ -887,8 +1071,8 @@ grade("14-detector", MyDetector.class)
 // **Assumption.** There is a specification of the right answer and of its deadline. Without a deadline, "late" has no meaning, and neither
 // a crash nor an omission can be distinguished from slowness.
 //
-// **Evidence.** Definitions, examples and citations; the order follows from the definitions. The article has no measurements; the table in
-// section 5 is ours.
+// **Evidence.** Definitions, examples and citations; the order follows from the definitions. The article has no measurements; the table of
+// four protocols is ours.
 //
 // **What would break it.** A component that fails outside its assumed class: a crashed process that comes back with old state, a disk that
 // returns data that was never written. Correlated failures would also break it: the classes describe a single component, but five replicas
@@ -904,7 +1088,7 @@ grade("14-detector", MyDetector.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A has not answered for an hour. Give three explanations, each from a different class. Which could you rule out by asking a neighbour
 //    of A?
@@ -936,7 +1120,7 @@ grade("14-detector", MyDetector.class)
 //    is up to date.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -955,15 +1139,17 @@ grade("14-detector", MyDetector.class)
 // | detection time | the time from a crash until the process is permanently suspected |
 // | quorum | a group of members that is large enough to share at least one with every other such group |
 // | amnesia | a process comes back from a crash without the data that it had promised to keep |
+// | replica | one of several nodes that keep copies of the same data |
+// | safety, liveness | something bad never happens; something good eventually happens |
 //
-// ## Further
+// ### Further
 //
 // - F. Cristian, *Understanding fault-tolerant distributed systems*, Communications of the ACM 34(2), 1991: the classes, carefully defined.
 // - C. Dwork, N. Lynch, L. Stockmeyer, *Consensus in the presence of partial synchrony*, Journal of the ACM 35(2), 1988.
 // - T. Chandra, S. Toueg, *Unreliable failure detectors for reliable distributed systems*, Journal of the ACM 43(2), 1996: how bad a
 //   detector can be and still be useful.
 // - N. Hayashibara and others, *The φ accrual failure detector*, SRDS 2004: a detector that reports a level of suspicion instead of yes or
-//   no. The library has one, `PhiAccrual`. Open-ended exercise: use it to solve exercise 2, and find the network on which its assumption
+//   no. The library has one, `PhiAccrual`. Open-ended exercise: use it to write `MyDetector`, and find the network on which its assumption
 //   fails.
-// - Open-ended exercise: let *two* of the five replicas fail in section 5. Which cells of the table change, and which of these changes
+// - Open-ended exercise: let *two* of the five replicas fail in the table of protocols. Which cells change, and which of these changes
 //   could you have predicted?

@@ -1,15 +1,7 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 19b · Overload and metastable failure
 //
-// Most outages end when their cause is repaired. Some carry on for hours, although every machine is healthy and no more users arrive than
-// before. In this lesson you cause one with a single line of well-meant code, and find out which of the usual remedies can end it.
-//
-// | | |
-// |---|---|
-// | **Time** | core 60 min: sections 1 to 7 with the exercise · further 10 min: the questions · the readings 45 min |
-// | **Needs** | [13 · RPC and threads](13-rpc-and-threads.ipynb): timeouts and retries · [19 · Queues and tails](19-queues-and-tails.ipynb): why queues grow |
-// | **You can then** | tell an outage's trigger from what sustains it; calculate the demand at which a system recovers on its own; explain what backoff can and cannot do; write a retry budget and an admission rule |
-// | **Its model** | network: holds messages back for a while · processes: none crashes, but capacity is limited · timing: a late response is worthless |
+// **Why does an outage go on after its cause has been repaired?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -19,11 +11,28 @@ import distsys.run.Fault;
 
 lesson("19b-overload", "0.1")
 
+// %% tags=["recorded"]
+// Recorded: a database's queue, six seconds after the network was repaired
+queueOf(miniature(Database::new)).title("The network was repaired at 5 s, yet every query expires before its turn")
+
 // %% [markdown]
-// ## 1 · The network is repaired, and the site stays down
+// These queries are waiting for a database. It can serve five a second, and users ask for only four. Yet the queue keeps growing, and each
+// query *expires* before it reaches the front: its sender stops waiting for it. Press **Play** to see how that began.
 //
-// A web server sends one query to a database for each user's request. The database has a **capacity** of 300 queries a second, and serves
-// them in order of arrival.
+// Every machine here is healthy. You will cause this outage with one line of well-meant code, and find out which remedies can end it.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 25–40 min · the readings 45 min |
+// | **Needs** | [13](13-rpc-and-threads.ipynb): timeouts and retries · [14](14-failure-modes.ipynb): slow looks like dead |
+// | **You can then** | tell an outage's trigger from what sustains it; calculate the demand at which a system recovers on its own; explain what backoff can and cannot do; write a retry budget and an admission rule |
+// | **Its model** | network: holds messages back for a while · processes: none crashes, but capacity is limited · timing: a late response is worthless |
+//
+// ## 1 · A server and its queue
+//
+// Our full-size database executes one query at a time, in 1/300 of a second: its *service time*. So it can finish at most 300 queries a
+// second, which is its **capacity**. Queries that arrive while it is busy wait in a queue. Each carries a **deadline**, the time at which
+// its sender will stop waiting, but for now the database ignores that.
 
 // %%
 record Query(int request, int attempt, Duration deadline) {}
@@ -50,44 +59,86 @@ class Database extends Node<Object> {
     Done next() { return queue.pollFirst(); }      // the oldest, or null
 }
 
-// %% [markdown]
-// Users make 280 requests a second: the **demand**. If a query gets no reply within a second, the web server tries once more.
-
-// %%
-class Web extends Node<Object> {
+// %% jupyter={"source_hidden": true}
+// Helpers: Users, which makes requests and counts replies; latencies(demands…), a chart for queries that arrive at random
+abstract class Users extends Node<Object> {
     record Arrival() {}
-    record Timeout(Query query) {}
-    record Retry(int request, int attempt) {}
-    int demand, attempts = 2;                      // per second; per request
-    int requests, sent, replies, inTime;           // counts, for the charts
+    int demand, requests, sent, replies, inTime;
 
-    Web(int demand) { this.demand = demand; }
+    Users(int demand) { this.demand = demand; }
+    abstract void ask(int request, int attempt);
+    Duration gap() { return seconds(1).dividedBy(demand); }
+    void sendToDatabase(Query query) { send(peers().getFirst(), query); sent++; }
 
     @Override protected void start() { after(ms(0), new Arrival()); }
     @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case Arrival _ -> {                    // whether the site works or not
-                ask(++requests, 1);
-                after(seconds(1).dividedBy(demand), msg);
-            }
-            case Reply(Query query) -> {
-                replies++;
-                if (now().compareTo(query.deadline()) < 0) inTime++;
-                cancel(new Timeout(query));
-            }
-            case Timeout(Query query) when query.attempt() < attempts -> {
-                var retry = new Retry(query.request(), query.attempt() + 1);
-                after(pause(query.attempt()), retry);          // RULE 1: try again
-            }
-            case Retry(int request, int attempt) -> ask(request, attempt);
-            default -> {}                          // the last timeout: give up
+        if (msg instanceof Arrival) { ask(++requests, 1); after(gap(), msg); }
+        if (!(msg instanceof Reply(Query query))) return;
+        replies++;
+        if (now().compareTo(query.deadline()) < 0) inTime++;
+    }
+}
+double[] p50AndP99(int rate) {
+    class RandomUsers extends Users {
+        final List<Double> millis = new ArrayList<>();
+        RandomUsers() { super(rate); }
+        @Override Duration gap() { return micros((long) (-1e6 * StrictMath.log(1 - random().nextDouble()) / demand)); }
+        @Override void ask(int request, int attempt) { sendToDatabase(new Query(request, attempt, now().plusSeconds(1))); }
+        @Override protected void receive(NodeId from, Object msg) {
+            super.receive(from, msg);
+            if (msg instanceof Reply(Query query)) millis.add(now().plusSeconds(1).minus(query.deadline()).toNanos() / 1e6);
         }
     }
-    void ask(int request, int attempt) {
+    var run = cluster(1, () -> new RandomUsers()).with(1, Database::new).latency(constant(ms(1))).withoutFields().keeping(1);
+    var sorted = ((RandomUsers) run.run(seconds(15)).node(0)).millis.stream().sorted().toList();
+    return new double[] {sorted.get(sorted.size() / 2), sorted.get(sorted.size() * 99 / 100)};
+}
+Chart latencies(int... demands) {
+    double[] xs = IntStream.of(demands).sorted().distinct().asDoubleStream().toArray();
+    var points = Arrays.stream(xs).mapToObj(demand -> p50AndP99((int) demand)).toList();
+    return Chart.of("How long a query takes as the database gets busier").subtitle("queries arrive at random, for 15 s per point")
+            .x("demand (requests per second)").y("latency of a query (ms)").yFrom(0).paperAt("capacity", new Database().capacity)
+            .line("p99", xs, points.stream().mapToDouble(p -> p[1]).toArray())
+            .line("p50", xs, points.stream().mapToDouble(p -> p[0]).toArray());
+}
+
+// %% [markdown]
+// The rate at which users make requests is the **demand**. Our helper `latencies` tries several demands, and times each query until its
+// reply. It draws two *percentiles*: half of all queries finish within the **p50**, or median, and 99% within the **p99**.
+
+// %%
+latencies(50, 150, 220, 260, 280, 290)             // requests per second
+
+// %% [markdown]
+// Random arrivals come in bunches, and only spare capacity can clear the *backlog* that a bunch leaves in the queue. So latency climbs
+// steeply as the demand nears the capacity, and the p99 shows it long before the median does. Beyond the capacity, the server is
+// **overloaded**, and its queue grows without limit.
+//
+// ## 2 · The network is repaired, and the site stays down
+//
+// At a demand of 280, a timeout of one second looks generous. Our web server sends one query for each user's request, and if that times
+// out, it tries once more. Its base class `Users` calls `ask` for each new request, at even intervals, and counts the replies.
+
+// %%
+class Web extends Users {
+    record Timeout(Query query) {}
+    record Retry(int request, int attempt) {}
+    int attempts = 2;                              // per request, at most
+    Web(int demand) { super(demand); }
+
+    @Override void ask(int request, int attempt) { // now() is the current time
         var query = new Query(request, attempt, now().plusSeconds(1));
-        send(peers().getFirst(), query);
-        sent++;
+        sendToDatabase(query);
         after(seconds(1), new Timeout(query));
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        super.receive(from, msg);
+        if (msg instanceof Reply(Query q)) cancel(new Timeout(q));  // stops that timer
+        if (msg instanceof Timeout(Query q) && q.attempt() < attempts) {
+            var retry = new Retry(q.request(), q.attempt() + 1);
+            after(pause(q.attempt()), retry);      // RULE 1: try again
+        }
+        if (msg instanceof Retry(int request, int attempt)) ask(request, attempt);
     }
     Duration pause(int failures) { return ms(0); }
 }
@@ -127,7 +178,8 @@ Chart rates(Run<?> run, Duration outage) {
 }
 
 // %% [markdown]
-// Now the network fails for ten seconds. The queries are not lost: as with TCP, they are delivered once it is repaired.
+// Now the network fails for ten seconds. The queries are not lost, but held back until it is repaired. Our helper `site` runs the two
+// servers through that outage, and `rates` draws their traffic.
 
 // %%
 var outage = seconds(10);
@@ -137,36 +189,14 @@ rates(storm, outage)
 // %% [markdown]
 // From 13 s on, nothing is broken. The database is sending more replies than ever, 300 a second: that is its **throughput**. But its
 // **goodput**, the replies that arrive in time to be of use, is zero. The same 280 requests a second that it handled before now fail, and
-// they would still be failing next week. The numbers are those of an example by Bronson and others (see the readings).
-// *Try it:* shorten the outage to 2 s. Then delete rule 1 as well, and run the cells again.
+// they would still be failing next week.
 //
-// ## 2 · How it works
+// ## 3 · A loop that feeds itself
 //
-// ### A loop that feeds itself
-
-// %% jupyter={"source_hidden": true}
-// Drawing: one request in an overloaded system
-sketch("Two queries, two replies, and the user still sees an error", "users", "web", "database")
-        .holds("database", "over 2 s of queued work")
-        .arrow("users", "web", "request", "Requests keep arriving, however slow the site is.")
-        .arrow("web", "database", "query", "The query joins the end of a long queue.")
-        .arrow("web", "database", "retry", "After 1 s the web server times out and retries. The first query is still queued.")
-        .arrow("web", "users", "error", "The retry times out too.")
-        .arrow("database", "web", "late replies", "The database executes both queries. The web server has stopped waiting for them.")
-
-// %% [markdown]
-// On a normal day:
-//
-// 1. The web server sends a query and starts a timer. The time at which it will stop waiting is the query's **deadline**.
-// 2. The database queues the query, executes it and replies, all within milliseconds.
-// 3. The web server cancels the timer. In the rare case of a lost message, the timer fires and a retry hides the loss.
-//
-// Step 3 assumes that failures are rare and independent. Overload makes them common and gives them all one cause. Once more than 300
-// queries are queued, each newcomer waits over a second, so *every* request is sent twice. Then 560 queries arrive each second and 300
-// leave. The queue grows by 260 a second, which ensures that the next query times out too. This is a **retry storm**.
-//
-// Here is one in miniature, with a capacity of five queries a second and a demand of four. The outage is long over, but every query
-// expires before its turn comes. Press **Play** to see how that began.
+// A retry helps if failures are rare and independent, like a lost message. But a timeout cannot tell a lost query from one that is still
+// queued. Once more than 300 queries are waiting, each newcomer waits over a second, so *every* request is sent twice. Then 560 queries
+// arrive each second and 300 leave. The queue grows by 260 a second, which ensures that the next query times out too. This is a **retry
+// storm**.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: miniature(database), a run with a capacity of 5 and a demand of 4; queueOf(run), its picture
@@ -179,16 +209,14 @@ distsys.see.Queues queueOf(Run<?> run) {
             .subtitle("4 new requests a second, and the database can serve 5; the network holds queries back from 3 s to 5 s");
 }
 
-// %%
-var smallStorm = miniature(Database::new);
-queueOf(smallStorm)
-
 // %% [markdown]
-// ### Three states
-//
 // A **metastable failure** is an overload that persists after its **trigger** has gone, because a **sustaining effect** keeps it going.
-// That effect is a feedback loop in which overload either creates extra work, called **work amplification**, or makes work less efficient.
-// An overload that ends with its cause, such as a flood of visitors, is not metastable.
+// That effect is a feedback loop in which overload creates extra work, called *work amplification*, or makes work less efficient. An
+// overload that ends with its cause, such as a flood of visitors, is not metastable.
+//
+// At worst every attempt fails, so the queue is certain to drain only if
+//
+// > **demand × attempts per request < capacity**
 //
 // | state | in our system | what a trigger does |
 // |---|---|---|
@@ -196,36 +224,15 @@ queueOf(smallStorm)
 // | **vulnerable** | demand from 150 to 300, and all looks well | if it is strong enough, starts the loop |
 // | **metastable** | the same demand, but no goodput | none is needed any more |
 //
-// The argument is one comparison. At worst every attempt fails, so the queue is certain to drain only if
-//
-// > **demand × attempts per request < capacity**
-//
 // A load test without a trigger finds the *advertised capacity* of 300. The **hidden capacity**, below which the system heals itself, is
 // 150. Many systems run between the two for years, on purpose: ours would need nearly twice the hardware to be stable.
-//
-// The **root cause is the loop, not the trigger**. Repair the network, and next time a deployment or a burst of traffic will start
-// the same storm. The loop usually comes from a feature that improves the ordinary day, as the paper's other cases show:
-//
-// - **A cache.** With 90% hits, our database supports 3,000 requests a second. If the cache is emptied, it gets ten times its capacity.
-//   The web server fills the cache from replies that arrive in time, so the cache stays empty. Even without retries, the hidden capacity
-//   is only 300.
-// - **Failover.** Sending an overloaded replica's queries to the others can overload them too: a *cascading failure*.
-// - **Error handling.** If a failure costs more than a success, say for a stack trace and a log entry, failures consume the capacity
-//   whose lack causes them.
-// - **A connection pool** that reuses the most recently returned connection. Replies on a congested link return last, so the next burst
-//   of queries prefers that very link. At Facebook this went unexplained for over two years; the cure was to reuse the oldest instead.
-//
-// **What our model leaves out.** Requests are evenly spaced and equally expensive, users never press *reload*, and clocks agree. Our
-// database keeps its speed under overload, whereas real ones often slow down. Retries are assumed safe to repeat (lesson 13).
-//
-// ## 3 · Easy to enter, hard to leave
 
 // %%
 var edge = "At 280 requests a second, how long an outage starts a lasting storm?";
 predict(edge, "", "about 0.1 s", "about 1 s", "about 3 s", "about 8 s")
 
 // %% [markdown]
-// ### The edge
+// `knob` adds a slider with these lengths of outage, and `at` sets its first position.
 //
 // <!-- reveal -->
 
@@ -246,14 +253,18 @@ reveal(edge, IntStream.of(100, 1050, 3000).filter(millis -> atEnd(afterOutage(28
 //
 // <!-- end of reveal -->
 //
-// With only 20 queries a second to spare, the backlog hardly shrinks, so a few retries are enough to tip it over. With more headroom it
-// takes a stronger trigger. Real systems have such an edge too: in an experiment by Huang and others, a database survived losing 78% of its
-// CPU time for ten seconds, but not 80%.
+// With only 20 queries a second to spare, a few retries tip the system over. The way back is much longer: the demand must fall below 150,
+// not just below 300. So an operator has to push hard: turn away traffic, let the queue drain, and readmit users gradually.
 //
-// ### The way back
+// The **root cause is the loop, not the trigger**. Repair the network, and next time a burst of traffic will start the same storm. Retries
+// are not the only such loop. A cache that has been emptied sends all its traffic to the database, which is then too slow to refill it. And
+// moving an overloaded replica's work to the others can overload them too: a *cascading failure*.
 //
-// Next we raise the demand in steps until the site collapses, and lower it again. To shorten the wait, this database queues at most 330
-// queries, or 1.1 s of work, and drops the rest.
+// ## 4 · Cut the loop at the server
+//
+// The database could give up some queries to save the rest, which is called **load shedding**. It can turn them away on arrival, as
+// `Bounded` does: that is **admission control**. It can drop those whose deadline is too close. Or it can leave the old ones waiting and
+// serve the newest first (*last in, first out*, or **LIFO**).
 
 // %%
 class Bounded extends Database {
@@ -261,6 +272,315 @@ class Bounded extends Database {
     Bounded(int limit) { this.limit = limit; }
     @Override boolean admits() { return queue.size() < limit; }
 }
+class Punctual extends Database {
+    @Override Done next() {
+        Duration soon = now().plusMillis(10);      // time to execute it and reply
+        Done job = queue.pollFirst();
+        while (job != null && job.query().deadline().compareTo(soon) < 0) {
+            job = queue.pollFirst();
+        }
+        return job;
+    }
+}
+class NewestFirst extends Database {
+    @Override Done next() { return queue.pollLast(); }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: remedy(retry, database), 20 s with an outage of 2 s; compare(runs), the chart
+Run<?> remedy(boolean retry, Supplier<Database> database) {
+    return site(() -> new Web(280) {{ if (!retry) attempts = 1; }}, database, seconds(2), seconds(20));
+}
+Chart compare(Map<String, Run<?>> runs) {
+    var chart = Chart.of("Average goodput in the 15 seconds after the network is repaired").y("replies in time (per second)")
+            .subtitle("280 requests a second, and an outage of 2 s");
+    return chart.bars("goodput", runs.keySet().toArray(String[]::new), runs.values().stream()
+            .mapToDouble(run -> Math.round(Arrays.stream(perSecond(run, "inTime")).skip(5).average().orElse(0))).toArray());
+}
+
+// %% [markdown]
+// Our helper `remedy` runs the site through an outage of 2 s, and `compare` draws the goodput afterwards.
+
+// %%
+var remedies = new LinkedHashMap<String, Run<?>>();
+remedies.put("no retries", remedy(false, Database::new));      // retry?, database
+for (int limit : List.of(600, 150)) {
+    remedies.put("queue of " + limit, remedy(true, () -> new Bounded(limit)));
+}
+remedies.put("deadlines", remedy(true, Punctual::new));
+remedies.put("LIFO", remedy(true, NewestFirst::new));
+compare(remedies)
+
+// %% [markdown]
+// - **Without retries** the system heals, but slowly. The backlog shrinks by 20 a second, so replies stay late for about 14 s.
+// - **A bound helps only if a full queue is served within the timeout.** A queue of 600 takes 2 s, so everything that it admits is wasted.
+//   A queue of 150 takes half a second, as long as the database keeps its speed.
+// - **Deadlines** need no such guess, but they do need a margin. *Try it:* change the 10 ms to 0. The database then picks queries that
+//   are just about to expire, and finishes them just too late.
+// - **LIFO** serves fresh queries while their clients are waiting, and starves the old ones.
+//
+// The short queue, deadlines and LIFO work for one reason: nearly all the capacity goes into replies that arrive in time.
+//
+// We can combine the first two, and work out on arrival whether a query will meet its deadline. Here is the opening run again, in a
+// recording of our solution.
+
+// %% tags=["recorded"]
+// Recorded: the opening run, with an admission rule
+Object withAdmission() {
+    var run = miniature(() -> new Database() {
+        @Override protected void receive(NodeId from, Object msg) {
+            boolean refused = msg instanceof Query query
+                    && !new MyPolicy().admit(queue.size() + (busy ? 1 : 0), 1000 / capacity, query.deadline().minus(now()).toMillis());
+            if (!refused) super.receive(from, msg);
+        }
+    });
+    assert run.node(0) instanceof Web web && web.inTime == web.replies && web.inTime > 40 : "no work is wasted";
+    return queueOf(run).at(seconds(7)).title("With an admission rule, the queue stays short and no work is wasted");
+}
+withAdmission()
+
+// %% [markdown]
+// ### Your turn: a retry budget and an admission rule
+//
+// You will write a policy against overload in three stages. The server and its client, the web server, each get their own object of your
+// class. All times are in milliseconds.
+//
+// **Stage 1.** Write only `admit`, which the server calls when a query arrives. It must first finish `ahead` other queries. Each of them,
+// and the new one, takes `serviceTime`. The deadline is `timeLeft` away, which is negative if it has passed.
+//
+// Return `false` if the query would finish after its deadline. You may keep a margin, but must admit a query that needs at most half of
+// `timeLeft`.
+
+// %%
+class MyPolicy implements OverloadPolicy {
+    int savings;                                   // change or add fields as you like
+
+    @Override public void succeeded() {
+        // BEGIN SOLUTION
+        savings = Math.min(100, savings + 1);      // in tenths of a retry
+        // END SOLUTION
+    }
+    @Override public long failed(int attempt, double random) {
+        // BEGIN SOLUTION
+        if (attempt >= 3 || savings < 10) return GIVE_UP;
+        savings -= 10;
+        return (long) (random * (100 << attempt));
+        // END SOLUTION
+    }
+    @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
+        // BEGIN SOLUTION
+        return (ahead + 1) * serviceTime <= timeLeft;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("19b-retry-budget", MyPolicy.class)
+
+// %% [markdown]
+// ## 5 · Cut the loop at the client
+//
+// Our database drops queries for free. A real one must receive and parse them first, so a large enough storm still overwhelms it. The
+// clients have to help.
+//
+// A limit per request still multiplies the traffic when everything fails. A **retry budget** limits a client's retries to a share of *all*
+// its traffic. At 10%, the factor in our inequality falls from 2 to 1.1, and the hidden capacity rises from 150 to 272. Rare failures are
+// still retried, because they fit in the budget.
+//
+// One form is a **token bucket**: a counter with a ceiling, to which each success adds a little and from which each retry takes a lot. When
+// nothing succeeds, retries stop altogether. This recording shows our solution against the original database, which sheds nothing.
+
+// %% tags=["recorded"]
+// Recorded: a web server with a retry budget
+Chart withBudget() {
+    var run = site(() -> new Web(280) {
+        final MyPolicy policy = new MyPolicy();
+        @Override protected void receive(NodeId from, Object msg) {
+            if (msg instanceof Reply(Query query) && now().compareTo(query.deadline()) < 0) policy.succeeded();
+            if (!(msg instanceof Timeout(Query query))) { super.receive(from, msg); return; }
+            long pause = policy.failed(query.attempt(), random().nextDouble());
+            if (pause >= 0) after(ms(pause), new Retry(query.request(), query.attempt() + 1));
+        }
+    }, Database::new, seconds(2), seconds(24));
+    assert Arrays.stream(perSecond(run, "sent")).allMatch(sent -> sent < 295) : "no storm";
+    assert perSecond(run, "inTime")[15] == 0 && atEnd(run, "inTime") >= 280 : "a slow recovery";
+    var chart = overTime("With a retry budget, traffic stays flat and the site recovers on its own", seconds(2)).y("per second");
+    return plot(plot(chart, "queries sent", run, "sent"), "replies in time", run, "inTime");
+}
+withBudget()
+
+// %% [markdown]
+// There is no storm, but recovery is slow, because the database still executes its expired backlog. We need both halves. Two more habits
+// help:
+//
+// - **Retry at one layer only.** If a browser and two servers behind it each make four attempts, one click can become 4 × 4 × 4 = 64
+//   queries. Pass failures up, and pass the deadline down, so that every layer knows when to stop.
+// - **Stop calling.** A **circuit breaker** is normally *closed*, and lets calls through. If too many fail, it *opens*, and fails all calls
+//   immediately, even first attempts. After a pause it is *half-open*: a few trial calls decide whether it closes again. That drains a
+//   backlog quickly, but also blocks calls that would have succeeded.
+//
+// ### Stage 2: a retry budget
+//
+// The client calls `succeeded()` when an attempt succeeds, and `failed(attempt, random)` when one times out or is refused. `attempt` counts
+// from 1 within each request. Return `GIVE_UP`, or the pause before the retry; use 100 for now. Keep a token bucket in `savings`, and
+// choose its numbers so that:
+//
+// - A request gets at most three attempts, including the first.
+// - Any *n* requests in a row get at most 20 + *n* / 5 retries. Even a week without failures must not pay for a storm.
+// - Rare failures are retried, even if a long outage came earlier. After 200 successes, we fail 10 of the next 250 requests once, sometimes
+//   two in a row. Retry at least nine of them.
+
+// %%
+grade("19b-retry-budget", MyPolicy.class)
+
+// %% [markdown]
+// ## 6 · What backoff can and cannot do
+//
+// How long should the pause be? The usual advice is **exponential backoff**: double it after each failure, up to a cap. But clients that
+// fail together then pause equally long, and all return together, as a *thundering herd*. **Jitter**, randomness in the pause, spreads them
+// out. *Full jitter* draws the pause from zero up to the exponential ceiling, as our solution does in this recording.
+
+// %% tags=["recorded"]
+// Recorded: when 100 clients retry, with and without jitter
+Chart herd() {
+    double[] fixed = new double[35], spread = new double[35];
+    var random = new Random(1);
+    for (int client = 0; client < 100; client++) {
+        var policy = new MyPolicy();
+        for (int i = 0; i < 200; i++) policy.succeeded();
+        for (int attempt = 1, plain = 0, jittered = 0; attempt <= 2; attempt++) {
+            plain += 100 << attempt;
+            jittered += (int) policy.failed(attempt, random.nextDouble());
+            fixed[plain / 20]++;
+            spread[jittered / 20]++;
+        }
+    }
+    assert Arrays.stream(spread).allMatch(retries -> retries < 25) : Arrays.toString(spread);
+    double[] edges = IntStream.rangeClosed(0, 35).mapToDouble(i -> 20 * i).toArray();
+    return Chart.of("Jitter turns two spikes of retries into a trickle").x("time since the first failure (ms)").y("retries per 20 ms")
+            .subtitle("100 clients are refused at once, and again when they retry; ceilings of 200 and 400 ms")
+            .steps("backoff alone", edges, fixed).steps("full jitter", edges, spread);
+}
+herd()
+
+// %% [markdown]
+// Could that replace the budget? Let's give the original web server full jitter, with a generous ceiling of 4 s. `random().delay` draws a
+// time between two limits.
+
+// %%
+class Patient extends Web {
+    Patient(int demand) { super(demand); }
+    @Override Duration pause(int failures) {
+        return random().delay(ms(0), seconds(2L << failures));
+    }
+}
+var blip = seconds(2);
+var patient = site(() -> new Patient(280), Database::new, blip, seconds(16));
+rates(patient, blip)
+
+// %% [markdown]
+// The storm builds more slowly, but still settles at around 560 queries a second. Backoff reduces traffic in a **closed loop**, where a
+// fixed number of clients each finish one request before they make the next: a client that pauses sends nothing. Our users form an **open
+// loop**: new ones arrive however many are waiting. Each still causes two queries, and the retries postponed from this second are replaced
+// by those postponed from earlier ones.
+//
+// **In an open loop, backoff only postpones retries.** That can bridge a short spike, but it cannot end a storm: the pause does not appear
+// in our inequality.
+//
+// ### Stage 3: spread the retries
+//
+// Replace your fixed pause with backoff and full jitter. `random` is a fresh number from 0 up to 1. No pause may exceed 1,000, and at most
+// half of the pauses after a given attempt may fall within any 10 ms. A ceiling of 100 or more is ample.
+//
+// Then your client and server face an outage of 5 s together, at 80% of capacity. Of the requests that begin 2 to 5 s after the repair, 90%
+// must succeed.
+
+// %%
+grade("19b-retry-budget", MyPolicy.class)
+
+// %% [markdown]
+// ## 7 · The whole defence
+//
+// 1. The client sends each query with a deadline.
+// 2. The server refuses a query that it cannot finish by then.
+// 3. After a failure, the client retries only if the request has attempts left and the budget allows it. Successes refill the budget.
+// 4. Before a retry, the client pauses for a random time, whose ceiling doubles with each failure.
+//
+// The price is that some users get an error where one more attempt would have worked. Google describes much the same policy for its
+// services: three attempts per request, with retries held below 10% of a client's requests.
+//
+// **What our model leaves out.** Requests are evenly spaced and equally expensive, users never press *reload*, and clocks agree. Our
+// database keeps its speed under overload, whereas real ones often slow down. Queries must be [safe to repeat](13-rpc-and-threads.ipynb).
+//
+// ## What to remember
+//
+// 1. **Watch goodput, not throughput.** A server can be fully busy with work that no client is waiting for.
+// 2. **Fix the loop, not only the trigger.** A system is sure to recover only if its demand, with all retries, fits its capacity.
+// 3. **Do less work.** Load shedding and retry budgets end a storm. In an open loop, backoff and jitter only spread it out.
+//
+// Test yourself:
+//
+// 1. A service has a capacity of 900 queries a second, and its clients make up to three attempts. What is its hidden capacity?
+// 2. During the storm of section 2, you add 50% more capacity. Does it end?
+// 3. A report says: "Root cause: a faulty switch. Action: replaced it." What is missing?
+// 4. Twenty workers each fetch a job, finish it and fetch the next. Does backoff relieve their server?
+// 5. Our web server gets a budget of one retry per ten *requests*. Is a demand of 280 now stable?
+//
+// <details><summary>Short answers</summary>
+//
+// 1. 300 requests a second.
+// 2. No. 450 is still less than 560, so the queue keeps growing.
+// 3. The sustaining effect. The switch was only the trigger, and the next one will have the same result.
+// 4. Yes. They form a closed loop, so a worker that pauses also delays its later requests.
+// 5. No: 280 × 1.1 = 308. A budget that only *successes* refill does better, because it allows no more retries once goodput is zero.
+// </details>
+//
+// Our storm and its numbers come from a paper by Bronson and others, the first of [the readings](#The-readings).
+//
+// ## The next problem
+//
+// Here you knew the capacity and the trigger, and could read every line of code. In the next incident, half of all requests are failing in
+// a system that you have never seen. Can you find out why from its charts, and bring it back without making things worse?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Other loops
+//
+// Here is our loop once more, as a single request meets it.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: one request in an overloaded system
+sketch("Two queries, two replies, and the user still sees an error", "users", "web", "database")
+        .holds("database", "over 2 s of queued work")
+        .arrow("users", "web", "request", "Requests keep arriving, however slow the site is.")
+        .arrow("web", "database", "query", "The query joins the end of a long queue.")
+        .arrow("web", "database", "retry", "After 1 s the web server times out and retries. The first query is still queued.")
+        .arrow("web", "users", "error", "The retry times out too.")
+        .arrow("database", "web", "late replies", "The database executes both queries. The web server has stopped waiting for them.")
+
+// %% [markdown]
+// Such a loop usually comes from a feature that improves the ordinary day, as the paper's other cases show:
+//
+// - **A cache.** With 90% hits, our database supports 3,000 requests a second. If the cache is emptied, it gets ten times its capacity.
+//   The web server fills the cache from replies that arrive in time, so the cache stays empty. Even without retries, the hidden capacity
+//   is only 300.
+// - **Failover.** Sending an overloaded replica's queries to the others can overload them too: a *cascading failure*.
+// - **Error handling.** If a failure costs more than a success, say for a stack trace and a log entry, failures consume the capacity
+//   whose lack causes them.
+// - **A connection pool** that reuses the most recently returned connection. Replies on a congested link return last, so the next burst
+//   of queries prefers that very link. At Facebook this went unexplained for over two years; the cure was to reuse the oldest instead.
+//
+// ### Easy to enter, hard to leave
+//
+// With more spare capacity, it takes a stronger trigger to start a storm. Real systems have an edge like the one in section 3: in an
+// experiment by Huang and others, a database survived losing 78% of its CPU time for ten seconds, but not 80%.
+//
+// #### The way back
+//
+// Next we raise the demand in steps until the site collapses, and lower it again. To shorten the wait, this database queues at most 330
+// queries, or 1.1 s of work, and drops the rest.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: upAndDown(database, demands…), the goodput at the end of each step of one run; loop(…), its chart
@@ -318,9 +638,9 @@ thereAndBack
 // gradually. A restart empties the queue, but leaves the system vulnerable, and with cold caches. New servers may come too late: copying
 // data to them costs capacity at first.
 //
-// ## 4 · What backoff can and cannot do
+// ### Backoff in a closed loop
 //
-// The usual advice is **exponential backoff**: double the pause after each failure, up to a cap. Marc Brooker tested it on clients that
+// Marc Brooker tested exponential backoff on a fixed number of clients that
 // all want to update one row. Each reads the row's version and then writes, but a write fails if another has got in between.
 
 // %%
@@ -388,102 +708,12 @@ contended
 // *equal jitter* always waits at least half of the ceiling; that narrows the spread and adds idle time, so it is slower. Retrying
 // immediately is fastest here, but our row pays nothing for a failed write. *Try it:* delete rule 2.
 //
-// Let's give our web server full jitter, with a generous ceiling of 4 s.
-
-// %%
-class Patient extends Web {
-    Patient(int demand) { super(demand); }
-    @Override Duration pause(int failures) {
-        return random().delay(ms(0), seconds(2L << failures));
-    }
-}
-var blip = seconds(2);
-var patient = site(() -> new Patient(280), Database::new, blip, seconds(16));
-rates(patient, blip)
-
-// %% [markdown]
-// The storm builds more slowly, but still settles at around 560 queries a second. The difference lies in where requests come from.
-// Brooker's writers form a **closed loop**: there is a fixed number of them, and one that pauses sends nothing, so longer pauses mean less
-// traffic. Our users form an **open loop**: new ones arrive however many are waiting. Each still causes two queries, and the retries
-// postponed from this second are replaced by those postponed from earlier ones.
+// ### LIFO and circuit breakers in pictures
 //
-// **In an open loop, backoff only postpones retries.** That can bridge a short spike, but it cannot end a storm: the pause does not appear
-// in our inequality.
-//
-// ## 5 · Cut the loop at the server
-//
-// The database could give up some queries to save the rest, which is called **load shedding**. It can turn them away on arrival, as
-// `Bounded` does: that is **admission control**. It can drop those whose deadline is too close. Or it can leave the old ones waiting and
-// serve the newest first (*last in, first out*, or **LIFO**).
-
-// %%
-class Punctual extends Database {
-    @Override Done next() {
-        Duration soon = now().plusMillis(10);      // time to execute it and reply
-        Done job = queue.pollFirst();
-        while (job != null && job.query().deadline().compareTo(soon) < 0) {
-            job = queue.pollFirst();
-        }
-        return job;
-    }
-}
-class NewestFirst extends Database {
-    @Override Done next() { return queue.pollLast(); }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: remedy(retry, database), 20 s with an outage of 2 s; compare(runs), the chart
-Run<?> remedy(boolean retry, Supplier<Database> database) {
-    return site(() -> new Web(280) {{ if (!retry) attempts = 1; }}, database, seconds(2), seconds(20));
-}
-Chart compare(Map<String, Run<?>> runs) {
-    var chart = Chart.of("Average goodput in the 15 seconds after the network is repaired").y("replies in time (per second)")
-            .subtitle("280 requests a second, and an outage of 2 s");
-    return chart.bars("goodput", runs.keySet().toArray(String[]::new), runs.values().stream()
-            .mapToDouble(run -> Math.round(Arrays.stream(perSecond(run, "inTime")).skip(5).average().orElse(0))).toArray());
-}
-
-// %%
-var remedies = new LinkedHashMap<String, Run<?>>();
-remedies.put("no retries", remedy(false, Database::new));      // retry?, database
-for (int limit : List.of(600, 150)) {
-    remedies.put("queue of " + limit, remedy(true, () -> new Bounded(limit)));
-}
-remedies.put("deadlines", remedy(true, Punctual::new));
-remedies.put("LIFO", remedy(true, NewestFirst::new));
-compare(remedies)
-
-// %% [markdown]
-// - **Without retries** the system heals, but slowly. The backlog shrinks by 20 a second, so replies stay late for about 14 s.
-// - **A bound helps only if a full queue is served within the timeout.** A queue of 600 takes 2 s, so everything that it admits is wasted.
-//   A queue of 150 takes half a second, as long as the database keeps its speed.
-// - **Deadlines** need no such guess, but they do need a margin. *Try it:* change the 10 ms to 0. The database then picks queries that
-//   are just about to expire, and finishes them just too late.
-// - **LIFO** serves fresh queries while their clients are waiting, and starves the old ones.
-//
-// Here is the miniature again, with LIFO. Expired queries still fill the queue, but fresh ones overtake them.
+// Here is the opening run with LIFO. Expired queries still fill the queue, but fresh ones overtake them.
 
 // %%
 queueOf(miniature(NewestFirst::new))
-
-// %% [markdown]
-// The short queue, deadlines and LIFO work for one reason: nearly all the capacity goes into replies that arrive in time.
-// Each of those finishes a request, and 300 a second is more than the demand, so the site catches up. But our database drops queries for
-// free. A real one must receive and parse them first, so a large enough storm still overwhelms it. The clients have to help.
-//
-// ## 6 · Cut the loop at the client
-//
-// **Retry at one layer only.** If a browser, a front end and a back end each make four attempts, one click can become 4 × 4 × 4 = 64
-// queries. Let one layer retry, and have the others pass the failure up. Pass the remaining time *down* with each call, so that every layer
-// knows when to stop; this is *deadline propagation*.
-//
-// **Limit retries across requests.** A limit per request still multiplies the traffic when everything fails. A **retry budget** limits a
-// client's retries to a share of all its traffic. At 10%, the factor in our inequality falls from 2 to 1.1, and the hidden capacity rises
-// from 150 to 272. Rare failures are still hidden, because they fit in the budget. One form is a **token bucket**: a counter with a
-// ceiling, to which successes add and from which retries take. When nothing succeeds, retries stop altogether.
-//
-// **Stop calling.** A **circuit breaker** watches recent calls. If too many fail, it *opens*, and fails further calls immediately, even
-// first attempts. Later it lets a few trial calls through.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the states of a circuit breaker
@@ -513,64 +743,11 @@ StateGraph.from("closed", (String state) -> new TreeMap<>(switch (state) {
 //   on scale, so a small test may never show it.
 // - **Distrust savings on the ordinary day.** A better hit rate tempts you to shrink the database, which lowers the hidden capacity.
 
-// %% [markdown]
-// ## 7 · Your turn: a retry budget and an admission rule (25 min)
+// ### Questions about your policy
 //
-// Write a policy that hides rare failures without feeding an overload. A client and a server each get their own object of your class, and
-// it may keep state in fields. All times are in milliseconds.
+// What should earn the right to retry? What happens to that right during a week without failures? And why might the outage of stage 3
+// defeat even a client that never retries?
 //
-// **The client** calls `succeeded()` when an attempt succeeds, and `failed(attempt, random)` when one times out or is refused. `attempt`
-// counts from 1 within each request, and `random` is a fresh number from 0 up to 1. Return the pause before the retry, from 0 to 1,000, or
-// `GIVE_UP`. A request gets **at most three attempts**, including the first. For rules 1 to 3, one request ends before the next begins.
-//
-// 1. **Hide rare failures.** After 200 or more successes in a row, 10 of the next 250 requests fail at the first attempt, singly or two in
-//    a row. Retry at least 9 of them. This also applies if an outage of up to 1,000 requests came before the 200 successes.
-// 2. **Keep a budget.** Whichever attempts fail, any *n* requests in a row get at most 20 + *n* / 5 retries in total.
-// 3. **Spread the retries.** Of the pauses after attempt 1, at most half may fall within any range of 10 ms; likewise after attempt 2.
-//    This must hold during outages, too. Spreading them evenly over 100 ms is ample.
-//
-// **The server** calls `admit(ahead, serviceTime, timeLeft)` when a query arrives. It serves one query at a time, in order, and must first
-// finish `ahead` others (0 to 10,000). Each of them, and the new one, takes `serviceTime` (1 to 1,000). The new query's deadline is
-// `timeLeft` away, which is negative if it has passed. All three can differ from call to call. Refusals and messages take no time.
-//
-// 4. **Do only useful work.** Refuse a query that would finish after its deadline. Admit one that would finish within half of `timeLeft`.
-//    In between, you choose.
-//
-// **Together,** they face 80 requests a second, which overlap, with a service time of 10 and a timeout of 1,000. The network holds back all
-// queries for 5 s, and then delivers them.
-//
-// 5. **Recover.** At least 90% of the requests that begin 2 to 5 s after the repair must succeed.
-//
-// Before you start: what should earn the right to retry? What happens to that right during a week without failures? And why might rule 5
-// fail even with a client that never retries?
-
-// %%
-class MyPolicy implements OverloadPolicy {
-    int savings;                                   // change or add fields as you like
-
-    @Override public void succeeded() {
-        // BEGIN SOLUTION
-        savings = Math.min(100, savings + 1);      // in tenths of a retry
-        // END SOLUTION
-    }
-    @Override public long failed(int attempt, double random) {
-        // BEGIN SOLUTION
-        if (attempt >= 3 || savings < 10) return GIVE_UP;
-        savings -= 10;
-        return (long) (random * (100 << attempt));
-        // END SOLUTION
-    }
-    @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
-        // BEGIN SOLUTION
-        return (ahead + 1) * serviceTime <= timeLeft;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("19b-retry-budget", MyPolicy.class)
-
-// %% [markdown]
 // <details><summary>Answers to the design questions</summary>
 //
 // Successes are a good currency, because they dry up when the server is in trouble: a tenth of a retry for each will do. Savings need a
@@ -579,7 +756,7 @@ grade("19b-retry-budget", MyPolicy.class)
 // </details>
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - N. Bronson, A. Aghayev, A. Charapko, T. Zhu,
 //   [*Metastable Failures in Distributed Systems*](https://sigops.org/s/conferences/hotos/2021/papers/hotos21-s11-bronson.pdf), HotOS 2021.
@@ -588,24 +765,7 @@ grade("19b-retry-budget", MyPolicy.class)
 //   his simulator's pauses, with log-normal instead of normal delays. He also tries *decorrelated jitter*, which draws up to three times
 //   the previous pause. Full jitter needs less work than that, but slightly more time.
 //
-// ## Five questions
-//
-// 1. A service has a capacity of 900 queries a second, and its clients make up to three attempts. What is its hidden capacity?
-// 2. During the storm of section 1, you add 50% more capacity. Does it end?
-// 3. A report says: "Root cause: a faulty switch. Action: replaced it." What is missing?
-// 4. Twenty workers each fetch a job, finish it and fetch the next. Does backoff relieve their server?
-// 5. Our web server gets a budget of one retry per ten *requests*. Is a demand of 280 now stable?
-//
-// <details><summary>Short answers</summary>
-//
-// 1. 300 requests a second.
-// 2. No. 450 is still less than 560, so the queue keeps growing.
-// 3. The sustaining effect. The switch was only the trigger, and the next one will have the same result.
-// 4. Yes. They form a closed loop, so a worker that pauses also delays its later requests.
-// 5. No: 280 × 1.1 = 308. A budget that only *successes* refill does better, because it allows no more retries once goodput is zero.
-// </details>
-//
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -622,18 +782,20 @@ grade("19b-retry-budget", MyPolicy.class)
 // | retry budget | a limit on a client's retries across all its requests |
 // | circuit breaker | a client's switch that stops calls to a failing service, and later tries a few to see whether it has recovered |
 //
-// ## Further
+// ### Further
 //
-// - Give `Web` your `MyPolicy`, and repeat section 1. How long does recovery take with only the client's half?
+// - Give `Web` your `MyPolicy`, and repeat section 2. How long does recovery take with only the client's half?
 // - Make `Bounded` spend 1 ms on each query that it drops. At what demand does a queue of 150 stop helping?
 // - L. Huang and others, [*Metastable Failures in the Wild*](https://www.usenix.org/system/files/osdi22-huang-lexiang.pdf), OSDI 2022,
 //   studies 22 such failures at 11 organizations.
 // - With several servers, you also have to choose one: [19c · Load balancing](19c-load-balancing.ipynb).
-// - When you are ready to be on call, try incidents [81](../7-incident-room/81-failing-requests.ipynb) and
-//   [82](../7-incident-room/82-app-will-not-load.ipynb).
+// - When you are ready to be on call, try incident [82](../7-incident-room/82-app-will-not-load.ipynb).
 
 // %% tags=["check"]
 {
+    double[] relaxed = p50AndP99(150), busy = p50AndP99(280);
+    assert busy[1] > 3 * relaxed[1] && busy[1] > 2 * busy[0] && busy[1] < 250 : Arrays.toString(busy);
+    var smallStorm = miniature(Database::new);
     assert atEnd(storm, "sent") == 560 && atEnd(storm, "replies") == 300 && atEnd(storm, "inTime") == 0 : rates(storm, outage).text();
     assert perSecond(storm, "inTime").length == 30 && perSecond(storm, "inTime")[1] == 280 : "healthy at first";
     assert Arrays.stream(perSecond(storm, "inTime")).skip(4).sum() == 0 : "no goodput after the repair";

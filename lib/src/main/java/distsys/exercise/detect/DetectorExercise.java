@@ -11,6 +11,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Draws;
@@ -30,6 +31,18 @@ import org.junit.jupiter.api.Order;
         explanation = "The budget is a quantile of the gaps: you need no model of the network, only its past. What no detector can do is "
                 + "always be right: each false alarm that it avoids costs time to notice a crash.",
         visible = @Runs(seeds = 30, length = 6, nodes = 2), submission = @Runs(seeds = 100, length = 12, nodes = 2))
+@Stage(id = "silence", title = "Notice silence", in = DetectorStages.class, seeds = 2, checks = {"noticesCrash", "takenBack", "steady"},
+        task = "In `heartbeat`, record the gap since the previous heartbeat, if any, and update `last`. `suspects` is false until ten "
+                + "gaps are known. From then on, it is true whenever the silence has lasted over 300 ms.",
+        calls = "now.steady(): the time in ms, on a clock that only goes forward; now.wall() can jump")
+@Stage(id = "learn", title = "Learn the timeout", in = DetectorStages.class, checks = {"adapts", "withinBudget"},
+        task = "Heartbeats may be sent every 10 ms or once a second, and can be late or lost. Suspect the process only if its silence "
+                + "is longer than the longest gap that you have seen.",
+        calls = "Collections.max(gaps): the longest gap")
+@Stage(id = "budget", title = "Use the budget", in = DetectorStages.class, checks = {"ignoresOutlier", "inTime"},
+        task = "One long gap must not make the detector slow forever. As the timeout, choose the gap that only the share `budget` of "
+                + "all gaps exceeds. With 100 gaps and a budget of 0.05, that is the sixth longest.",
+        calls = "gaps.stream().sorted().toList(): a sorted copy, shortest first")
 public final class DetectorExercise implements Exercise {
 
     private static final String SUSPECTED = "did your detector suspect a process that was silent for an hour";

@@ -9,6 +9,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
@@ -23,10 +24,26 @@ import org.junit.jupiter.api.Order;
         explanation = "Each half cuts the feedback loop in a different place. The budget keeps failures from multiplying the queries, "
                 + "and the admission rule spends the server's time only on queries whose clients will still be waiting.",
         visible = @Runs(seeds = 6, length = 1, nodes = 1), submission = @Runs(seeds = 24, length = 1, nodes = 1))
+@Stage(id = "admit", title = "Admission control", in = RetryBudgetStages.class, seeds = 2, checks = {"shedsBacklog", "admits"},
+        task = "Write `admit`. The server must first finish `ahead` other queries. Each of them, and the new one, takes `serviceTime`. "
+                + "Admit the new query if it would finish within `timeLeft`, and otherwise refuse it.")
+@Stage(id = "budget", title = "A retry budget", in = RetryBudgetStages.class, checks = {"stopsRetrying", "hides", "budget"},
+        task = "Write `succeeded` and `failed` as a token bucket. Retry rare failures (one in 25, sometimes two together) after 100 ms. "
+                + "Allow at most three attempts per request, and 20 + n/5 retries for any n requests in a row.",
+        calls = {"return GIVE_UP: makes no retry", "return 100: retries after 100 ms", "attempt: the attempt that failed, from 1"})
+@Stage(id = "jitter", title = "Spread the retries", in = RetryBudgetStages.class, seeds = 2, checks = {"scatters", "spreads", "recovers"},
+        task = "Clients that fail together must not retry together. In `failed`, draw the pause from zero up to a ceiling that doubles "
+                + "with each attempt. Keep the ceiling between 100 and 1,000 ms.",
+        calls = "random: a fresh number from 0 up to 1")
 public final class RetryBudgetExercise implements Exercise {
 
     private static final int BURST = 20, REQUESTS_PER_RETRY = 5;
-    private static final int WINDOW = 10, FEWEST_PAUSES = 18;
+    private static final int FEWEST_PAUSES = 18;
+    static final int WINDOW = 10;
+
+    static int allowedRetries(int requests) {
+        return BURST + requests / REQUESTS_PER_RETRY;
+    }
 
     private static void onEachClient(Trials<OverloadPolicy> trials, BiConsumer<Trial<OverloadPolicy>, Spells> property) {
         trials.andOnce(trial -> Spells.scripted(trial).forEach(run -> property.accept(trial, run)))
@@ -86,7 +103,7 @@ public final class RetryBudgetExercise implements Exercise {
                 Spells.Request request = run.requests.get(last);
                 retries += request.pauses().size();
                 if (retries > 0) trial.acted();
-                int count = last - first + 1, allowed = BURST + count / REQUESTS_PER_RETRY;
+                int count = last - first + 1, allowed = allowedRetries(count);
                 bursts.accept(retries - count / REQUESTS_PER_RETRY);
                 if (retries > allowed) {
                     throw broken("The client retries too much.", "For " + count + " requests in a row, your client made " + retries
@@ -171,7 +188,7 @@ public final class RetryBudgetExercise implements Exercise {
         });
     }
 
-    private static void judge(boolean admitted, int ahead, long service, long left) {
+    static void judge(boolean admitted, int ahead, long service, long left) {
         long needed = (ahead + 1) * service;
         if (admitted == needed <= left) return;
         throw broken(admitted ? "The server does useless work." : "The server refuses useful work.", "admit(" + ahead + ", " + service

@@ -1,0 +1,85 @@
+package distsys.exercise.overload;
+
+import static distsys.judge.grade.Violation.broken;
+
+import distsys.algo.overload.OverloadPolicy;
+import distsys.exercise.overload.SmallSite.Client;
+import distsys.exercise.overload.SmallSite.Database;
+import distsys.judge.grade.Property;
+import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Trial;
+import distsys.judge.grade.Trials;
+import distsys.model.Node;
+import distsys.run.Distribution;
+import distsys.run.Fault;
+import distsys.run.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.DisplayName;
+
+/** The stages' own checks: one rule of {@link RetryBudgetExercise} each, on a site that is small enough to watch. */
+final class RetryBudgetStages {
+
+    private static Outcome<Node<?>> run(Trial<OverloadPolicy> trial, Fault fault, List<Supplier<Client>> clients) {
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(clients);
+        nodes.addFirst(() -> new Database(trial.make()));
+        return trial.run(trial.settings().withLatency(Distribution.constant(SmallSite.LATENCY)).withFaults(List.of(fault)), nodes);
+    }
+
+    /** A client's policy after enough successes to have earned its retries. */
+    private static Caller afterSuccesses(Trial<OverloadPolicy> trial, double random) {
+        var caller = new Caller(trial.make(), random);
+        for (int i = 0; i < Spells.CALM; i++) caller.succeeded();
+        return caller;
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Take the arguments of `admit` in the report. When would this query finish, and when is its deadline?",
+            "A query waits for all those ahead of it, and then needs its own service time.",
+            "In `admit`, return whether `ahead + 1` service times fit into `timeLeft`."})
+    @DisplayName("After an outage, the server admits only the queries that it can finish in time")
+    void shedsBacklog(Trials<OverloadPolicy> trials) {
+        var outage = new Fault.Clog(Duration.ofMillis(400), Duration.ofMillis(2_400), List.of(1), List.of(0));
+        trials.each(trial -> run(trial, outage, List.of(() -> new Client(null, 14))));
+    }
+
+    @Property(kind = Kind.BUDGET, points = 0, hints = {
+            "The database is down, so nothing succeeds. What makes `failed` return `GIVE_UP`?",
+            "All requests share the savings. `succeeded` adds to them, up to a ceiling, and each retry is paid from them. No request "
+                    + "gets a fourth attempt, and no pause exceeds 1,000 ms.",
+            "In `succeeded`, add 1 to `savings`, up to 100. In `failed`, give up if `attempt >= 3` or `savings < 10`. Otherwise "
+                    + "subtract 10 and return the pause."})
+    @DisplayName("While the database is down, the client runs out of retries")
+    void stopsRetrying(Trials<OverloadPolicy> trials) {
+        int requests = 15, allowed = RetryBudgetExercise.allowedRetries(requests);
+        trials.each(trial -> {
+            var outcome = run(trial, new Fault.Crash(Duration.ofMillis(480), null, 0),
+                    List.of(() -> new Client(afterSuccesses(trial, 0.5), requests)));
+            if (outcome.nodes().get(1) instanceof Client client && client.retries > allowed) {
+                throw broken("The client retries too much.", "The database crashed, and your client made " + client.retries
+                        + " retries for " + requests + " requests.").expected("at most " + allowed, client.retries).in(outcome.trace());
+            }
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Each client gets a different `random`. What does `failed` return for 0.1, and for 0.9?",
+            "Full jitter draws the pause from zero up to a ceiling, which doubles with each attempt and is at most 1,000 ms.",
+            "In `failed`, multiply a ceiling such as `100 << attempt` by `random`, and only then cast to `long`."})
+    @DisplayName("Clients that fail together do not retry together")
+    void scatters(Trials<OverloadPolicy> trials) {
+        trials.each(trial -> {
+            var outcome = run(trial, new Fault.Crash(Duration.ofMillis(10), Duration.ofMillis(500), 0), DoubleStream.of(0, 0.25, 0.5, 0.75)
+                    .<Supplier<Client>>mapToObj(random -> () -> new Client(afterSuccesses(trial, random), 1)).toList());
+            var pauses = outcome.nodes().stream().mapToLong(node -> node instanceof Client client ? client.firstPause : -1)
+                    .filter(pause -> pause >= 0).summaryStatistics();
+            if (pauses.getCount() > 2 && pauses.getMax() - pauses.getMin() <= RetryBudgetExercise.WINDOW) {
+                throw broken("The retries arrive together.", pauses.getCount() + " clients timed out at the same moment, and all "
+                        + "paused for about " + pauses.getMin() + " ms.").in(outcome.trace());
+            }
+        });
+    }
+}
