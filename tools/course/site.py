@@ -23,7 +23,7 @@ HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
 REQUIREMENTS = LOCKS / "site.txt"
 TEMPLATES = TOOLS / "templates" / "site"
-ASSETS = (*TEMPLATES.glob("site.*"), TEMPLATES / "offline.js", TEMPLATES / "pictures.js", TEMPLATES / "exercise.css",
+ASSETS = (*TEMPLATES.glob("site.*"), *(TEMPLATES / name for name in ("offline.js", "pictures.js", "sections.js", "exercise.css")),
           *(ENGINE / "src/main/resources/distsys/see/fonts").iterdir())
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 

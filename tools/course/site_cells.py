@@ -7,6 +7,7 @@ from typing import Any
 
 from .contents import GRADED
 from .copies import FOLD, WRITTEN, parts
+from .cores import is_divider
 from .merge import Cell, text
 from .predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, STRING, answer_span, asked_by, first_wordings
 from .site_text import Prose, listing
@@ -14,6 +15,7 @@ from .site_text import Prose, listing
 ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")  # once its strings are taken out
 COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 LIVE = '<p class="note">This cell uses real time or real processes, so its output differs from run to run and is not shown here.</p>'
+FURTHER = "<!-- going further -->"  # stands for that heading; site_pages.py cuts the lesson there
 # What these cells show is about the reader, so the build's output would be wrong.
 PERSONAL = re.compile(r"(progress|SelfTest\.run)\(\)")
 # An instruction that is only right for a notebook, and the words that replace it: docs/lessons.md.
@@ -63,6 +65,8 @@ def question(cell: Cell, name: str) -> str | None:
 def code(cell: Cell, run: str = "") -> str:
     """As in JupyterLab, a collapsed cell hides its code but not its outputs. `run` is the address at which it can be run."""
     tags = cell["metadata"].get("tags", [])
+    if "recorded" in tags:  # its source is only the picture, packed
+        return "".join(map(output, cell["outputs"]))
     html = listing(text(cell), "java") + (f'<p class="controls"><a class="run-cell" href="{escape(run)}">Run</a></p>' if run else "")
     outputs = "" if run and PERSONAL.fullmatch(text(cell).strip()) else "".join(map(output, cell["outputs"]))
     outputs = f'<div class="outputs">{outputs}</div>' if run else outputs + LIVE * ("live" in tags and not outputs)
@@ -83,8 +87,14 @@ def written_exercise(cell: Cell) -> str:
     return next((found[1] for tag in cell.get("metadata", {}).get("tags", []) if (found := WRITTEN.fullmatch(tag))), "")
 
 
+def is_repeated(all_cells: Sequence[Cell], number: int) -> bool:
+    """Whether this cell grades an exercise that a cell above it grades too."""
+    graded = GRADED.fullmatch(text(all_cells[number]).strip())
+    return graded is not None and any(text(cell).strip().startswith(f'grade("{graded[1]}"') for cell in all_cells[:number])
+
+
 def openers(all_cells: Sequence[Cell]) -> dict[int, str]:
-    """By a cell's number, the link above it to an exercise's screen: at the learner's class, and at a check that is far from it."""
+    """By a cell's number, the link above it to an exercise's screen: at the learner's class, and at each check that is far from it."""
     sources = [text(cell).strip() if cell["cell_type"] == "code" else "" for cell in all_cells]
     found: dict[int, str] = {}
     for check, graded in enumerate(map(GRADED.fullmatch, sources)):
@@ -92,6 +102,9 @@ def openers(all_cells: Sequence[Cell]) -> dict[int, str]:
             answer = max((at for at in range(check) if re.search(rf"\b(class|record) {graded[2]}\b", sources[at])), default=check)
             link = (f'class="opener" lang="en" data-pagefind-ignore><a class="start" href="#exercise-{graded[1]}">Open the exercise</a> '
                     "The task, your code, its run and hints, on one screen.")
+            if is_repeated(all_cells, check):
+                found[check] = f"<p {link.replace('Open the', 'Continue the')}</p>"
+                continue
             found[check if answer in found else answer] = f'<p id="exercise-{graded[1]}" {link}</p>'
             if check > answer + 1:
                 found.setdefault(check, f"<p {link}</p>")
@@ -148,10 +161,13 @@ def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterat
             names[predicts[1]], words[name] = name, asked["question"]
         identity = all_cells[number].get("id", "")
         if not source:
-            yield f'<div class="prose">{with_answer(piece, identity, prose)}</div>'
+            html = f'<div class="prose">{with_answer(piece, identity, prose)}</div>'
+            yield FURTHER if notebook and is_divider(piece) else html
             continue
+        if notebook and is_repeated(all_cells, number):  # one report on the empty exercise is enough
+            piece["outputs"] = []
         guessed = f'<p class="guessed" data-answers="{" ".join(answers)}" hidden></p>' if answers else ""
-        runs = notebook and not form and "live" not in piece["metadata"].get("tags", [])
+        runs = notebook and not form and {"live", "recorded"}.isdisjoint(piece["metadata"].get("tags", []))
         html, mark = (code(piece, f"{notebook}&run={identity}"), f' data-cell="{identity}"') if runs else (form or code(piece), "")
         # Search reads only the prose.
         yield f'{links.get(number, "")}<div class="cell" id="{name}"{mark} data-pagefind-ignore>{guessed}{html}</div>'

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from html import escape, unescape
-from itertools import groupby
+from itertools import dropwhile
 from pathlib import Path
 from textwrap import shorten
 from typing import Any
@@ -17,12 +17,13 @@ from urllib.parse import quote, unquote, urlsplit
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from . import contents, syllabus
+from . import contents, routes, syllabus
 from .failure import Failure
 from .lessons import number_of
 from .paths import TOOLS
-from .site_cells import cells, written_exercise
-from .site_text import Prose, listing
+from .site_cells import FURTHER, cells, output, written_exercise
+from .site_routes import Entry, RouteView
+from .site_text import Prose, listing, slug
 from .tab import PLACE
 from .text_files import read_text
 
@@ -101,6 +102,7 @@ class Site:
         self.lender = lender
         self.url = url
         self.lessons = {Path("notebooks", lesson.notebook): lesson for lesson in contents.lessons(root / "notebooks")}
+        self.routes = routes.all_routes(list(self.lessons.values()))
 
     @cached_property
     def exercises(self) -> dict[str, Path]:
@@ -130,15 +132,15 @@ class Site:
         prose = Prose()
         body = LAZY_IMAGE.sub(page.moved_out, self.linked(self.body(file, prose), file, page.links))
         title = next((heading.text for heading in prose.headings if heading.level == 1), file.name)
-        order = list(self.lessons)
-        at = order.index(file) if file in self.lessons else None
+        core, _, further = body.partition(FURTHER)
+        behind = list(dropwhile(lambda heading: heading.anchor != "going-further", prose.headings))[1:] if further else []
+        lesson = self.lessons.get(file)
         page.content = self.filled(
-            "page.html", page.place, title, summary(body), body=body, sections=[one for one in prose.headings if one.level == 2],
-            searched=at is not None or file.parts[0] == "docs", number=number_of(file.stem) if at is not None else "",
-            lesson=self.lessons.get(file), running=self.running(file), parts=self.parts(file), is_lent=self.is_lent(file),
-            terms=terms(body),
-            in_lesson=self.in_lesson(file, file), previous=self.entry(file, order[at - 1]) if at else None,
-            following=self.entry(file, order[at + 1]) if at is not None and order[at + 1:] else None)
+            "page.html", page.place, title, summary(body), body=core, further=further, topics=[one for one in behind if one.level <= 3],
+            sections=[one for one in prose.headings if one.level == 2 and one not in behind],
+            searched=lesson or file.parts[0] == "docs", number=number_of(file.stem) if lesson else "", lesson=lesson,
+            running=self.running(file), views=self.views(file), is_lent=self.is_lent(file), terms=terms(body),
+            in_lesson=self.in_lesson(file, file))
         return page
 
     def filled(self, template: str, place: Path, title: str, description: str, **values: object) -> bytes:
@@ -154,9 +156,13 @@ class Site:
         cluster = front and {"raft": relative_address(readme, Path("notebooks", front["lesson"])), "view": front["html"],
                              "moved": [heading.anchor for heading in prose.headings],
                              "data": {name: front[name] for name in ("lesson", "cells", "hello", "crashes", "recordings")}}
-        yield Page(Path("index.html"), self.filled(
-            "front.html" if front else "plain-front.html", Path(""), syllabus.current().title, "", address="", parts=self.parts(readme),
-            count=len(self.lessons), first=relative_address(readme, next(iter(self.lessons))), **cluster or {}))
+        page = Page(Path("index.html"))
+        wanted = {unit.picture or unit.stops[-1] for route in self.routes if not route.implicit for unit in route.units}
+        pictures = {file.stem: LAZY_IMAGE.sub(page.moved_out, self.opening_picture(file)) for file in self.lessons if file.stem in wanted}
+        page.content = self.filled("front.html" if front else "plain-front.html", Path(""), syllabus.current().title, "", address="",
+                                   views=self.views(readme), pictures=pictures, **cluster or {})
+        yield page
+        yield from (Page(place, content) for place, content in page.images.items())
         yield Page(Path("shared.html"), self.filled("shared.html", Path("shared.html"), "A shared run", ""))
         # A server shows it at any address, so its links cannot be relative.
         yield Page(Path("404.html"), self.filled("404.html", Path("404.html"), "Page not found", "", top=urlsplit(self.url).path or "/"))
@@ -165,12 +171,24 @@ class Site:
         """The address of a lesson's notebook, as seen from its page; empty for other files."""
         return f"../../{PLACE}/notebooks/index.html?path={quote(self.lessons[file].notebook)}" if file in self.lessons else ""
 
-    def parts(self, start: Path) -> list[tuple[str, list[dict[str, object]]]]:
-        return [(part, [self.entry(start, lesson) for lesson in lessons])
-                for part, lessons in groupby(self.lessons, lambda lesson: self.lessons[lesson].part)]
+    def views(self, start: Path) -> list[RouteView]:
+        entries = {one.name: Entry(one.name, one.title, one.question, relative_address(start, file)) for file, one in self.lessons.items()}
+        return [RouteView(route, entries, start.stem if start in self.lessons else "") for route in self.routes]
 
-    def entry(self, start: Path, lesson: Path) -> dict[str, object]:
-        return {"title": self.lessons[lesson].title, "address": relative_address(start, lesson), "current": lesson == start}
+    def opening_picture(self, lesson: Path) -> str:
+        """Its <img> element; empty if the lesson draws nothing."""
+        outputs = (output(one) for cell in json.loads(read_text(self.source(lesson)))["cells"] for one in cell.get("outputs", []))
+        image = next((found[0] for html in outputs if (found := re.search(r'<img [^>]*src="data:[^>]*>', html))), "")
+        return re.sub(r' style="[^"]*"', "", image)
+
+    def anchor(self, file: Path, fragment: str) -> str:
+        """With its #, unless it is empty. A link into a notebook may name a heading as Jupyter does, with capitals and punctuation."""
+        name = slug(unquote(fragment))
+        if name != fragment and file.suffix == ".ipynb":
+            prose = "\n".join(cell.text for cell in contents.cells(self.source(file)) if cell.kind == "markdown")
+            if any(slug(words) == name for _, words in contents.HEADING.findall(prose)):
+                return f"#{name}"
+        return fragment and f"#{fragment}"
 
     def body(self, file: Path, prose: Prose) -> str:
         text = read_text(self.source(file))
@@ -184,6 +202,8 @@ class Site:
         """Points links at pages, and adds their files to `found`. A link to what is not published becomes plain text."""
         def address(given: str) -> str | None:
             parts = urlsplit(unescape(given))
+            if given.startswith("#") and parts.fragment:
+                return escape(self.anchor(start, parts.fragment))
             if parts.scheme or parts.netloc or not parts.path:
                 return given
             file = Path(os.path.normpath(start.parent / unquote(parts.path)))
@@ -194,7 +214,7 @@ class Site:
             if not self.source(file).is_file() or not any(map(file.is_relative_to, PUBLIC)):
                 return None
             found.add(file)
-            return escape(self.in_lesson(start, file) or relative_address(start, file) + (f"#{parts.fragment}" if parts.fragment else ""))
+            return escape(self.in_lesson(start, file) or relative_address(start, file) + self.anchor(file, parts.fragment))
 
         def link(match: re.Match[str]) -> str:
             there = address(match["address"])

@@ -63,6 +63,13 @@ def address_first(reference: re.Match[str]) -> str:
     return f'<{reference["tag"].lower()} {reference["key"].lower()}="{address_in(reference)}"{reference["before"]}'
 
 
+def slug(heading: str) -> str:
+    """The same anchor as on GitHub, where the manual's links are written to work. See "Section links" in
+    https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax
+    """
+    return re.sub(r"[^\w -]", "", heading.strip().lower()).replace(" ", "-")
+
+
 @dataclass(frozen=True)
 class Heading:
     level: int
@@ -95,9 +102,6 @@ class Prose:
                 yield Heading(int(opening.tag[1]), text, anchor)
 
     def anchor(self, text: str) -> str:
-        """The same as on GitHub, where the manual's links are written to work. See "Section links" in
-        https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax
-        """
-        name = re.sub(r"[^\w -]", "", text.strip().lower()).replace(" ", "-")
+        name = slug(text)
         self.used[name] += 1
         return name if self.used[name] == 1 else f"{name}-{self.used[name] - 1}"

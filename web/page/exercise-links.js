@@ -5,19 +5,24 @@ import { parse } from './snippets.js';
 
 const GRADED = /^grade\("([\w-]+)",\s*(\w+)\.class\)$/;
 
+const follows = (one, other) => other.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING;
+
 export const isSolved = saved => Number.isInteger(saved?.points) && saved.points === saved.of;
 
 export class ExerciseLinks {
   /** The exercise whose screen is open, and the one that was open last. */
   current = null;
   recent = null;
+  /** The element of the lesson from which the screen was opened, if any. */
+  origin = null;
 
   constructor(cells) {
-    /** Each has its `id` and `hash`, its `className`, the `cell` that declares that class, and the cell that is its `check`. */
+    /** Each has its `id` and `hash`, its `className`, the `cell` that declares that class, its `checks`, and the first `check`. */
     this.all = cells.flatMap((check, index) => {
       const [, id, className] = GRADED.exec(check.original.trim()) ?? [];
       const cell = id && cells.slice(0, index).findLast(one => parse(one.original).names.includes(className));
-      return cell ? [{ id, hash: `#exercise-${id}`, className, cell, check }] : [];
+      const checks = cell ? cells.filter(one => GRADED.exec(one.original.trim())?.[1] === id) : [];
+      return checks[0] === check ? [{ id, hash: `#exercise-${id}`, className, cell, check, checks }] : [];
     });
   }
 
@@ -33,7 +38,8 @@ export class ExerciseLinks {
       const link = event.target.closest('a'), exercise = link?.pathname === location.pathname && this.at(link.hash);
       if (!exercise || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
-      this.open(exercise);
+      link.focus({ preventScroll: true });  // Safari does not, and the screen returns to what had the focus
+      this.open(exercise, link);
     });
     return this.follow();
   }
@@ -46,6 +52,7 @@ export class ExerciseLinks {
     this.current = wanted;
     if (!wanted) return;
     this.recent = wanted;
+    wanted.check.place.closest('.further')?.setAttribute('open', '');
     try {
       const [{ Screen }] = await Promise.all([import('./exercise.js'), wanted.cell.openEditor()]), saved = await progress();
       if (this.current === wanted) (wanted.screen ??= new Screen(wanted, this)).open(saved);
@@ -57,7 +64,8 @@ export class ExerciseLinks {
   }
 
   /** However many exercises the learner goes through, Back returns to the lesson. */
-  open(exercise) {
+  open(exercise, origin) {
+    if (exercise !== this.current) this.origin = this.current ? null : origin;
     if (this.current) history.replaceState(history.state, '', exercise.hash);
     else history.pushState({ isFromLesson: true }, '', exercise.hash);
     return this.follow();
@@ -66,6 +74,18 @@ export class ExerciseLinks {
   leave() {
     if (history.state?.isFromLesson) history.back();
     else this.dismiss();
+  }
+
+  /** The one of an exercise's checks up to which the learner has read. */
+  reached({ checks }) { return checks.find(({ place }) => !this.origin || follows(place, this.origin)) ?? checks.at(-1); }
+
+  /** Closes the screen, and goes to the text after that check. */
+  readOn(exercise) {
+    const { place } = this.reached(exercise), rest = place.nextElementSibling ?? place;
+    this.dismiss();
+    rest.tabIndex = -1;
+    rest.focus({ preventScroll: true });
+    rest.scrollIntoView();
   }
 
   dismiss() {
@@ -79,7 +99,7 @@ export class ExerciseLinks {
     const likely = [...parts.filter(one => one === this.recent), ...parts];
     const exercise = this.current ?? likely.find(one => !isSolved(exercises?.[one.id])) ?? parts.at(-1);
     cell.check = exercise.check;
-    await this.open(exercise);
+    await this.open(exercise, cell.place);
     return exercise.screen ? exercise.screen.check() : cell.run();
   }
 }

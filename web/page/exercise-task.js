@@ -10,16 +10,23 @@ export function taskOf({ title, task, calls }, isRoomy) {
   return [element('h2', {}, title), element('p', {}, ...withCode(task)), calls.length ? news : ''];
 }
 
+/** Below "Going further", sections have h3 headings. In the core, those of an exercise's stages do. */
+const startsSection = block => block.matches('.prose:has(> h2), .further > .prose:has(> h3)')
+  || block.matches('.prose:has(> h3)') && /^(Your turn|Stages? \d)/.test(block.textContent);
+
 /** The blocks that lead up to a cell: its section, or what follows the first heading after one of the `bounds`. */
 function blocksBefore(cell, bounds) {
   const blocks = [];
-  for (let block = cell.place.closest('article > *').previousElementSibling; block; block = block.previousElementSibling) {
+  for (let block = cell.place.closest(':is(article, .further) > *').previousElementSibling; block; block = block.previousElementSibling) {
     if (bounds.some(({ place }) => block.contains(place))) break;
     blocks.unshift(block);
-    if (block.matches('.prose:has(> h2)')) break;
+    if (startsSection(block)) break;
   }
   return blocks.slice(Math.max(0, blocks.findIndex(block => block.matches('.prose:has(> :is(h2, h3, h4))'))));
 }
+
+/** The number in a heading such as "Stage 2: …" above a check; 0 if it has no such heading. */
+export const stageAt = check => Number(/^Stages? (\d+)/.exec(blocksBefore(check, [])[0]?.textContent)?.[1] ?? 0);
 
 /** Guesses, their answers and written questions stay in the lesson. */
 function copyOf(block, cells) {
@@ -37,8 +44,8 @@ function copyOf(block, cells) {
   return copy;
 }
 
-/** A part of a lab begins with its own text, and ends with the text above the class that all parts share. */
-export function statementOf({ cell, check }, exercises) {
-  const bounds = exercises.flatMap(one => [one.cell, one.check]);
-  return [check, cell].flatMap(end => blocksBefore(end, bounds)).map(block => copyOf(block, cell.runner.cells));
+/** A part of a lab begins with its own text, followed by the text above the class that all parts share. Later stages come last. */
+export function statementOf({ cell, check, checks }, exercises) {
+  const bounds = exercises.flatMap(one => [one.cell, ...one.checks]);
+  return [check, cell, ...checks.slice(1)].flatMap(end => blocksBefore(end, bounds)).map(block => copyOf(block, cell.runner.cells));
 }

@@ -2,7 +2,7 @@
 import { excerptOf, light, marksOf } from './exercise-lights.js';
 import { isSolved } from './exercise-links.js';
 import { RunPanel } from './exercise-run.js';
-import { statementOf, taskOf, withCode } from './exercise-task.js';
+import { stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
 import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
@@ -85,6 +85,9 @@ export class Screen {
 
   get isStale() { return this.checked !== null && this.checked !== this.cell.signature; }
 
+  /** The stage after the one that has just passed, unless the exercise is solved. */
+  get following() { return this.result?.passed && !this.result.solved && this.stages.find(one => one.id === this.result.next); }
+
   get saved() { return this.progress.exercises?.[this.exercise.id] ?? {}; }
 
   /** The stage whose passing version Restore offers, as its `source` and a `label`. The parts of a lab share one class. */
@@ -124,6 +127,7 @@ export class Screen {
     for (const type of ['focus', 'distsys-progress']) addEventListener(type, () => this.readProgress(), this.listeners);
     this.cell.onChange = () => this.onEdit();
     this.cell.check = this.exercise.check;
+    if (this.following && this.stage === this.checkedStage) this.advance(this.following);
     this.choose(this.stage ?? this.stages.find(stage => !this.isDone(stage)) ?? this.stages.at(-1));
     if (isSolved(this.saved) && this.checked === null) this.showSolvedEarlier();
     this.showLines();
@@ -269,11 +273,21 @@ export class Screen {
   }
 
   showResult() {
-    const { rows, shown, passed, solved, scope, next } = this.result, following = this.stages.find(one => one.id === next);
+    const { rows, shown, passed, solved, scope } = this.result;
     this.showRow(rows.find(row => row.key === shown));
     if (solved) this.offerNext(scope === 'submission');
-    else if (passed && following) this.onward.append(button(`Next stage: ${following.title}`, () => this.advance(following), 'primary'));
+    else if (this.following) this.offerStage(this.following);
     if (passed && !solved && this.hasSolution) this.onward.append(button('Compare', () => this.showSolution(this.checkedStage)));
+  }
+
+  readOnButton(kind) { return button('Read on in the lesson', () => this.links.readOn(this.exercise), kind); }
+
+  /** Reading comes first if the lesson has yet to teach the next stage. */
+  offerStage(stage) {
+    const { checks } = this.exercise, later = checks[checks.indexOf(this.links.reached(this.exercise)) + 1];
+    const next = kind => button(`Next stage: ${stage.title}`, () => this.advance(stage), kind);
+    if (later && stageAt(later) <= this.numberOf(stage)) this.onward.append(this.readOnButton('primary'), next());
+    else this.onward.append(next('primary'), this.readOnButton());
   }
 
   advance(stage) {
@@ -288,18 +302,16 @@ export class Screen {
     this.offerNext(isSolved(this.saved.submitted));
   }
 
-  /** Next is an unsolved exercise of this lesson, or else the text after this one. */
+  /** Next is an unsolved part of the same lab, unless it lies beyond the core. Other exercises need the text that leads up to them. */
   offerNext(isSubmitted) {
-    const { all } = this.links, at = all.indexOf(this.exercise);
+    const sideOf = ({ check }) => check.place.closest('.further'), kind = isSubmitted ? 'primary' : 'plain';
+    const all = this.links.partsOf(this.cell).filter(one => sideOf(one) === sideOf(this.exercise)), at = all.indexOf(this.exercise);
     const next = [...all.slice(at + 1), ...all.slice(0, at)].find(one => !isSolved(this.progress.exercises?.[one.id]));
-    const isBelow = one => this.exercise.check.place.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING;
-    const rest = [...document.querySelectorAll('article :is(h2, h3)[id]')].find(isBelow) ?? this.exercise.check.place;
     const submit = Object.assign(button('Submit', () => this.check('submit'), 'primary'),
       { title: 'Runs the longer check that counts. Nothing leaves your browser.' });
     this.onward.replaceChildren(isSubmitted ? '' : submit,
       this.hasSolution ? button('Compare', () => this.showSolution(this.stages.at(-1))) : '',
-      element('a', { href: next?.hash ?? `#${rest.id}`, className: isSubmitted ? 'ex-primary' : 'ex-plain' },
-        next ? 'Next exercise' : 'Next: finish the lesson'));
+      next ? element('a', { href: next.hash, className: `ex-${kind}` }, 'Next exercise') : this.readOnButton(kind));
   }
 
   /** Makes the verdict, the run and the hints those of this row. */

@@ -11,6 +11,7 @@ import { showVersions } from './versions.js';
 const PATH = document.querySelector('article').dataset.notebook;
 /** Cells get their editors, and run ahead, from this far away. */
 const NEAR = { rootMargin: '100% 0px' }, FEWEST_AHEAD = 4;
+const NEVER_RUN = ['live', 'recorded'];
 
 const notebook = await (await fetch(new URL(`files/${PATH}`, import.meta.url))).json();
 const placeOf = id => document.querySelector(`[data-cell="${CSS.escape(id)}"]`);
@@ -27,7 +28,7 @@ const lesson = {
     return result;
   },
 };
-const cells = notebook.cells.filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.includes('live'))
+const cells = notebook.cells.filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.some(tag => NEVER_RUN.includes(tag)))
   .map(cell => new Cell(cell, placeOf(cell.id), lesson));
 const shown = cells.filter(cell => cell.outputs), cellOf = part => shown.find(cell => cell.place.contains(part));
 lesson.runner = new Runner(PATH, cells, cell => {
@@ -81,7 +82,8 @@ export const save = () => drafts.save();
 /** Gets the cells around the reader ready, the nearest first. Editors wait until the reader has `moved`. */
 export function followReader() {
   const near = new Set();
-  const isAhead = ({ place }) => (place.closest('details:not([open])') ?? place).getBoundingClientRect().bottom > 0;
+  const isAhead = ({ place }) => !place.closest('.further:not([open])')
+    && (place.closest('details:not([open])') ?? place).getBoundingClientRect().bottom > 0;
   const observer = new IntersectionObserver(entries => {
     for (const { target, isIntersecting } of entries) near[isIntersecting ? 'add' : 'delete'](cellOf(target));
     if (lesson.exercises.current) return;  // the kernel is kept free for its checks

@@ -14,8 +14,8 @@ const FIRST_LOOK = 300;
 showGuesses();
 for (const type of ['focus', 'distsys-progress']) addEventListener(type, showGuesses);
 addEventListener('distsys-reached', ({ target }) => reading(lesson, target));
-const end = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && (end.disconnect(), finished(lesson)));
-end.observe(document.querySelector('.work'));
+const end = new IntersectionObserver(entries => entries.some(one => one.isIntersecting) && (end.disconnect(), finished(lesson)));
+for (const place of document.querySelectorAll('.ending, .work')) end.observe(place);
 
 cells?.then(loaded => setTimeout(loaded.followReader, FIRST_LOOK));
 

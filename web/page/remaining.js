@@ -1,4 +1,4 @@
-// At the end of a lesson's page: what remains before the lesson is done, with a link to each place.
+// At the end of a lesson's core: what remains before the lesson is done, with a link to each place.
 import { element } from './outputs.js';
 
 /** The link for one of the `remaining` of docs/progress.md. */
@@ -11,9 +11,15 @@ function linkTo({ kind, name }, exercises) {
   return ['Solve the exercise ', element('a', { href: `#exercise-${name}` }, name), soFar];
 }
 
-export function showRemaining(box, { state, remaining, exercises }) {
-  const items = remaining.map(task => element('li', {}, ...task.kind === 'end' ? ['Read to the end'] : linkTo(task, exercises)));
-  const content = element('div', {}, element('h2', {}, state === 'done' ? '✓ You have finished this lesson' : 'To finish this lesson'),
-    items.length ? element('ul', {}, ...items) : '');
+/** Where `coreCounts`, the core's exercises alone decide whether the lesson is done. */
+export function showRemaining(box, { done, remaining, exercises }, coreCounts) {
+  const core = coreCounts ? exercises.filter(one => one.core) : [];
+  const isNeeded = task => !done && (!core.length || core.some(one => one.exercise === task.name && !one.passed));
+  const list = tasks => element('ul', {},
+    ...tasks.map(task => element('li', {}, ...task.kind === 'end' ? ['Read to the end'] : linkTo(task, exercises))));
+  const optional = remaining.filter(task => !isNeeded(task)), open = Boolean(box.querySelector('details[open]'));
+  const content = element('div', {}, element('h2', {}, done ? '✓ You have finished this lesson' : 'To finish this lesson'),
+    done ? '' : list(remaining.filter(isNeeded)),
+    optional.length ? element('details', { open }, element('summary', {}, `Optional: ${optional.length} more to try`), list(optional)) : '');
   if (!content.isEqualNode(box.firstChild)) box.replaceChildren(content);  // a link must keep the focus when the window regains it
 }

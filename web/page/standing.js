@@ -2,6 +2,7 @@
 import { element } from './outputs.js';
 import { record, standing } from './record.js';
 import { showRemaining } from './remaining.js';
+import { followRoute } from './route.js';
 import settings from './settings.js';
 
 const SITE = new URL('../', import.meta.url), PLACE = `distsys place ${SITE.pathname}`;
@@ -28,14 +29,15 @@ export function finished(name) {
   if (!exercises.length) record({ lessons: { [name]: { notebook, cell: last.slice(0, 100), at } } });
 }
 
-function tick(link, { state, exercises }) {
-  const of = exercises.length, solved = exercises.filter(one => one.points !== null && one.points === one.of).length;
+function tick(link, lesson) {
+  const state = lesson.done ? 'done' : lesson.state, exercises = lesson.exercises.filter(one => one.core);
+  const of = exercises.length, solved = exercises.filter(one => one.passed).length;
   const words = state === 'begun' && of ? `${solved} of ${of} ${of === 1 ? 'exercise' : 'exercises'} solved` : WORDS[state];
   link.querySelector('.tick')?.remove();
   if (words) link.prepend(element('span', { className: `tick ${state}`, role: 'img', ariaLabel: words, title: words }));
 }
 
-const lacksOnlyGuesses = ({ state, remaining }) => state === 'begun' && remaining.every(task => task.kind === 'guess');
+const lacksOnlyGuesses = ({ done, state, remaining }) => !done && state === 'begun' && remaining.every(task => task.kind === 'guess');
 
 function guessesLeft(lesson) {
   const left = lesson.predictions - lesson.guessed, words = `${left} more ${left === 1 ? 'guess' : 'guesses'}`;
@@ -43,27 +45,37 @@ function guessesLeft(lesson) {
     element('a', { href: `${pageOf(lesson)}#to-finish` }, words), '.');
 }
 
-function offerToContinue(box, { lessons, next, where }) {
-  const read = place(), last = lessons.find(one => one.lesson === read?.lesson && one.state !== 'done');
-  const done = lessons.filter(one => one.state === 'done').length, results = lessons.flatMap(one => one.exercises);
+const countOf = ({ done, stops, implicit }) => `${done} of ${stops.length} ${implicit ? 'lessons' : 'stops'} done`;
+
+function offerToContinue(box, { lessons, next, where, route }) {
+  const own = [route.stops, ...Object.values(route.electives)].flat();
+  const read = place(), last = lessons.find(one => one.lesson === read?.lesson && !one.done && own.includes(one.lesson));
+  const results = lessons.flatMap(one => one.exercises);
   // A lesson that was last used in the notebook has a later time than the last page that was read.
   const isRead = last && !(where && where.lesson !== last.lesson && where.at > read.at), target = isRead ? last : next;
   box.hidden = !read && lessons.every(one => one.state === 'new');
   const link = target && element('a', { className: 'start', href: pageOf(target) + (isRead ? `#${read.anchor}` : '') },
-    where?.lesson === target.lesson || isRead ? 'Continue where you left off' : 'Continue with the next lesson');
+    where?.lesson === target.lesson || isRead ? 'Continue where you left off' : `Continue with the next ${route.implicit ? 'lesson' : 'stop'}`);
   const points = results.reduce((sum, one) => sum + (one.points ?? 0), 0);
-  box.replaceChildren(link || '', element('span', {}, !target ? '' : `${target.title}${isRead ? `, at “${read.heading}”` : ''}. `,
-    element('small', {}, `${done} of ${lessons.length} lessons done, ${points} ${points === 1 ? 'point' : 'points'} in exercises.`),
+  box.replaceChildren(link || '', element('span', {}, !target ? `✓ ${route.title}: finished.`
+    : `${target.title}${isRead ? `, at “${read.heading}”` : ''}. `,
+    element('small', {}, `${countOf(route)}, ${points} ${points === 1 ? 'point' : 'points'} in exercises.`),
     ...lessons.filter(lacksOnlyGuesses).slice(0, 2).map(guessesLeft)));
 }
 
 export async function showStanding() {
-  const all = await standing(), byPage = new Map(all.lessons.map(lesson => [pageOf(lesson), lesson]));
-  for (const link of document.querySelectorAll('.lessons a, .parts a')) if (byPage.has(link.href)) tick(link, byPage.get(link.href));
+  const all = await standing(await followRoute()), byPage = new Map(all.lessons.map(lesson => [pageOf(lesson), lesson]));
+  for (const link of document.querySelectorAll('.ticked a')) if (byPage.has(link.href)) tick(link, byPage.get(link.href));
+  for (const count of document.querySelectorAll('.count')) {
+    count.replaceChildren(countOf(all.route), element('i', { style: `--done: ${100 * all.route.done / all.route.stops.length}%` }));
+  }
   for (const box of document.querySelectorAll('.continue')) offerToContinue(box, all);
-  for (const box of document.querySelectorAll('.remaining')) showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of));
+  for (const box of document.querySelectorAll('.remaining')) {
+    showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of), !all.route.implicit);
+  }
   for (const { exercise, points, of } of all.lessons.flatMap(lesson => lesson.exercises).filter(one => one.points !== null)) {
-    const line = document.querySelector(`[data-exercise="${CSS.escape(exercise)}"]`);
-    if (line) line.textContent = `${points === of ? '✓ Solved. ' : ''}Your best result: ${points} of ${of}.`;
+    for (const line of document.querySelectorAll(`[data-exercise="${CSS.escape(exercise)}"]`)) {
+      line.textContent = `${points === of ? '✓ Solved. ' : ''}Your best result: ${points} of ${of}.`;
+    }
   }
 }

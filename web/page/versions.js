@@ -18,7 +18,7 @@ function newBox(id, drafts) {
 function goToNext() {
   dispatchEvent(new Event('distsys-lesson-wanted'));
   const all = [...boxes.values()], box = all.find(one => one.getBoundingClientRect().top > innerHeight / 2) ?? all[0];
-  box.closest('details')?.setAttribute('open', '');
+  for (let fold = box.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
   box.scrollIntoView();
   box.focus();
 }

@@ -31,11 +31,13 @@ export const moved = new Promise((resolve) => {
 });
 
 const PAUSE = 150;  // milliseconds
-moved.then(async () => {
+async function startAll() {
   // Images too, so that the page is whole when it is printed or read offline.
   for (const one of document.querySelectorAll(".shown :is(script[type='text/plain'], img[loading])")) {
     await new Promise((resolve) => setTimeout(resolve, PAUSE));
     if (one.matches("img")) one.loading = "eager";
-    else start(one);
+    else if (!one.closest(".further:not([open])")) start(one);  // a picture measures itself, which it cannot do while it is hidden
   }
-});
+}
+moved.then(startAll);
+document.querySelector(".further")?.addEventListener("toggle", ({target}) => target.open && moved.then(startAll));

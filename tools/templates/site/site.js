@@ -2,6 +2,7 @@
 
 import "./offline.js";
 import "./pictures.js";
+import "./sections.js";
 
 const root = document.documentElement, asset = (path) => new URL(path, import.meta.url).href;
 
@@ -39,18 +40,18 @@ document.querySelector(".search").onclick = async () => {
 };
 
 const contents = document.querySelector(".lessons"), menu = document.querySelector(".menu");
-const headings = [...document.querySelectorAll("article h2")];
+const headings = [...document.querySelectorAll("article h2[id], .further h3[id]")];
 
 function showContents(isShown) {
   menu.ariaExpanded = String(isShown);
   contents.classList.toggle("open", isShown);
   const current = contents.querySelector("[aria-current=page]");
-  if (current) contents.scrollTop = current.offsetTop - 120;
+  if (current) contents.scrollTop = current.offsetTop - innerHeight / 3;
 }
 
 /** The section that has reached the upper third of the window is the current one. */
 function markSection() {
-  const heading = headings.findLast((one) => one.getBoundingClientRect().top < innerHeight / 3);
+  const heading = headings.findLast((one) => !one.closest(".further:not([open])") && one.getBoundingClientRect().top < innerHeight / 3);
   const before = contents.querySelector("[aria-current=location]"), link = heading && contents.querySelector(`[href="#${heading.id}"]`);
   if (link === before || !link && !before) return;
   before?.removeAttribute("aria-current");
@@ -66,14 +67,9 @@ if (contents) {
   addEventListener("scroll", markSection, {passive: true});
 }
 
-// A link to a collapsed cell, such as the one in an error message, shows its code.
-const openTarget = () => document.getElementById(location.hash.slice(1))?.querySelector(":scope > .setup")?.setAttribute("open", "");
-addEventListener("hashchange", openTarget);
-openTarget();
-
 // On paper nothing can be unfolded. Code that only draws or imports stays folded.
 addEventListener("beforeprint", () => {
-  const folds = [...document.querySelectorAll("details.result:not([open]), .prose details:not([open])")];
+  const folds = [...document.querySelectorAll(":is(.result, .further, .prose details):not([open])")];
   for (const fold of folds) fold.open = true;
   addEventListener("afterprint", () => folds.forEach((fold) => { fold.open = false; }), {once: true});
 });
@@ -84,7 +80,7 @@ for (const button of document.querySelectorAll(".work button")) {
       () => alert("This could not be loaded. Check your connection, then reload the page."));
 }
 
-if (document.querySelector(".lessons, .parts")) {
+if (document.querySelector(".ticked")) {
   import("../run/standing.js").then(({showStanding}) => {
     showStanding();
     for (const type of ["distsys-progress", "focus", "pageshow"]) addEventListener(type, showStanding);
