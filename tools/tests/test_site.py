@@ -128,6 +128,17 @@ class Pages(unittest.TestCase):
         self.assertIn("<summary>Spoiler &lt;1&gt;</summary>", html)
         self.assertIn("a picture", html.partition("</details>")[2])
 
+    def test_a_recorded_cell_shows_only_its_output(self):
+        cell = {"cell_type": "code", "id": "c1", "metadata": {"tags": ["recorded"]}, "source": 'recorded("blob")',
+                "outputs": [{"output_type": "stream", "text": "a picture"}]}
+        html = "".join(cells([cell], Prose(), "notebook?path=x"))
+        self.assertEqual(re.findall("a picture|blob|Run|data-cell", html), ["a picture"])
+
+    def test_a_link_may_name_a_heading_as_jupyter_does(self):
+        notebook = json.dumps({"cells": [{"cell_type": "markdown", "source": '## 2 · Why RPC?\n<a id="Mine"></a>'}]})
+        html = self.page("[a](b.ipynb#2-·-Why-RPC?) [b](b.ipynb#Mine)", **{"docs/b.ipynb": notebook}).content.decode()
+        self.assertEqual(re.findall(r'"b.html#(.*?)"', html), ["2--why-rpc", "Mine"])
+
     def test_a_distant_answer_is_folded_alone_under_its_question(self):
         asked = [{"output_type": "execute_result",
                   "data": {"text/plain": "Who?\n  Ann  ·  Bob\nPut your guess between the quotes and run this cell again."}}]
@@ -154,13 +165,13 @@ class Pages(unittest.TestCase):
             self.assertEqual(re.findall(r"X\d", fold), folded)
 
     def test_lessons_lead_to_each_other_in_order(self):
-        for name in ("45-log", "45b-service", "46-lab"):
+        for name in ("95-log", "95b-service", "96-lab"):
             file = self.root / "notebooks" / "4-consensus" / f"{name}.ipynb"
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_text(json.dumps({"cells": [{"cell_type": "markdown", "source": f"# {name}"}]}))
-        html = Site(self.root).page(Path("notebooks/4-consensus/45b-service.ipynb")).content.decode()
-        self.assertEqual(re.findall(r'rel="(prev|next)" href="([^"]+)"', html), [("prev", "45-log.html"), ("next", "46-lab.html")])
-        self.assertIn("./course lab 45b<", html)
+        html = Site(self.root).page(Path("notebooks/4-consensus/95b-service.ipynb")).content.decode()
+        self.assertEqual(re.findall(r'rel="(prev|next)" href="([^"]+)"', html), [("prev", "95-log.html"), ("next", "96-lab.html")])
+        self.assertIn("./course lab 95b<", html)
 
 
 class Folder(unittest.TestCase):

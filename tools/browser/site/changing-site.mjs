@@ -42,6 +42,9 @@ function stubKernel() {
   };
 }
 
+/** So that a test can use any cell, on either side of "Going further". */
+const openFurther = () => addEventListener('DOMContentLoaded', () => document.querySelector('.further')?.setAttribute('open', ''));
+
 class ChangingSite {
   #published = new Map([[BLANK, '<!doctype html><link rel="icon" href="data:,">']]);
   /** Paths in the site. */
@@ -80,8 +83,10 @@ export const test = base.extend({
   /** Options, for `test.use`. */
   realJava: [false, { option: true }],
   runsAhead: [false, { option: true }],
+  opensFurther: [true, { option: true }],
 
-  context: async ({ context, runsAhead }, use) => {
+  context: async ({ context, runsAhead, opensFurther }, use) => {
+    if (opensFurther) await context.addInitScript(openFurther);
     if (!runsAhead) await context.addInitScript(savingData);
     await use(context);
   },

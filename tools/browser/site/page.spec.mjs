@@ -37,10 +37,9 @@ test('a lesson lists what remains, with links, until it is done', async ({ page 
   await page.evaluate(async (exercises) => (await import('/copy/run/record.js')).record({ exercises }),
     Object.fromEntries(names.map((name) => [name, solved])));
   await expect(box).not.toContainText('Solve');
+  await expect(box, 'guesses do not count').toContainText('You have finished');
 
-  await page.goto('./');
-  await page.getByRole('link', { name: /more guess/ }).click();
-  await expect(box).toBeInViewport();
+  await box.getByText('Optional').press('Enter');
   await expect(box).toContainText(QUESTION);
   for (const question of await box.getByRole('link').allTextContents()) {
     await box.getByRole('link', { name: question }).click();
@@ -69,12 +68,12 @@ test('the front page leads back to the last section, with the code and the writt
   await expect(page.getByText('Your best result: 1 of 1.')).toBeVisible();
   await page.getByLabel('Your answer').fill(answer);
   await expectSaved(page, answer, FIRST_LESSON);
-  await page.getByRole('heading', { name: '10 · In your own words' }).evaluate((heading) => heading.scrollIntoView());
+  await page.getByRole('heading', { name: 'In your own words' }).evaluate((heading) => heading.scrollIntoView());
   await expect(page.locator('.lessons [aria-current=location]')).toContainText('In your own words');
 
   await page.goto('./');
   await page.getByText('Continue where you left off').click();
-  await expect(page).toHaveURL(/#10--in-your-own-words$/);
+  await expect(page).toHaveURL(/in-your-own-words$/);
   await expect(statusOf(exercise)).toHaveText('This is the code that you saved.');
   await expect(exercise).toContainText('return 2 * 2;');
   await expect(page.getByLabel('Your answer')).toHaveValue(answer);

@@ -74,7 +74,7 @@ test('a rewritten lesson gets the answers, and other edits stay in a copy', { ta
       await bringUpToDate(tab, path);
       await expectNotice(tab, 'This lesson has been rewritten');
       const sources = await savedSources(tab, path);
-      expect(sources).toEqual(containing('How it works', '// my code', 'My summary.', '-edition-2.ipynb)'));
+      expect(sources).toEqual(containing(lessonAt(path).cells[0].source, '// my code', 'My summary.', '-edition-2.ipynb)'));
       expect(sources).not.toEqual(containing('// my edit'));
       expect(await savedSources(tab, oldCopyOf(path))).toEqual(sourcesOf(cells));
     });
