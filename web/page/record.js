@@ -26,9 +26,10 @@ function understood(text) {
 /** Promises the file's text; null if there is none. */
 export const progressText = () => transaction('readonly', textIn).catch(() => unsaved);
 export const progress = async () => understood(await progressText()) ?? {};
-/** What `./course progress --json` prints, for the route with this id. */
+/** What `./course progress --json` prints, for the route with this id if one is given. */
 export async function standing(route) {
-  const all = await progress(), { where, ...rest } = overview({ ...all, route }, settings.lessons, settings.routes);
+  const all = await progress();
+  const { where, ...rest } = overview(route ? { ...all, route } : all, settings.lessons, settings.routes);
   return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at) } };
 }
 

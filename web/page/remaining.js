@@ -11,9 +11,8 @@ function linkTo({ kind, name }, exercises) {
   return ['Solve the exercise ', element('a', { href: `#exercise-${name}` }, name), soFar];
 }
 
-/** Where `coreCounts`, the core's exercises alone decide whether the lesson is done. */
-export function showRemaining(box, { done, remaining, exercises }, coreCounts) {
-  const core = coreCounts ? exercises.filter(one => one.core) : [];
+export function showRemaining(box, { done, remaining, exercises }) {
+  const core = exercises.filter(one => one.core);
   const isNeeded = task => !done && (!core.length || core.some(one => one.exercise === task.name && !one.passed));
   const list = tasks => element('ul', {},
     ...tasks.map(task => element('li', {}, ...task.kind === 'end' ? ['Read to the end'] : linkTo(task, exercises))));

@@ -13,13 +13,12 @@ function stored() {
   }
 }
 
-/** Catches up with a choice in another tab, or in imported work. Promises the route's id; undefined if there is nothing to choose. */
-export async function followRoute() {
-  if (settings.routes.length < 2) return undefined;
-  const { route } = await progress();
-  dataset.route = stored() ?? dataset.chosen ?? known(route) ?? dataset.route;
-  window.showRoute();  // in tools/templates/site/route-choice.html
-  return dataset.route;
+/** The id that the reader has chosen in this browser, if any. Otherwise their progress decides. */
+export const chosenRoute = () => stored() ?? dataset.chosen;
+
+export function showRoute(id) {
+  dataset.route = id;
+  window.showRoute?.();  // tools/templates/site/route-choice.html defines it if there are several routes
 }
 
 addEventListener('change', ({ target }) => target.matches('.ways input, .picker select') && record({ route: target.value }));

@@ -2,7 +2,7 @@
 import { element } from './outputs.js';
 import { record, standing } from './record.js';
 import { showRemaining } from './remaining.js';
-import { followRoute } from './route.js';
+import { chosenRoute, showRoute } from './route.js';
 import settings from './settings.js';
 
 const SITE = new URL('../', import.meta.url), PLACE = `distsys place ${SITE.pathname}`;
@@ -64,15 +64,14 @@ function offerToContinue(box, { lessons, next, where, route }) {
 }
 
 export async function showStanding() {
-  const all = await standing(await followRoute()), byPage = new Map(all.lessons.map(lesson => [pageOf(lesson), lesson]));
+  const all = await standing(chosenRoute()), byPage = new Map(all.lessons.map(lesson => [pageOf(lesson), lesson]));
+  showRoute(all.route.id);
   for (const link of document.querySelectorAll('.ticked a')) if (byPage.has(link.href)) tick(link, byPage.get(link.href));
   for (const count of document.querySelectorAll('.count')) {
     count.replaceChildren(countOf(all.route), element('i', { style: `--done: ${100 * all.route.done / all.route.stops.length}%` }));
   }
   for (const box of document.querySelectorAll('.continue')) offerToContinue(box, all);
-  for (const box of document.querySelectorAll('.remaining')) {
-    showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of), !all.route.implicit);
-  }
+  for (const box of document.querySelectorAll('.remaining')) showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of));
   for (const { exercise, points, of } of all.lessons.flatMap(lesson => lesson.exercises).filter(one => one.points !== null)) {
     for (const line of document.querySelectorAll(`[data-exercise="${CSS.escape(exercise)}"]`)) {
       line.textContent = `${points === of ? '✓ Solved. ' : ''}Your best result: ${points} of ${of}.`;
