@@ -1,80 +1,99 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 20 · The Google File System
 //
-// By 2003 Google kept hundreds of terabytes on cheap machines, some of which were always broken. Its file system made them look like one
-// huge disk, and became the model for Hadoop's HDFS. On this page you will read, run and break a small version of it.
+// **How can hundreds of clients append to one file that is too large for any machine?**
 //
-// | | |
-// |---|---|
-// | **Time** | core 80 min: sections 1 to 6 with the exercise · further 35 min: sections 7 to 9 and the questions · the reading 90 min: 15 pages |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are; lesson 10 or 19: machines with a limited speed |
-// | **You can then** | predict what a reader may find in a file of this system, and explain why that is allowed; implement record append on the primary replica; work out which link or network card limits a transfer |
-// | **Its model** | network: delays messages, and loses them only in a partition; network cards and links have a limited speed · processes: crash, and may restart with their disk · disks: a write fails now and then · timing: both sides time a lease with clocks that run at the same rate |
+// By 2003 Google kept hundreds of terabytes on cheap machines, some of which were always broken. Its file system made them look like one
+// huge disk, with one surprising difference.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import distsys.algo.gfs.*;
+import distsys.run.Fault;
 import distsys.run.explore.State;
 import distsys.wild.*;
 
 lesson("20-google-file-system", "0.1")
 
-// %% [markdown]
-// ## 1 · One file, two versions
-//
-// Three servers each hold a copy of the same file. Ann and Bob append one record each, at about the same time. Bob's record cannot be
-// written to the third server's disk, so he tries again. Eventually both clients are told that their appends succeeded.
-//
-// Collapsed cells only set up, draw and measure: run them, but you need not read them.
+// %% jupyter={"source_hidden": true}
+// Helpers: clients that append one record and retry, a master that only appoints primaries, and a cluster of these with three servers
+record Job(String name, Duration at, int blocks, List<Integer> servers) {
+    Job size(int n) { return new Job(name, at, n, servers); }
+    Job to(Integer... nodes) { return new Job(name, at, blocks, List.of(nodes)); }
+}
+Job appends(String name, Duration at) { return new Job(name, at, 1, List.of(1)); }
+class RecordClient extends Node<Object> {
+    final transient Job job;
+    int chunk, offset = -1, retries = 2;
+    RecordClient(Job job) { this.job = job; }
+    @Override protected void start() { after(job.at(), "begin"); }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Primary.Done done) { offset = done.offset(); return; }
+        if (msg instanceof Primary.Failed && retries-- <= 0) return;
+        if (msg instanceof Primary.NextChunk) chunk++;
+        for (int to : job.servers()) send(members().get(to), new Primary.Append(chunk, new Data(job.name(), job.blocks())));
+    }
+}
+class Appointer extends Node<Object> {
+    final Duration validFor, successorAt;
+    final int chunks;
+    Appointer(Duration validFor, Duration successorAt) { this(validFor, successorAt, 1); }
+    Appointer(Duration validFor, Duration successorAt, int chunks) {
+        this.validFor = validFor; this.successorAt = successorAt; this.chunks = chunks;
+    }
+    @Override protected void start() { appoint(1); after(successorAt, "successor"); }
+    @Override protected void receive(NodeId from, Object msg) { if (msg.equals("successor")) appoint(2); }
+    void appoint(int n) {                            // server n leads version n, with the servers after it as secondaries
+        for (int chunk = 0; chunk < chunks; chunk++) {
+            send(members().get(n), new Primary.Lease(chunk, n, List.copyOf(members().subList(n + 1, 4)), (int) validFor.toMillis()));
+        }
+    }
+}
+Cluster<Node<?>> fileWithMaster(Supplier<Appointer> master, Supplier<Primary> server, Job... jobs) {
+    Cluster<Node<?>> all = cluster(1, master).with(3, server);
+    var names = new ArrayList<>(List.of("master", "cs1", "cs2", "cs3"));
+    for (Job job : jobs) { all = all.with(1, () -> new RecordClient(job)); names.add(job.name()); }
+    return all.names(names.toArray(String[]::new)).latency(constant(ms(2))).until(ms(200));
+}
+Cluster<Node<?>> file(Supplier<Primary> server, Job... jobs) {
+    return fileWithMaster(() -> new Appointer(seconds(60), seconds(61), 2), server, jobs);
+}
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the library's chunkserver (Replica) and client (Author); the last server's disk may refuse some writes
-Cluster<Node<?>> appenders(int diskErrors, int clients) {
-    return cluster(3, () -> new Replica(diskErrors)).with(clients, () -> new Author(true, 3))
-            .names(Arrays.copyOf(new String[] {"n0", "n1", "n2", "Ann", "Bob"}, 3 + clients));
+// Drawing: the three replicas as rows of blocks, here after one failed disk write
+List<String> copies(Run<?> run) { return IntStream.of(1, 2, 3).mapToObj(i -> ((Primary) run.node(i)).chunk(0).toString()).toList(); }
+distsys.see.LogBlocks blocks(Run<?> run) {
+    var rows = run.logs("disk.chunk 0").asBlocks().at(seconds(600))
+            .title("The three copies end up " + (Set.copyOf(copies(run)).size() == 1 ? "identical" : "different"))
+            .subtitle("each row is one server's copy; a record is named after the client that appended it; an offset is a position");
+    return run.sent("Done") == 0 ? rows : rows.replies("Done", "Failed");
 }
-Chunk replica(Run<?> run, int i) { return ((Replica) run.node(i)).chunk(0); }
-String contents(Run<?> run) {
-    return IntStream.range(0, 3).mapToObj(i -> "n" + i + " has  " + replica(run, i)).collect(Collectors.joining("\n"));
-}
-boolean identical(Run<?> run) { return IntStream.range(0, 3).mapToObj(i -> replica(run, i)).distinct().count() == 1; }
-boolean acknowledged(Run<?> run) { return run.nodes().stream().allMatch(n -> !(n instanceof Author a) || a.succeeded()); }
-Cluster<Node<?>> annAndBob() { return appenders(1, 2); }
-Cluster<Node<?>> annAlone() { return appenders(0, 1); }
-distsys.see.LogBlocks chunks(Run<?> run) {
-    return run.logs("disk.chunk 0").asBlocks().roles("copy 1", "copy 2", "copy 3").replies("Done", "Failed").at(seconds(60))
-            .title("The three copies of the file end up " + (identical(run) ? "identical" : "different"))
-            .subtitle("each row is one server's copy of the file; each block is a record, named after the client that appended it");
-}
-
-// %%
-var retried = annAndBob().seed(2).run();
-chunks(retried)
+var retried = file(Chunkserver::new, appends("Ann", ms(10)), appends("Bob", ms(20))).fault(new Fault.DiskFull(ms(20), ms(30), 3)).run();
+blocks(retried).title("Ann and Bob append one record each. Both succeed, yet the three copies differ")
 
 // %% [markdown]
-// Bob's record appears twice on two of the servers. The third has it once, and a gap in place of the other copy. What you read depends
-// on which server you ask, and the difference is never repaired. This is not a bug: the *Google File System*, GFS for short, allows it. To
-// see why anyone would design that, we start from what Google needed.
+// Three servers each hold a copy of the same file. Bob's record appears twice on two of them. The third has it once, and a gap in place of
+// the other copy. What you read depends on which server you ask, and the difference is never repaired. This is not a bug: the *Google File
+// System*, GFS for short, allows it. We will build its append one step at a time, and see why.
 //
-// ## 2 · How it works
-//
-// The idea is to cut each file into large pieces, and to store every piece on three machines. One server keeps a table of where the pieces
-// are. Programs ask it for directions, and then exchange the data directly with the machines that hold it. The details follow from Google's
-// needs:
-//
-// | Google observed | so GFS |
+// | | |
 // |---|---|
-// | among a thousand cheap machines, failure is normal | keeps several copies, and detects and repairs losses automatically |
-// | files are huge, often many gigabytes, and there are only a few million | manages them in very large pieces |
-// | files are mostly appended to and read in long stretches | aims at high throughput rather than quick responses |
-// | hundreds of programs append results to one file | offers an append that needs no lock between clients |
-// | Google also writes the applications | has its own interface with weak guarantees, and leaves some work to them |
+// | **Time** | @reading · exercise 30–55 min · the paper 90 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): retries · [14](../1-the-problem/14-failure-modes.ipynb): dead or slow · [59](../5-consistency/59-replication-and-failover.ipynb): primaries and fencing |
+// | **You can then** | trace a read and an append; predict what a reader may find; explain leases; implement record append |
+// | **Its model** | network: delays, partitions · disks: a write may fail · timing: clocks run at about the same rate |
+
+// %% [markdown]
+// ## 1 · Cut the file into chunks
 //
-// ### The parts, and a read
+// Google's files were huge and relatively few. Programs such as web crawlers appended *records* to them, one per page, and other programs
+// read them from beginning to end. Bytes per second mattered more than quick responses.
 //
-// A file is split into **chunks** of 64 MB, each identified by a unique 64-bit **chunk handle**. A **chunkserver** stores chunks as
-// ordinary files on its disks. By default each chunk is on three chunkservers; each copy is a **replica**. A single **master** keeps the
-// **metadata**: the file names, the chunks of each file, and where they are. The **client** is a library inside the application.
+// Replication alone cannot store such a file, because every replica would have to hold all of it. So we divide the data and put the parts
+// on different machines, which is called **sharding**. Each added machine then brings more space and more speed.
+//
+// GFS's shards are **chunks** of 64 MB. Each has a unique ID, its *handle*, and is replicated on three **chunkservers**. A single
+// **master** keeps the **metadata**: the file names, the chunks of each file, and where they are.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture, and one read
@@ -89,28 +108,358 @@ sketch("The master knows where the chunks are; the chunkservers hold the data", 
         .arrow("cs2", "client", "data", "The chunkserver sends them directly to the client.")
 
 // %% [markdown]
-// Suppose that an application reads at offset 200 MB of a file. Since 200 = 3 × 64 + 8, the client asks the master for chunk index 3. It
-// gets the handle and three locations, and asks a replica, usually the nearest, for the bytes from 8 MB onwards. Further reads of that
-// chunk use the cached locations. Clients do not cache the data itself: they stream through too much for that to help.
+// This client wants to read at *offset* 200 MB, counted from the start of the file. Since 200 = 3 × 64 + 8, it asks the master for chunk
+// index 3, and then asks the nearest replica for the bytes from 8 MB onwards. It *caches* the locations, that is, remembers them for
+// further reads.
 //
-// One master keeps the design simple, because it can decide with a view of the whole cluster. It copes with hundreds of clients because
-// **file data never passes through it**, and because chunks are large. Reading a gigabyte takes only 16 lookups, and a client can reuse one
-// connection for a whole chunk. At under 64 bytes per chunk, the metadata of a petabyte is about a gigabyte, so it all fits in memory.
+// One master keeps the design simple. It copes with hundreds of clients because **file data never passes through it**, and because chunks
+// are large. Reading a gigabyte takes only 16 lookups. At under 64 bytes per chunk, the metadata of a million gigabytes is about one
+// gigabyte, so it all fits in memory.
 //
-// Large chunks waste no disk space, since a replica grows only as needed. Their drawback is the *hot spot*: a small, popular file is one
-// chunk, so three servers get all its readers. And a very large number of small files would exhaust the master's memory.
+// ## 2 · Record append
 //
-// ### A write needs one order: the lease
+// Now Ann and Bob both want to add a record. If each looked up the file's length and wrote there, they would choose the same offset and
+// overwrite each other. So in a **record append** the client supplies only the data, and the file system chooses the offset.
 //
-// A change to a chunk is called a **mutation**. If Ann and Bob each sent a mutation of the same bytes straight to the replicas, one replica
-// might apply Ann's last and another Bob's. So one node must choose the order. The master could, but it would then take part in every
-// write. Instead it delegates the job to one replica, the **primary**. The others are **secondaries**.
+// Let's have each replica put the record at its own end. We extend the library's `Primary`, a chunkserver with two methods missing. It
+// measures sizes and offsets in *blocks* of 1 MB, and a `Data` is a record. Our helper `file` builds a cluster of the master (node 0), the
+// chunkservers cs1 to cs3 (nodes 1 to 3), and a client for each `appends(name, time)`.
+
+// %%
+class EachAlone extends Primary {
+    @Override protected void append(NodeId client, int chunk, Data data) {
+        int offset = length(chunk);        // the end of this replica
+        put(chunk, offset, data);          // write to this replica's disk
+    }
+    @Override protected void stored(Mutation mutation, boolean ok) {}  // needed later
+}
+var unordered = file(EachAlone::new,
+                appends("Ann", ms(10)).to(1, 2, 3),      // sent to all three
+                appends("Bob", ms(10)).to(1, 2, 3))
+        .latency(uniform(ms(1), ms(9))).seed(1).run();
+blocks(unordered).title("Do the replicas agree on the order?")   // draws the replicas
+
+// %% [markdown]
+// Nothing failed, but the requests arrived in different orders. There is no offset that we could give Ann as the place of her record.
 //
-// What if the primary stops answering? It may have crashed, or it may only be cut off from the master and still be serving clients.
-// Appointing another at this point could give the chunk two primaries, and two orders. So the appointment is a **lease**: a permission that
-// expires, here after 60 seconds. The primary stops on its own when the time is up, and the master waits at least that long before it
-// appoints another. **So there is at most one primary at a time, even if no message gets through**, provided that both clocks run at about
-// the same rate. A busy primary gets its lease extended in the **heartbeats**, the regular messages between master and chunkservers.
+// As in [lesson 59](../5-consistency/59-replication-and-failover.ipynb), one node must choose the order. The master could, but it would
+// then take part in every write. Instead it appoints one replica of each chunk, here cs1, as its primary. The other two are
+// **secondaries**, and write wherever the primary tells them to.
+//
+// A change to a chunk is called a **mutation**. `forward` gives it the next *serial number* and sends it to the secondaries, which apply
+// mutations in that order.
+
+// %%
+class Hasty extends Primary {
+    @Override protected void append(NodeId client, int chunk, Data data) {
+        int offset = length(chunk);
+        put(chunk, offset, data);
+        forward(chunk, offset, data);              // same data, same offset
+        send(client, new Done(data, offset));      // "your record is at this offset"
+    }
+    @Override protected void stored(Mutation mutation, boolean ok) {}
+}
+var hasty = file(Hasty::new, appends("Ann", ms(10)), appends("Bob", ms(10)),
+                appends("Cy", ms(40)))             // all three ask only cs1
+        .latency(uniform(ms(1), ms(9))).seed(1)
+        .partition(ms(35), ms(100), 3).run();      // cs3 is cut off before Cy's turn
+blocks(hasty).title("Does every replica have the records that are “done”?")
+
+// %% [markdown]
+// Ann and Bob are now in the same order everywhere. But Cy was told "done", and a reader who asks cs3 won't find his record. Waiting for a
+// majority would not help, because a GFS reader asks only *one* replica. So the primary must wait for **all** of them. Press **Play** to
+// watch the library's finished `Chunkserver` do that.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: one append in the library's chunkserver
+file(Chunkserver::new, appends("Ann", ms(10))).run().view().between(ms(9), ms(25))
+        .colour("{leases?primary}").role("cs2 cs3", "secondary").role("master", "not involved").clients("Ann").timers()
+        .log("{disk.chunk 0.blocks}").row("open appends", "{open.size}")
+        .label("Append", "append").label("Put", "write at {offset}").label("Stored", "stored").label("Done", "done, at {offset}")
+        .note("Append", "The client asks the primary to append a record.")
+        .note("Put", "The primary writes it at offset {offset}, forwards it, and remembers who is waiting.")
+        .note("Stored", "Each secondary writes it there and answers.").note("Done", "Both have answered, so the primary tells the client.")
+        .request("Append").until("Done").title("The primary says “done” only after both secondaries have answered")
+
+// %% [markdown]
+// ### Your turn: record append on the primary
+//
+// Write the primary's side of an append, in four stages. In the first, nothing fails. `append` is called when a client's request arrives.
+// Write the record at the end of your replica, and at the same offset on the two secondaries. Once both have answered, however long that
+// takes, send the client one `Done(data, offset)`.
+//
+// | call | what it does |
+// |---|---|
+// | `length(chunk)` | says how many blocks your replica has |
+// | `put(chunk, offset, data)` | writes to your replica |
+// | `forward(chunk, offset, data)` | tells the secondaries to write, and returns a `Mutation` that identifies this write. Each time one answers, `stored` is called with that `Mutation` |
+//
+// Many appends can be in progress, so keep an `Open` for each in the map. Its `missing` counts the answers still to come; leave `ok` true
+// for now. In the check's runs, n0 is the master, n1 to n3 run your class, and the others are clients.
+
+// %%
+class MyPrimary extends Primary {
+    record Open(NodeId client, Data data, int offset, int missing, boolean ok) {}
+
+    final Map<Mutation, Open> open = new LinkedHashMap<>();    // appends in progress
+
+    @Override protected void append(NodeId client, int chunk, Data data) {
+        // BEGIN SOLUTION
+        int offset = length(chunk), left = Chunk.BLOCKS - offset;
+        if (!leads(chunk)) {
+            send(client, new Failed(data));
+        } else if (data.blocks() > left) {
+            if (left > 0) {
+                put(chunk, offset, Data.padding(left));
+                forward(chunk, offset, Data.padding(left));
+            }
+            send(client, new NextChunk(data));
+        } else if (put(chunk, offset, data)) {
+            open.put(forward(chunk, offset, data),
+                    new Open(client, data, offset, 2, true));
+        } else {
+            send(client, new Failed(data));
+        }
+        // END SOLUTION
+    }
+
+    @Override protected void stored(Mutation mutation, boolean ok) {
+        // BEGIN SOLUTION
+        Open was = open.remove(mutation);
+        if (was == null) return;                   // padding: no client waits for it
+        var now = new Open(was.client, was.data, was.offset,
+                was.missing - 1, was.ok && ok);
+        if (now.missing > 0) open.put(mutation, now);
+        else send(now.client,
+                now.ok ? new Done(now.data, now.offset) : new Failed(now.data));
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("20-append", MyPrimary.class)
+
+// %% [markdown]
+// ## 3 · One file, two versions
+//
+// What if a secondary answers that its disk refused the write? The other two replicas already have the record. Removing it could fail too,
+// and other records may follow it by now. So GFS **undoes nothing**. The primary answers `Failed`, and the client tries again.
+
+// %%
+var refused = file(Chunkserver::new, appends("Ann", ms(10)),
+                appends("Bob", ms(20)), appends("Cy", ms(23)))
+        .fault(new Fault.DiskFull(ms(20), ms(25), 3))    // cs3 cannot write for 5 ms
+        .run();
+blocks(refused).title("What does a failed attempt leave behind?")
+
+// %% [markdown]
+// Drag the slider back to see the opening puzzle come about. cs3 misses Bob's record at offset 1. It must still write Cy's at offset 2,
+// which leaves a gap. Bob's retry is a new append, so it goes to offset 3.
+//
+// What GFS does guarantee is that a successful record is in the file **at least once, in one piece, at the same offset on all replicas**.
+// `Done` means that every replica wrote it there. All of them then extend past it, so even a new primary will put later appends after it.
+//
+// GFS calls a part of a file **consistent** if all replicas have the same data there, and **defined** if that data is also the whole of
+// what one client wrote. Offsets 0, 2 and 3 are defined; offset 1 is *inconsistent*. Clients can also write at offsets of their own choice,
+// but concurrent writes of that kind are only guaranteed to be consistent.
+//
+// Why not filter out the retry, as in [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)? The filter would have to survive a change of
+// primary, and the half-done write would have to be finished. Google also wrote the applications, and found it simpler to let readers cope.
+// Each record carries a **checksum**, a number computed from its bytes, so that readers can tell it from garbage. Where duplicates matter,
+// it also carries a unique ID.
+//
+// ### Stage 2: a disk refuses
+//
+// `put` returns false if your own disk refuses; you need not tell the secondaries then. A secondary's refusal arrives as `ok == false` in
+// `stored`. If any disk refuses, answer `Failed(data)` instead of `Done`. Each attempt gets exactly one answer. Treat a retry like any
+// other record, even if the first attempt succeeded or is still in progress.
+
+// %%
+grade("20-append", MyPrimary.class)
+
+// %% [markdown]
+// ## 4 · The chunk is full
+//
+// Four records take up 56 of a chunk's 64 blocks, and Eve's needs 12. If we split it, its halves would go to different chunks with
+// different primaries. One half could fail, or another record could land between them, and it would no longer be in one piece.
+
+// %%
+var padded = file(Chunkserver::new,                      // size is in blocks
+        appends("Ann", ms(10)).size(16), appends("Bob", ms(20)).size(14),
+        appends("Cy", ms(30)).size(16), appends("Dee", ms(40)).size(10),
+        appends("Eve", ms(50)).size(12)).run();
+blocks(padded).title("The first chunk, after Eve's request")
+
+// %% [markdown]
+// Instead, the primary fills the rest of the chunk with **padding**, drawn here as a gap on all three replicas. That closes the chunk, and
+// Eve is told to retry in the next one. GFS limits a record to a quarter of a chunk, so padding wastes less than a quarter of the space.
+// *Try it:* give Eve's record 8 blocks.
+//
+// ### Stage 3: padding
+//
+// A chunk holds `Chunk.BLOCKS` blocks, and a record has `data.blocks()`. A record that fits, whatever its size, is appended as before.
+// Otherwise, `put` and `forward` `Data.padding(n)` for the `n` blocks that are left, unless `n` is 0. Answer `NextChunk(data)` immediately,
+// even if a disk refuses the padding. The secondaries confirm padding too, so `stored` must ignore a mutation for which no client is
+// waiting.
+
+// %%
+grade("20-append", MyPrimary.class)
+
+// %% [markdown]
+// ## 5 · A write needs one order: the lease
+//
+// Chunkservers send the master regular heartbeats. Suppose that the primary falls silent. As
+// [lesson 14](../1-the-problem/14-failure-modes.ipynb) showed, the master cannot tell whether it has crashed or is only cut off. Let's
+// replace it anyway. Our master, `Appointer`, appoints cs1 for the time `validFor`, here a whole hour, and appoints cs2 at the time
+// `successorAt`.
+
+// %%
+Run<?> failover(Duration validFor, Duration successorAt) {
+    return fileWithMaster(() -> new Appointer(validFor, successorAt), Chunkserver::new,
+                    appends("Cy", seconds(5)),
+                    appends("Ann", seconds(70)),         // has cached: cs1 is primary
+                    appends("Bob", seconds(80)).to(2))   // has heard of cs2
+            .partition(seconds(10), seconds(100), 1, 5)  // cuts off cs1 and Ann
+            .run(seconds(90));
+}
+var twoPrimaries = failover(seconds(3600), seconds(30));
+blocks(twoPrimaries).title("Whose record is at offset 1?")
+
+// %% [markdown]
+// Two primaries have given offset 1 to different records. Ann never gets `Done`, but anyone who reads from cs1 finds her record where Bob
+// was promised his. The master needs cs1 to stop, and cannot reach it to say so.
+//
+// The way out is to agree on the end in advance. A **lease** is a permission that expires, in GFS after 60 seconds. The primary stops on
+// its own when the time is up, and the master waits at least that long before it appoints another. While all is well, the heartbeats carry
+// extensions.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: who holds a lease, and when
+Object leaseBars(Run<?> run) {
+    var bars = run.timeline().rows("cs1", "cs2").timer("Over", "holds the lease").title("Who may act as the primary, and when?");
+    for (var e : run.trace().ofKind(Kind.SEND)) {
+        if (e.type().equals("Failed")) return bars.mark(other -> other.seq() == e.seq(), e.node() + " refuses " + e.to() + "'s record");
+    }
+    return bars;
+}
+
+// %%
+var leased = failover(seconds(60), seconds(61));
+leaseBars(leased)                                        // draws each lease as a bar
+
+// %% [markdown]
+// The bars don't overlap: **there is at most one primary at a time, even if no message gets through**. The clocks need not show the same
+// time, but they must run at about the same rate, and the master must leave a margin for error. The price is that no append to this chunk
+// can succeed between 10 s and 61 s. A shorter lease would shorten that wait, but needs more frequent extensions.
+//
+// cs1 now lacks Bob's record: it is a *stale replica*. To recognize that, the master raises the chunk's **version number** with every new
+// lease. It saves the number on disk, as do the replicas that it can reach, before any client may write. When cs1 returns with an old
+// number, the master stops sending readers there and has that replica deleted. Versions also provide the fencing of lesson 59: our
+// secondaries reject mutations from an older lease.
+//
+// One hole remains. A client that has cached cs1's location can [still read there](#A-stale-replica-comes-back), and miss Bob's record,
+// until its cache entry expires. GFS accepts that.
+//
+// ### Stage 4: the lease
+//
+// `leads(chunk)` says whether you hold a valid lease on the chunk. If you don't when a request arrives, write nothing, forward nothing and
+// answer `Failed(data)`, even if the chunk is full. An append that began under the lease finishes as usual.
+
+// %%
+grade("20-append", MyPrimary.class)
+
+// %% [markdown]
+// ## 6 · The whole system
+//
+// Here is a complete append. Our experiments left out the lookup in step 1, all of step 2, and the client's timeout.
+//
+// 1. The client asks the master for the primary and secondaries of the file's last chunk, and caches the answer. If no lease is running,
+//    the master raises the version and grants one.
+// 2. The client sends the data to the nearest replica, which passes it along a chain to the others. They keep it in memory.
+// 3. The client asks the primary to append that data. Without a lease, the primary refuses. If the record does not fit, it pads the chunk
+//    and sends the client to the next.
+// 4. The primary writes the record at its end, and forwards the offset and a serial number.
+// 5. The secondaries write at that offset, in serial-number order, and answer.
+// 6. If all have succeeded, the primary returns the offset. After an error or a timeout, the client retries.
+//
+// Step 2 separates the *data flow* from the *control flow*. Only small messages need to start at the primary, so the megabytes can take the
+// fastest route. Each machine sends them just once, and starts while it is still receiving. That is nearly three times as fast as a client
+// that sends three copies itself.
+//
+// **If a chunkserver dies,** the master has its chunks copied from surviving replicas, starting with those that have the fewest. It spreads
+// replicas across racks, since a whole rack of machines can lose power. Chunkservers detect corrupt data with checksums of their own, and
+// it is replaced in the same way.
+//
+// **If the master crashes,** it recovers from its **operation log**. Every change to names, chunk lists and versions is saved there, on
+// several machines, before the master responds. It loads a *checkpoint*, a periodic copy of its state, and replays the later changes.
+// Locations are not logged: only a chunkserver knows for certain what its disks hold, so the master asks.
+//
+// **The design has its costs.** Every append waits for the slowest replica. A small, popular file is a single chunk, so three servers get
+// all its readers. No lease is granted while the master is down, and its memory limits the number of files. Google's successor, Colossus,
+// therefore shards the metadata too. The open-source file system HDFS kept GFS's architecture, but allows only one writer per file.
+
+// %% tags=["check"]
+{
+    assert copies(retried).equals(List.of("Ann Bob Bob", "Ann Bob Bob", "Ann · Bob")) && retried.sent("Done") == 2 : copies(retried);
+    assert Set.copyOf(copies(unordered)).equals(Set.of("Ann Bob", "Bob Ann")) : copies(unordered);
+    String third = copies(hasty).get(2);
+    assert copies(hasty).equals(List.of(third + " Cy", third + " Cy", third)) && hasty.sent("Done") == 3 : copies(hasty);
+    assert copies(refused).equals(List.of("Ann Bob Cy Bob", "Ann Bob Cy Bob", "Ann · Cy Bob")) : copies(refused);
+    assert copies(padded).stream().allMatch(copy -> copy.endsWith("Dee" + " ·".repeat(8))) : copies(padded);
+    assert padded.node(8) instanceof RecordClient eve && eve.chunk == 1 && eve.offset == 0 : "Eve's record opens the next chunk";
+    assert copies(twoPrimaries).equals(List.of("Cy Ann", "Cy Bob", "Cy Bob")) && twoPrimaries.sent("Done") == 2 : copies(twoPrimaries);
+    assert copies(leased).equals(List.of("Cy", "Cy Bob", "Cy Bob")) && leased.sent("Failed") > 0 : copies(leased);
+}
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Shard the data, and keep the master out of its way.** The master gives directions; chunkservers move the bytes.
+// 2. **One primary orders each chunk.** Its lease expires on its own, so the master can replace a primary that it cannot reach.
+// 3. **Record append is at least once.** GFS stays simple by leaving gaps and duplicates to its readers.
+//
+// Test yourself, and then try [the reading](#The-reading).
+//
+// 1. A client gets `Failed` and gives up. Can a reader find its record?
+// 2. No disk fails, but a `Done` is lost. What does the file hold after the retry?
+// 3. Which is dangerous for a lease: a primary's clock that is an hour behind, or one that runs at half speed?
+// 4. Why can't GFS detect corruption by comparing replicas?
+//
+// <details><summary>Our answers</summary>
+//
+// 1. Yes, on any replica that wrote it. Nothing is undone.
+// 2. The record twice, on all three replicas.
+// 3. The one at half speed: its 60 seconds last for 120, so they overlap the next lease. A constant difference does not change a duration.
+// 4. Healthy replicas may differ too, wherever an append has failed.
+// </details>
+//
+// ## The next problem
+//
+// We can now store a crawl of the whole web. But one machine that reads 100 MB a second would need more than eleven days for 100 terabytes.
+// The chunks already sit on a thousand machines, each with a processor of its own. How can they share one job, when some of them are slow
+// and others crash?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### How it works
+//
+// The core followed a record append. Here we look at ordinary writes, at an offset that the client chooses, and at the master's side of
+// leases, versions and recovery. The whole design follows from Google's needs:
+//
+// | Google observed | so GFS |
+// |---|---|
+// | among a thousand cheap machines, failure is normal | keeps several copies, and detects and repairs losses automatically |
+// | files are huge, often many gigabytes, and there are only a few million | manages them in very large pieces |
+// | files are mostly appended to and read in long stretches | aims at high throughput rather than quick responses |
+// | hundreds of programs append results to one file | offers an append that needs no lock between clients |
+// | Google also writes the applications | has its own interface with weak guarantees, and leaves some work to them |
+//
+// The client is a library inside the application. It caches locations but not data: it streams through too much for that to help. Large
+// chunks let it reuse one connection for a long time, and they waste no disk space, since a replica grows only as needed.
+//
+// #### One write, step by step
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one write, in the library's GFS
@@ -129,7 +478,8 @@ cluster(1, Master::new).with(3, () -> new Chunkserver(Map.<Integer, Integer>of()
         .note("Push", "The data travels along a chain. Each replica buffers it and confirms.")
         .note("Write", "The client asks the primary to write the buffered data.")
         .note("Put", "The primary numbers the write, applies it, and tells the secondaries.")
-        .note("Stored", "They apply writes in that order, and confirm.").note("Done", "All replicas have it, so the primary reports success.")
+        .note("Stored", "They apply writes in that order, and confirm.")
+        .note("Done", "All replicas have it, so the primary reports success.")
         .request("Find", -1).until("Done").title("A write: first the data spreads (thick), then the primary orders it (thin)").diagram()
 
 // %% [markdown]
@@ -152,7 +502,7 @@ cluster(1, Master::new).with(3, () -> new Chunkserver(Map.<Integer, Integer>of()
 // - A client that sent 1 MB to all three replicas itself would need 3 × 80 ms = 240 ms.
 // - In the pipeline, each card sends the megabyte once and all work at the same time: 80 ms, plus a small delay per hop.
 //
-// ### Missed writes: chunk version numbers
+// #### Missed writes: chunk version numbers
 //
 // A chunkserver that is down misses mutations, and comes back with a **stale** replica. To recognize it, each chunk has a **version
 // number**. Whenever the master grants a new lease, it increments that number, and the master and the up-to-date replicas that it can reach
@@ -164,7 +514,7 @@ cluster(1, Master::new).with(3, () -> new Chunkserver(Map.<Integer, Integer>of()
 // granting a lease, and it accepts that number as up to date. As a further safeguard, the master tells clients the version, so that it can
 // be checked when they use a replica.
 //
-// ### When the master crashes: the operation log
+// #### When the master crashes: the operation log
 //
 // A crash erases the master's memory. So the master appends each lasting change of metadata to its **operation log**, and responds only
 // once the record is on its own disk and on several other machines. Otherwise a client could be told of a file that a crash then erases.
@@ -180,10 +530,10 @@ cluster(1, Master::new).with(3, () -> new Chunkserver(Map.<Integer, Integer>of()
 // dies, a monitor outside GFS starts a new master from a copy of the log. Meanwhile *shadow masters*, which follow the log with a small
 // lag, can still answer lookups for reads.
 //
-// ## 3 · The protocol in Java
+// ### The protocol in Java
 //
-// Our GFS has one file of one chunk, so messages need no file name or handle. On a first reading, find the four lines marked `RULE`, and
-// skim the rest. Each is one idea of section 2, and in sections 4 and 5 you delete them to see what breaks.
+// This GFS has a real master, and ordinary writes in place of appends. It has one file of one chunk, so messages need no file name or
+// handle. Four lines are marked `RULE`; in the next two sections you delete them to see what breaks.
 //
 // **First, the messages and the master.** A `Chunk` is a list of 1 MB blocks, and `Data` is a named block. `after` sets a timer, or
 // restarts it. A crash erases a node's fields but not what it has synced to disk, and a restart calls `start` again.
@@ -448,9 +798,9 @@ normal.view(cards).request("Lookup").until("Locations")
 // does not spell out the exchange that raises the version, or the wait after the master's restart: those details are ours. They leave one
 // gap: a master that crashes during that exchange may use the same number again, and so mistake a stale replica for a current one.
 //
-// ## 4 · Three failures
+// ### Three failures
 //
-// ### The primary is cut off
+// #### The primary is cut off
 //
 // Ann writes A, which makes cs1 the primary. From 10 s to 80 s a network partition isolates cs1, and at 20 s Ann wants to write B. Bob and
 // Cy only read; we come to them next.
@@ -472,7 +822,7 @@ cutOff.timeline("role", "version").title("Who is the primary, and in which versi
 // *Try it:* delete rule 1, and run the master's cell and this one again. For more than half a minute there are two primaries. (cs1's writes
 // still could not succeed, because its secondaries have moved to version 2. But it would go on applying them to its own replica.)
 //
-// ### A stale replica comes back
+// #### A stale replica comes back
 //
 // From 80 s on, cs1 is reachable again, without B. It is every reader's nearest server.
 
@@ -487,7 +837,7 @@ results(primaryCutOff().run())
 // allows this too**, until the cache entry expires or the file is opened again. Since most files are only appended to, such a reader
 // usually sees a file that ends too early rather than wrong data.
 //
-// ### The master restarts
+// #### The master restarts
 //
 // In the same run, the master, cs2 and cs3 now lose power at 70 s. The master restarts at 75 s, but the other two only at 100 s. So for a
 // while the only replica that reports is the stale one.
@@ -509,9 +859,6 @@ long twoPrimariesFor(Run<?> run) {
     return spans.get(0).overlap(spans.get(1)).toSeconds();
 }
 {
-    assert acknowledged(retried) && replica(retried, 0).equals(replica(retried, 1)) : contents(retried);
-    assert Collections.frequency(replica(retried, 0).blocks(), "Bob") == 2 : contents(retried);
-    assert Collections.frequency(replica(retried, 2).blocks(), "Bob") == 1 && replica(retried, 2).blocks().contains("·") : contents(retried);
     assert results(normal).contains("read [A]") && normal.sent("Lookup") == 1 : results(normal);
     assert !cutOff.failed() && twoPrimariesFor(cutOff) == 0 : cutOff.spans("role");
     assert cutOff.spans("role").stream().anyMatch(s -> "PRIMARY".equals(s.get("role")) && s.to().toSeconds() == 61) : cutOff.spans("role");
@@ -531,7 +878,7 @@ assert results(primaryCutOff().run()).contains("Cy: at 90 s read [A] from cs1") 
 assert results(powerCut().run()).contains("Cy: at 90 s read [A] from cs1") : results(powerCut().run());
 
 // %% [markdown]
-// ## 5 · What a reader may find
+// ### What a reader may find
 //
 // A client splits a long write into pieces, each sent in a separate request. Ann and Bob each write two pieces to the beginning of the file
 // at the same time. Both are told that their writes succeeded.
@@ -588,22 +935,29 @@ reveal(question, seen.containsKey("inconsistent") ? "or one of each, depending o
 //
 // *Try it:* delete rule 4. A secondary now applies writes as they arrive, and some runs end inconsistent although every write succeeded.
 //
-// ### Record append
+// #### A crash in the middle of an append
 //
-// So clients cannot share a file by each writing at what they believe is its end: they would choose the same offset and overwrite each
-// other. In a **record append** the client supplies only the data, and **the primary chooses the offset**: the end of its own replica. It
-// tells the secondaries to write at exactly that offset, and returns the offset to the client. The other steps are those of a write.
-//
-// A record never spans two chunks. If it does not fit, the primary fills the rest of the chunk with **padding** on all replicas, and the
-// client retries in the next chunk. A record may be at most a quarter of a chunk, which limits the waste.
-//
-// Now we can explain section 1. Bob's first attempt reached two replicas and failed on the third. It was not undone, so his retry went to a
-// new offset, leaving a duplicate on two replicas and a gap on the third. What GFS does guarantee is that a successful record is in the
-// file **at least once, in one piece, at the same offset on all replicas**. Success means that every replica wrote it at that offset. All
-// replicas then extend past it, so even a new primary will put later appends after it.
-//
-// The next picture is one append in the library's simplest model, which has no master and no separate data flow. Its `Put` and `Stored` are
-// our `Apply` and `Applied`. Each dot is one step, and a crash can interrupt a step. Click a message to crash its sender at that point.
+// The next picture is one record append without a master. `Put` is the message that `forward` sends, and `Stored` is a secondary's answer.
+// Each dot is one step, and a crash can interrupt a step. Click a message to crash its sender at that point.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the library's chunkserver (Replica) and client (Author); the last server's disk may refuse some writes
+Cluster<Node<?>> appenders(int diskErrors, int clients) {
+    return cluster(3, () -> new Replica(diskErrors)).with(clients, () -> new Author(true, 3))
+            .names(Arrays.copyOf(new String[] {"n0", "n1", "n2", "Ann", "Bob"}, 3 + clients));
+}
+Chunk replica(Run<?> run, int i) { return ((Replica) run.node(i)).chunk(0); }
+String contents(Run<?> run) {
+    return IntStream.range(0, 3).mapToObj(i -> "n" + i + " has  " + replica(run, i)).collect(Collectors.joining("\n"));
+}
+boolean identical(Run<?> run) { return IntStream.range(0, 3).mapToObj(i -> replica(run, i)).distinct().count() == 1; }
+boolean acknowledged(Run<?> run) { return run.nodes().stream().allMatch(n -> !(n instanceof Author a) || a.succeeded()); }
+Cluster<Node<?>> annAlone() { return appenders(0, 1); }
+distsys.see.LogBlocks chunks(Run<?> run) {
+    return run.logs("disk.chunk 0").asBlocks().roles("copy 1", "copy 2", "copy 3").replies("Done", "Failed").at(seconds(60))
+            .title("The three copies of the file end up " + (identical(run) ? "identical" : "different"))
+            .subtitle("each row is one server's copy of the file; each block is a record, named after the client that appended it");
+}
 
 // %%
 var once = annAlone().run(ms(200));                  // one append; n0 is the primary
@@ -640,7 +994,7 @@ assert chunks(crashAfterPuts(1)).text().contains("n1: Ann. n2: missing. At 0, An
 // - A successful **record append** is always defined, but there may be inconsistent regions between the records.
 // - A **failed** mutation of either kind leaves an inconsistent region, because some replicas may have applied it and others not.
 //
-// To test that, the explorer (lesson 00) tries every order of events on the library's chunkservers, with one primary, one or two clients,
+// To test that, the model checker tries every order of events on the library's chunkservers, with one primary, one or two clients,
 // and at most one failed disk write.
 
 // %% jupyter={"source_hidden": true}
@@ -700,67 +1054,7 @@ guarantees
 assert concurrentWrites().containsKey("inconsistent") : concurrentWrites();
 
 // %% [markdown]
-// ## 6 · Your turn: record append on the primary (25 min)
-//
-// Implement the primary's side of an append. Your class is a chunkserver, and the rest of its behaviour is already written. Sizes are
-// measured in *blocks*. The method `append` is called when a client wants to append a record to a chunk:
-//
-// - If the lease has expired when the request arrives, nothing is written, and the answer is `Failed(data)`.
-// - If the record does not fit into the chunk, any remaining space is filled with padding on all three replicas. The primary answers
-//   `NextChunk(data)` without waiting for the secondaries, even if a disk refuses the padding. The client continues in the next chunk.
-// - Otherwise the record goes to the end of your replica, and to the same offset on the other two. The answer is `Done(data, offset)` when all three have it, and `Failed(data)` if one of the disks refused.
-// - If your own disk refuses a record or the padding, you need not tell the secondaries.
-// - A second attempt is treated like any other record, even if the first one succeeded or is still in progress: the client may not have received its answer.
-//
-// | call | what it does |
-// |---|---|
-// | `leads(chunk)` | says whether your lease is still valid |
-// | `length(chunk)` | says how many blocks your replica has, out of `Chunk.BLOCKS`; `data.blocks()` says how many the record has |
-// | `put(chunk, offset, data)` | writes to your replica; returns false if the disk refuses |
-// | `forward(chunk, offset, data)` | tells the two secondaries to make the same write, and returns a `Mutation`. Each time one of them answers, `stored` is called with that `Mutation`, even for padding |
-// | `Data.padding(5)` | is a record of five empty blocks. It needs at least one block, so do not pad a chunk that is exactly full |
-
-// %%
-class MyPrimary extends Primary {
-    record Open(NodeId client, Data data, int offset, int missing, boolean ok) {}
-
-    final Map<Mutation, Open> open = new LinkedHashMap<>();                 // what the others have not answered yet
-
-    @Override protected void append(NodeId client, int chunk, Data data) {
-        // BEGIN SOLUTION
-        int offset = length(chunk), left = Chunk.BLOCKS - offset;
-        if (!leads(chunk)) {
-            send(client, new Failed(data));
-        } else if (data.blocks() > left) {
-            if (left > 0) {
-                put(chunk, offset, Data.padding(left));
-                forward(chunk, offset, Data.padding(left));
-            }
-            send(client, new NextChunk(data));
-        } else if (put(chunk, offset, data)) {
-            open.put(forward(chunk, offset, data), new Open(client, data, offset, 2, true));
-        } else {
-            send(client, new Failed(data));
-        }
-        // END SOLUTION
-    }
-
-    @Override protected void stored(Mutation mutation, boolean ok) {
-        // BEGIN SOLUTION
-        Open was = open.remove(mutation);
-        if (was == null) return;                                            // padding, for which nobody waits
-        var now = new Open(was.client, was.data, was.offset, was.missing - 1, was.ok && ok);
-        if (now.missing > 0) open.put(mutation, now);
-        else send(now.client, now.ok ? new Done(now.data, now.offset) : new Failed(now.data));
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("20-append", MyPrimary.class)
-
-// %% [markdown]
-// ## 7 · How fast is it? (further)
+// ### How fast is it?
 //
 // The paper's test cluster has 16 chunkservers on one switch and 16 clients on another. Each network card carries 12.5 MB/s, and the link
 // between the switches 125 MB/s.
@@ -798,7 +1092,7 @@ reveal(together, Stream.of("12.5", "67", "125", "200").filter(limit -> shared <=
 //
 // <!-- end of reveal -->
 //
-// ## 8 · Keeping the data alive (further)
+// ### Keeping the data alive
 //
 // **Placement.** A whole rack of machines can lose its switch or its power, so the master spreads a chunk's replicas across racks. It
 // prefers emptier disks, avoids putting many new chunks on one server, and now and then moves replicas to even out space and load.
@@ -868,7 +1162,7 @@ chart("Chunks are at risk for %d s with priorities, and %d s without".formatted(
 }
 
 // %% [markdown]
-// ## 9 · A real system: HDFS (further)
+// ### A real system: HDFS
 //
 // Hadoop's file system, HDFS, has the paper's architecture under different names. The master is its *namenode*, chunkservers are
 // *datanodes*, chunks are *blocks*. The next cell starts a namenode and four datanodes on your machine, each as a separate process, and
@@ -882,7 +1176,7 @@ System.out.println(hdfs.write("/f", 3));
 hdfs.where("/f")
 
 // %% [markdown]
-// **A datanode dies.** As in section 8, a server fails: we kill n2 without warning. The right-hand column of the output is the namenode's
+// **A datanode dies.** A server fails here too: we kill n2 without warning. The right-hand column of the output is the namenode's
 // own log. Look for *lost heartbeat*, and for what the namenode then asks the other datanodes to do. By default, HDFS waits ten and a half
 // minutes before it declares a datanode dead; here we set this timeout to 11 s.
 
@@ -902,7 +1196,7 @@ System.out.println(hdfs.read("/f", 20));
 real.run(seconds(4))
 
 // %% [markdown]
-// **Writes work differently.** In section 1 Ann and Bob append to one file at the same time. HDFS has no such record append, and no writes
+// **Writes work differently.** In GFS, Ann and Bob append to one file at the same time. HDFS has no such record append, and no writes
 // at a chosen offset either: a file has one writer at a time, and that writer can only append. The lease covers the whole file and is held
 // by the writer, so Bob has to wait until Ann is done:
 
@@ -914,7 +1208,7 @@ System.out.println("Bob: " + hdfs.append("Bob", "/f"));
 real.stop();
 
 // %% [markdown]
-// ## The reading
+// ### The reading
 //
 // Sanjay Ghemawat, Howard Gobioff and Shun-Tak Leung, [*The Google File System*](https://pdos.csail.mit.edu/6.824/papers/gfs.pdf), SOSP
 // 2003, 15 pages. Section 3 is the heart of the paper. Table 1 is in section 2.7, figure 3 in section 6.1.
@@ -939,7 +1233,7 @@ real.stop();
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. An append failed on one replica. Why does the primary not remove the record from the others?
 // 2. A program counts the records in a file. What must each record contain for the count to be right?
@@ -962,10 +1256,12 @@ real.stop();
 // 8. Only a chunkserver knows for certain what is on its disks, so the master asks.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
+// | sharding | dividing data into parts, its shards, and putting them on different machines |
+// | lease | a permission that expires unless it is extended |
 // | chunk | a part of a file, of 64 MB at most, that is stored and replicated as a whole |
 // | chunkserver | a machine that stores chunks |
 // | record append | adding a record to a file at an offset that the file system chooses |
@@ -974,16 +1270,17 @@ real.stop();
 // | chunk version number | a number that the master increments with each new lease on a chunk, so that it can recognize stale replicas |
 // | operation log | the GFS master's record on disk of changes to its metadata, which it replays after a crash |
 //
-// ## Further
+// ### Further
 //
-// - Let `MiniClient` forget its cached locations after 30 seconds. What does Bob read in section 4? Does that rule out stale reads?
+// - Let `MiniClient` forget its cached locations after 30 seconds. What does Bob read in "Three failures"? Does that rule out stale
+//   reads?
 // - Run the appendix with `MyPrimary` as the chunkserver: `with(16, MyPrimary::new)` in `throughput`. Are appends as fast as before?
 // - Let a chunkserver pass on every packet immediately: `super(1)` in `Tester`. What is the throughput with one writer, and with sixteen?
 // - According to the paper, Google's applications append to many files at the same time. In `Appending`, name the file
 //   `"file " + id().index() % 4`, so that four clients share each file. What throughput do sixteen clients get? What if each client uses
 //   the four files in turn, with `number % 4`?
 //
-// ## Appendix: the numbers of figure 3 (optional)
+// ### Appendix: the numbers of figure 3 (optional)
 //
 // With perfect pipelining, one writer would get about 11 MB/s in our simulation. The paper reports 6.3 MB/s, and blames its network
 // software for delaying data along the chain. We do not know that delay, so we **fitted** it: our chunkservers collect eight packets, half

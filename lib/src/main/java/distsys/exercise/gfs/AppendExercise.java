@@ -16,12 +16,21 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
+import distsys.see.Shown;
+import distsys.see.SpaceTime;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -36,11 +45,63 @@ import org.junit.jupiter.api.Order;
                 + "secondary that never answers. Then the client gives up after a while and asks the master, which chooses another "
                 + "primary.",
         visible = @Runs(seeds = 40, length = 10, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 14, nodes = {1, 2, 3, 5}))
+@Stage(id = "append", title = "Append everywhere", in = AppendStages.class, seeds = 1, checks = "waitsForBoth",
+        task = "In `append`, write the record at the end of your replica, forward it, and remember it in `open`. In `stored`, send the "
+                + "client `Done` once both secondaries have answered. Several appends can be in progress.",
+        calls = {"length(chunk): how many blocks your replica has",
+                "put(chunk, offset, data): writes to your replica",
+                "forward(chunk, offset, data): tells both secondaries to write; each answer calls stored with the Mutation returned here",
+                "send(client, new Done(data, offset)): reports success"})
+@Stage(id = "disk-errors", title = "A disk refuses", in = AppendStages.class, seeds = 1, checks = {"secondaryRefuses", "primaryRefuses"},
+        task = "Any of the three disks may refuse a write. Then answer `Failed` instead of `Done`, exactly once. Undo nothing, and treat "
+                + "a retry like a new record.",
+        calls = {"put(chunk, offset, data): returns false if your disk refuses",
+                "stored(mutation, ok): ok is false if that secondary's disk refused",
+                "send(client, new Failed(data)): tells the client to retry"})
+@Stage(id = "padding", title = "Padding", in = AppendStages.class, seeds = 1, checks = "pads",
+        task = "If a record does not fit, fill any remaining space with padding on all three replicas. Answer `NextChunk` immediately, "
+                + "even if a disk refuses. In `stored`, ignore the answers to padding.",
+        calls = {"Chunk.BLOCKS, data.blocks(): the size of a full chunk, and of the record",
+                "Data.padding(n): n empty blocks to put and forward; n must be at least 1",
+                "send(client, new NextChunk(data)): tells the client to retry in the next chunk"})
+@Stage(id = "lease", title = "The lease", in = AppendStages.class, seeds = 1, checks = "stopsWithLease",
+        task = "If you hold no lease when a request arrives, write nothing, forward nothing and answer `Failed`, even if the chunk is "
+                + "full. An append that began under the lease finishes as usual.",
+        calls = "leads(chunk): whether you hold a valid lease on this chunk")
 public final class AppendExercise implements Exercise {
 
     private static final String WROTE = "did your primary write anything";
     /** A message and its answer take no longer, with the least that a run waits. */
     private static final Duration SOON = Duration.ofMillis(7);
+
+    @Override public Description view() {
+        var chunk = new Description.LogStrip(Template.of("{disk.chunk 0.blocks}"), null, null);
+        var rows = List.of(new Description.Row("open appends", Template.of("{open.size}")));
+        var roles = Map.of("n0", "master", "n1", "chunkserver", "n2", "chunkserver", "n3", "chunkserver", "n4", "client");
+        var labels = List.of(label("Append", "append {data.name}"), label("Put", "write at {offset}"),
+                label("Stored", "{ok?stored:refused}"), label("Done", "Done, at {offset}"), label("Failed", "Failed"),
+                label("NextChunk", "NextChunk"), label("Here", "heartbeat"), label("Alive", "heartbeat"));
+        var routine = List.of(MessagePattern.of("Here"), MessagePattern.of("Alive"));
+        var messages = new Description.Messages(labels, List.of(), routine, List.of(), List.of(MessagePattern.of("Over")));
+        return new Description(null, "n0 is the master, and n1 the first primary. The cards show chunk 0; a dot is a gap or padding.",
+                new Description.Cards(null, null, chunk, rows), messages,
+                new Description.Places(List.of(), Map.of(), List.of(), roles), Description.NONE.focus(), List.of());
+    }
+
+    private static Description.Rule label(String message, String words) {
+        return new Description.Rule(MessagePattern.of(message), Template.of(words));
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        // Rows of blocks show one chunk. An answer that throws has no marks; the line that threw says more than a picture.
+        if (marks.isEmpty() || Appends.writes(failing).stream().anyMatch(w -> w.chunk() != 0)) return null;
+        try {
+            return SpaceTime.of(failing).story().logs("disk.chunk 0").asBlocks().replies("Done", "Failed")
+                    .at(Duration.ofNanos(failing.events().getLast().time())).subtitle("chunk 0 on the three chunkservers");
+        } catch (IllegalArgumentException e) {      // nothing was written, or the trace has no fields
+            return null;
+        }
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {

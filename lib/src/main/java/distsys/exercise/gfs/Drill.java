@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Scripted runs for what random ones don't reach. n1 is the primary, every message takes 1 ms, and each append has one right answer. */
+/** Scripted runs, for the stages and for rare cases. n1 is the primary, every message takes 1 ms, and an append has one right answer. */
 final class Drill {
 
     private static final int MASTER = 0, PRIMARY = 1, SLOW = 3;
@@ -64,8 +64,8 @@ final class Drill {
     private final List<Expected> expected = new ArrayList<>();
     private Map<Data, List<Heard>> heard;
     private Trace trace;
-
-    private Drill() {}
+    /** When a record is sent for the second time. Answers from then on belong to that attempt. */
+    private final Map<Data, Duration> retries = new HashMap<>();
 
     /** A secondary has all the records, but its answers are late, so that very many appends stay in progress for very long. */
     static void backlog(Trial<Primary> trial) {
@@ -130,7 +130,7 @@ final class Drill {
         drill.mustBePadded(disks);
     }
 
-    private void mustBePadded(String circumstances) {
+    void mustBePadded(String circumstances) {
         List<Wrote> writes = Appends.writes(trace);
         for (Expected each : expected) {
             if (!(each.answer instanceof NextChunk)) continue;
@@ -168,27 +168,34 @@ final class Drill {
         }
     }
 
-    private void lease(Duration at, int chunk, int version, int millis) {
+    void lease(Duration at, int chunk, int version, int millis) {
         leases.add(new Order(at, new Lease(chunk, version, List.of(NodeId.of(2), NodeId.of(SLOW)), millis)));
     }
 
-    private void done(Duration at, int chunk, int blocks, int offset) {
+    void done(Duration at, int chunk, int blocks, int offset) {
         expected.add(new Expected(at, new Append(chunk, next(blocks)), new Done(next(blocks), offset)));
     }
 
-    private void failed(Duration at, int chunk, int blocks) {
+    void failed(Duration at, int chunk, int blocks) {
         expected.add(new Expected(at, new Append(chunk, next(blocks)), new Failed(next(blocks))));
     }
 
-    private void nextChunk(Duration at, int chunk, int blocks) {
+    void nextChunk(Duration at, int chunk, int blocks) {
         expected.add(new Expected(at, new Append(chunk, next(blocks)), new NextChunk(next(blocks))));
+    }
+
+    /** Sends the previous record again, which must now succeed. */
+    void retry(Duration at, int offset) {
+        Append append = expected.getLast().append;
+        retries.put(append.data(), at);
+        expected.add(new Expected(at, append, new Done(append.data(), offset)));
     }
 
     private Data next(int blocks) {
         return new Data("r" + (expected.size() + 1), blocks);
     }
 
-    private void run(Trial<Primary> trial, Duration until, Fault... faults) {
+    void run(Trial<Primary> trial, Duration until, Fault... faults) {
         List<Order> appends = expected.stream().map(each -> new Order(each.at, each.append)).toList();
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(3, trial.nodes()));
         nodes.add(MASTER, () -> new Sender(leases));
@@ -201,7 +208,7 @@ final class Drill {
         heard = ((Sender) outcome.nodes().getLast()).heard;
     }
 
-    private void mustAnswer(String circumstances) {
+    void mustAnswer(String circumstances) {
         mustAnswer(circumstances, Object.class);
     }
 
@@ -218,18 +225,51 @@ final class Drill {
     }
 
     private List<Heard> answers(Expected each) {
-        return heard.getOrDefault(each.append.data(), List.of());
+        List<Heard> all = heard.getOrDefault(each.append.data(), List.of());
+        Duration retry = retries.get(each.append.data());
+        if (retry == null) return all;
+        return all.stream().filter(one -> (one.at.compareTo(retry) >= 0) == each.at.equals(retry)).toList();
+    }
+
+    /** Every Done left the primary only after all replicas had written the record at its offset. */
+    void mustBeStored() {
+        List<Wrote> writes = Appends.writes(trace);
+        for (Expected each : expected) {
+            for (Heard one : answers(each)) {
+                if (!(one.answer instanceof Done(Data data, int offset))) continue;
+                long sent = one.at.minusMillis(1).toNanos();
+                List<NodeId> holders = writes.stream().filter(w -> w.chunk() == each.append.chunk() && w.offset() == offset
+                        && w.data().equals(data) && w.event().time() <= sent).map(Wrote::node).toList();
+                for (NodeId replica : trace.nodes().subList(PRIMARY, SLOW + 1)) {
+                    if (holders.contains(replica)) continue;
+                    throw broken("The primary said Done, but a replica lacks the record.", "At " + Times.text(sent) + " n1 said that "
+                            + data.name() + " is at offset " + offset + ", but " + replica + " had not written it there.")
+                            .upTo(trace, trace.lastBy(one.at.toNanos()));
+                }
+            }
+        }
+    }
+
+    /** Every NextChunk reached the client within one round trip. */
+    void mustNotWaitForPadding() {
+        for (Expected each : expected) {
+            for (Heard one : answers(each)) {
+                if (!(one.answer instanceof NextChunk) || one.at.compareTo(each.at.plusMillis(2)) <= 0) continue;
+                throw broken("NextChunk comes late.", asked(each) + " It did not fit, but n1 did not answer immediately.")
+                        .upTo(trace, trace.lastBy(one.at.toNanos()));
+            }
+        }
     }
 
     private static String asked(Expected each) {
         return "At " + text(each.at) + " a client asked n1 to append " + each.append.data() + " to chunk " + each.append.chunk() + ".";
     }
 
-    private static Fault lag(int from, int to, Duration until, Duration by) {
+    static Fault lag(int from, int to, Duration until, Duration by) {
         return new Fault.Lag(Duration.ZERO, until, List.of(from), List.of(to), by);
     }
 
-    private static Duration ms(long millis) {
+    static Duration ms(long millis) {
         return Duration.ofMillis(millis);
     }
 
