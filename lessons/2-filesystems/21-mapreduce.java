@@ -1,15 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 21 · MapReduce
 //
-// Counting the words in a file takes a few lines of code. Counting them in a terabyte, on a thousand machines that fail, takes a
-// distributed system. Google's MapReduce was that system, written once for all such jobs; Hadoop and Spark descend from it.
+// **How can a thousand machines share one job, when some of them are slow and others die?**
 //
-// | | |
-// |---|---|
-// | **Time** | core 80 min: sections 1 to 6 with the exercise · further 20 min: section 7 and the questions · the reading 90 min: a paper of thirteen pages |
-// | **Needs** | lesson 10 or 19: machines with limited capacity |
-// | **You can then** | write a program for a thousand machines as if there were only one; explain why its tasks may be repeated anywhere, and for which programs that is unsafe; explain why a few slow machines made a sort take 44% longer |
-// | **Its model** | network: delays messages, keeps their order on each link, loses none · processes: workers crash and restart without their data; the master does not crash · timing: a machine may be slow without being dead |
+// Counting the words in a file takes a few lines of code, but counting them in a terabyte takes a distributed system. Google's MapReduce
+// was that system, written once for all such jobs.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -17,19 +12,6 @@ import distsys.algo.mapreduce.*;
 import distsys.run.Fault;
 
 lesson("21-mapreduce", "0.1")
-
-// %% [markdown]
-// ## 1 · The last five tasks
-//
-// The 2004 paper on **MapReduce** reports how its authors sorted a terabyte on about 1,700 machines. The second phase of the job was split
-// into 4,000 tasks. In one run all but five of them were done after 960 seconds. Those five took another 300 seconds, while nearly all the
-// machines were idle.
-//
-// Here is a model of that sort on 60 machines, each with as much to do as in the paper. Just one of them is slow. We fitted the processors'
-// speed to the paper's normal run and chose the slow machine's speed, so the similar times
-// do not independently confirm the paper's results.
-// The machines read the **input** (the *map* phase), exchange records so that related ones meet (the **shuffle**), and then sort them and
-// write the **output** (the *reduce* phase).
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the paper's sort on 60 of the library's workers, one of which is slow
@@ -58,43 +40,43 @@ distsys.see.Busy tasks(String condition, Run<Node<?>> run, Run<Node<?>> other) {
             .subtitle("60 machines sort 33 GB; an idle machine repeats any task that is late; seed 1")
             .title("%s, the sort takes %,.0f s instead of %,.0f s".formatted(condition, took(run), took(other)));
 }
-Chart rates(String condition, Run<Node<?>> run) {
-    var chart = chart("%s, the sort takes %,.0f s".formatted(condition, took(run)))
-            .subtitle("60 machines, 33 GB; one point per 20 s, seed 1").x("time (s)").xFrom(0).y("total rate (MB/s)");
-    for (String phase : List.of("input", "shuffle", "output")) {
-        double[] bytes = run.series(phase).values(), rate = new double[bytes.length];
-        for (int i = 0; i < rate.length; i++) rate[i] = (bytes[i] - (i == 0 ? 0 : bytes[i - 1])) / 20e6;
-        chart = chart.line(phase, Arrays.stream(run.series(phase).times()).mapToDouble(t -> t / 1e9).toArray(), rate);
-    }
-    return chart;
-}
 
-// %%
-int slowdown = 5;                                  // of one machine among sixty
+// %% jupyter={"source_hidden": true}
+// The opening picture: one machine among sixty is five times slower
+int slowdown = 5;
 var alone = sort(sorters(false, slowdown));
 tasks(alone)
 
 // %% [markdown]
-// Each row is a machine that works through several tasks in turn; in the gaps it waits for data or for the network. In the amber
-// area it has finished, and after the dashed line, 59 machines wait for one. A job is not finished until its last task is. MapReduce has
-// one remedy for both slow machines and dead ones, which is to **run the task again somewhere else**. Much of its design serves to make
-// that safe.
+// Sixty machines are sorting a large file. Each row is a machine, and its bars are the pieces of work, or **tasks**, that it runs: first
+// *map* tasks, which read the input, and then *reduce* tasks, which write the output. In the amber area it has finished. After the dashed
+// line, 59 machines wait for a single slow one, a **straggler**.
 //
-// ## 2 · How it works
+// MapReduce has one remedy for both slow machines and dead ones: run the task again somewhere else. Much of its design serves to make that
+// safe, beginning with the way you write a program.
 //
-// ### The user writes two functions
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 20–35 min · the paper 90 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): dead or slow · [20](20-google-file-system.ipynb): GFS |
+// | **You can then** | write a job as a map and a reduce; follow its data across machines; explain when a task may safely run twice |
+// | **Its model** | messages are delayed, but not lost or reordered · machines that run tasks may crash or slow down · the one that assigns them does not |
+//
+// ## 1 · The user writes two functions
 //
 // How would a hundred people count the words in a library? Each takes a shelf, and writes a slip for every word on it. The slips are sorted
 // into piles, one pile per word. Then each person takes some piles and counts them. Only the sorting needs any cooperation, and if someone
 // goes home, another can redo their shelf.
 //
-// Writing slips is *map*, sorting them is the shuffle, and counting a pile is *reduce*. The user supplies the first and the last, as two
-// functions that depend on nothing but their input:
+// Writing slips is *map*, sorting them is the **shuffle**, and counting a pile is *reduce*. The user supplies the first and the last:
 //
 // - **map** takes a piece of the input and emits *intermediate* **key–value pairs**, such as ("to", 1).
 // - **reduce** takes one key and all the values that were emitted for it, and merges them into a result: ("to", [1, 1]) becomes 2.
 //
 // Neither function knows that there is more than one machine. MapReduce groups the pairs by key, spreads the work, and handles failures.
+//
+// In our library, the two functions form a `Job`. Keys are strings, and this job's values are integers. A piece of the input is a
+// **split**, with a name and a text. `Sequential.run` runs a job on one machine.
 
 // %%
 class Count implements Job<Integer> {
@@ -105,46 +87,375 @@ class Count implements Job<Integer> {
         return List.of(ones.stream().mapToInt(one -> one).sum());
     }
 }
-var texts = List.of(new Split("a", "that is the question"),
-        new Split("b", "to do is to be"), new Split("c", "to be or not to be"),
-        new Split("d", "do be do be do"));
-Sequential.run(new Count(), texts.subList(0, 2), 2)     // a and b, on one machine
+var twoSplits = List.of(new Split("a", "be or not be"), new Split("b", "do be do do"));
+Sequential.run(new Count(), twoSplits, 1)          // 1: the number of output files
 
 // %% [markdown]
-// We asked for the result in two parts; you will see shortly how a word gets into its part. Many computations have this shape. The art is
-// to choose as the key whatever must come together:
+// Many computations have this shape. The art is to choose as the key whatever must come together:
 //
 // | job | map emits | reduce emits |
 // |---|---|---|
 // | search for a pattern (grep) | each matching line | its input, unchanged |
 // | who links to each page? | (target, source) for each link | the target and its list of sources |
-// | sort | (sort key, record) | its input, unchanged: the library has sorted it |
+// | sort | (sort key, record) | its input, unchanged: the shuffle has sorted it |
+// | join orders with customers | (customer number, record), from both files | each order with its customer's details |
 //
-// ### Splitting the work
+// ### Your turn: an index
 //
-// The input is cut into M **splits**, typically of 16 to 64 MB, and each is one **map task**. The keys are divided into R **partitions**,
-// or parts, and each is one **reduce task**. A key belongs to partition `hash(key) mod R`. Every machine computes the same hash, so all
-// pairs with the same key reach the same reduce task, without any coordination. Each map task stores its pairs in R **regions**, one per
-// partition. Here is the run above by hand, with M = 2 and R = 2:
+// A search engine needs an *inverted index*, which lists the documents in which each word occurs. You will build one in three stages. For
+// stage 1, write `map` and `reduce`, and leave the other two methods for later.
 //
-// | | region for partition 0 | region for partition 1 |
-// |---|---|---|
-// | **map task 0:** "that is the question" | (is, 1) (question, 1) | (that, 1) (the, 1) |
-// | **map task 1:** "to do is to be" | (is, 1) | (to, 1) (do, 1) (to, 1) (be, 1) |
-// | **the reduce task sorts and groups** | is [1, 1], question [1] | be [1], do [1], that [1], the [1], to [1, 1] |
-// | **and writes** | is 2, question 1 | be 1, do 1, that 1, the 1, to 2 |
+// - `map` gets the name of one document and its text, whose words are in lower case and separated by single spaces. It returns a list of
+//   pairs, each made with `new Pair<>(key, value)`.
+// - `reduce` returns the names of a word's documents in alphabetical order, each once. Its values may arrive in any order.
+// - A word that occurs in only one document is left out, however often it occurs there: `reduce` returns `List.of()` for it.
+
+// %%
+class Index implements Job<String> {
+    public List<Pair<String>> map(String name, String text) {
+        // BEGIN SOLUTION
+        return Arrays.stream(text.split(" "))
+                .map(word -> new Pair<>(word, name)).toList();
+        // END SOLUTION
+    }
+
+    public List<String> reduce(String word, List<String> documents) {
+        // BEGIN SOLUTION
+        var each = new TreeSet<>(documents);
+        return each.size() > 1 ? List.copyOf(each) : List.of();
+        // END SOLUTION
+    }
+
+    public List<String> combine(String word, List<String> documents) {
+        // BEGIN SOLUTION
+        // Unlike reduce, keep a single name: another document may have the word.
+        return List.copyOf(new TreeSet<>(documents));
+        // END SOLUTION
+    }
+
+    public int partition(String word, int parts) {
+        // BEGIN SOLUTION
+        return word.charAt(0) % parts;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("21-index", Index.class)
+
+// %% [markdown]
+// ## 2 · How it works
 //
-// A map task produces a *row*, and a reduce task consumes a *column*. The shuffle moves the M × R regions from rows to columns.
+// The input is cut into M splits, typically of 16 to 64 MB, and each is one **map task**. The keys are divided into R **parts**, and each
+// is one **reduce task**. The usual name for a part is *partition*: this is a data partition, which has nothing to do with a network
+// partition.
+//
+// Both of our splits contain "be". If their map tasks sent it to different reduce tasks, we would get two partial counts. So a key belongs
+// to part `hash(key) mod R`. Every machine computes the same hash, and equal keys meet without any coordination. Our helper `shuffle` runs
+// a job and draws where its pairs go.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: which pairs each map task sends to each reduce task
+String listed(List<? extends Pair<?>> pairs) {
+    return pairs.isEmpty() ? "nothing" : pairs.stream().map(pair -> pair.key() + " " + pair.value()).collect(Collectors.joining(", "));
+}
+<V> distsys.Sketch shuffle(Job<V> job, List<Split> input, int parts) {
+    Job<V> mapSide = new Job<>() {
+        public List<Pair<V>> map(String name, String text) { return job.map(name, text); }
+        public List<V> reduce(String key, List<V> values) { return job.combine(key, values); }
+        public int partition(String key, int count) { return job.partition(key, count); }
+    };
+    var regions = input.stream().map(split -> Sequential.run(mapSide, List.of(split), parts)).toList();
+    var result = Sequential.run(job, input, parts);
+    var drawing = sketch("The shuffle moves " + regions.stream().flatMap(List::stream).mapToInt(List::size).sum() + " pairs",
+            IntStream.range(0, input.size()).mapToObj(m -> "map" + m).collect(Collectors.joining(" ")),
+            IntStream.range(0, parts).mapToObj(r -> "reduce" + r).collect(Collectors.joining(" ")))
+            .subtitle("a map task’s box shows its input, and a reduce task’s box shows its output");
+    for (int m = 0; m < input.size(); m++) {
+        for (int r = 0; r < parts; r++) {
+            String pairs = listed(regions.get(m).get(r));
+            drawing = drawing.holds("map" + m, input.get(m).text()).holds("reduce" + r, listed(result.get(r)))
+                    .arrow("map" + m, "reduce" + r, pairs, "From map task %d to reduce task %d: %s.".formatted(m, r, pairs));
+        }
+    }
+    return drawing;
+}
+
+// %%
+shuffle(new Count(), twoSplits, 2)                 // R = 2; try 3
+
+// %% [markdown]
+// Each arrow is a **region**: the pairs that one map task has for one part. The shuffle moves M × R regions.
 //
 // ### One job, step by step
 //
-// One **master** assigns tasks, and many **workers** execute them. Input and output are files in GFS, a shared file system that keeps
-// copies of each file on several machines (lesson 20).
+// One **master** assigns the tasks, and many **workers** execute them. Input and output are in GFS, the shared file system of
+// [lesson 20](20-google-file-system.ipynb), which keeps copies of its data on several machines.
+//
+// 1. The master gives each free worker a map task. For every task it records the worker, and the state: *idle*, *in progress* or
+//    *completed*.
+// 2. The worker reads its split, calls `map`, and stores the R regions **on its own disk**. It tells the master where they are.
+// 3. The master assigns reduce tasks, and passes on those locations. The data itself never goes through the master.
+// 4. A reduce worker fetches its region from every map worker. It cannot call `reduce` until all map tasks have finished, because the last
+//    one could still emit any key.
+// 5. It sorts the pairs to bring each key's values together, calls `reduce` for each key in order, and writes one file to GFS.
+// 6. When all R files exist, the master wakes the user's program. The files are often the input of the next job.
+//
+// **Locality.** In 2004, when MapReduce was published, the network was the bottleneck. But the workers are the same machines that store the
+// GFS files, so the master runs a map task on a machine that holds a copy of its split, or failing that on one nearby. Most input then
+// never crosses the network. For the same reason, regions stay on the local disk: they are needed only briefly, and can be recomputed.
+//
+// **Many small tasks.** M and R should be much larger than the number of workers; Google often used M = 200,000 and R = 5,000 on 2,000
+// machines. A fast worker then simply takes more tasks than a slow one, and a dead worker's tasks can be spread over all the others. The
+// limit is the master, which makes M + R assignments and tracks M × R regions in memory.
+//
+// ## 3 · The last five tasks
+//
+// The MapReduce paper reports a sort of one terabyte on about 1,700 machines. In one run, all but five of the 4,000 reduce tasks were done
+// after 960 seconds. Those five took another 300 seconds. A bad disk, or another program on the same machine, is enough to make such a
+// straggler.
+//
+// Our opening picture models that run. We fitted the processors' speed to the paper's and chose the straggler's speed, so the similar times
+// do not independently confirm its results.
+//
+// Near the end of a job most machines are idle, so the master can have one of them run an unfinished task too. Each run of a task is an
+// **execution**. The second one is a **backup task**, also known as *speculative execution*, and whichever finishes first counts. Our
+// master starts one for any task that is taking longer than usual.
+
+// %%
+var question = "Without backup tasks, the paper's sort took 44 % longer. "
+        + "How many extra tasks do our machines run to avoid that?";
+predict(question, "", "less than 1 %", "about 10 %", "about 44 %",
+        "100 %: each task is done twice")
+
+// %%
+boolean backups = true;
+var normal = sort(sorters(backups, slowdown));     // the same sixty machines
+tasks(backups ? "With backup tasks" : "Without backups",
+        normal, alone)                             // drawn on the opening run's scale
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from this run
+long needed = 515 + 137, extra = normal.uses().stream().filter(use -> List.of("Read", "Sorted").contains(use.what())).count() - needed;
+System.out.println("Tasks needed: " + needed + ". Extra executions: " + extra + ".");
+reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed ? "about 10 %"
+        : extra < 0.7 * needed ? "about 44 %" : "100 %: each task is done twice")
+
+// %% [markdown]
+// One task is done twice, and the sort takes about a third less time: only the straggler's task was late enough to get a backup.
+//
+// <!-- end of reveal -->
+//
+// Google's master backs up all the tasks that are still running near the end. That is cheap too, because few remain; it costs a few percent
+// of a job's resources.
+//
+// A backup cures a slow *machine*, but not a large *task*. All the values of one key go to one reduce task, so a very frequent key makes
+// that task slow wherever it runs. This imbalance is called **skew**.
+//
+// ## 4 · Why repeating a task is safe
+//
+// The same remedy handles crashes. If a worker has been silent for too long, the master declares it dead. What must be repeated, or
+// **re-executed**, follows from where the results are:
+//
+// | the dead worker's task | its output is | so the task |
+// |---|---|---|
+// | in progress | incomplete | becomes idle, and is assigned again |
+// | a completed map task | on that worker's disk, out of reach | becomes idle too; reduce workers are told the new location |
+// | a completed reduce task | in GFS | stays completed |
+//
+// So a task may be abandoned halfway. And since a silent worker may only be slow, as in
+// [lesson 14](../1-the-problem/14-failure-modes.ipynb), two executions may both finish. If they appended to the same file, it would contain
+// records twice. So each execution writes to private temporary files, and its output is published **atomically**, in one indivisible step:
+//
+// - A map task's output counts once the master records its location. The master ignores a second report for a completed task.
+// - A reduce task's finished file is renamed to its final name, which GFS does atomically. That name always refers to the complete file of
+//   one execution.
+//
+// Is that enough? Here is a raffle: each of eight prizes is a split, and `map` draws one of twenty tickets as its winner. Our helper
+// `underCrashes` runs it on three workers again and again, crashing a different worker or at a different time, and counts each prize's
+// winners.
+
+// %% jupyter={"source_hidden": true}
+// Helper: a raffle of eight prizes in six parts, whichever worker crashes and when
+var prizes = Stream.of("ball", "bell", "book", "cup", "hat", "lamp", "pen", "watch").map(prize -> new Split(prize, "1 to 20")).toList();
+Map<String, List<String>> winners(Supplier<Job<String>> raffle, int victim, int second) {
+    var run = cluster(1, () -> new Master(false)).with(1, () -> new UserProgram(prizes.size(), 6))
+            .with(3, () -> new Worker<>(raffle.get(), prizes)).fifo().crash(victim, seconds(second)).run(seconds(300));
+    var winners = new TreeMap<String, List<String>>();
+    for (Split prize : prizes) winners.put(prize.name(), new ArrayList<>());
+    for (var part : UserProgram.in(run.nodes()).result()) {
+        for (var line : part) winners.get((String) line.value()).add(line.key());
+    }
+    return winners;
+}
+String underCrashes(Supplier<Job<String>> raffle) {
+    var results = IntStream.range(0, 18).mapToObj(i -> winners(raffle, 2 + i % 3, 2 + 2 * (i / 3))).toList();
+    for (var result : results) result.values().removeIf(tickets -> tickets.size() == 1);
+    var wrong = results.stream().filter(result -> !result.isEmpty()).toList();
+    return wrong.size() + " of " + results.size() + " runs have a prize without exactly one winner"
+            + wrong.stream().distinct().limit(4).map(result -> "\nfor example " + result).collect(Collectors.joining());
+}
+
+// %%
+class Raffle implements Job<String> {
+    int draws;                                     // how often this worker has drawn
+    long seed(String prize) { return prize.hashCode() + draws++; }
+
+    public List<Pair<String>> map(String prize, String text) {
+        int ticket = 1 + new SplittableRandom(seed(prize)).nextInt(20);
+        return List.of(new Pair<>("ticket " + ticket, prize));
+    }
+    public List<String> reduce(String ticket, List<String> won) { return won; }
+}
+var raffled = underCrashes(Raffle::new);
+raffled
+
+// %% [markdown]
+// A prize can end up with two winners, or with none. No run on one machine could end like this, whichever tickets it drew. Say that the
+// first execution of a map task draws a ticket in part 0, and reduce task 0 fetches it. The worker dies, and the second execution draws a
+// ticket in part 4, which reduce task 4 fetches. Now both tickets have won. Each output file matches *some* sequential run, but different
+// files match different runs.
+//
+// The fix is to make `map` **deterministic**, so that the same input always gives the same output.
+
+// %%
+class FairRaffle extends Raffle {
+    @Override long seed(String prize) { return prize.hashCode(); }
+}
+var fair = underCrashes(FairRaffle::new);
+fair
+
+// %% [markdown]
+// A short argument covers any crashes and backups, provided that both functions are deterministic:
+//
+// 1. All executions of a map task read the same split, so they produce the same regions.
+// 2. A reduce task takes exactly one complete region per map task. By step 1, its input does not depend on which executions it read.
+// 3. So all executions of a reduce task produce the same file, and the final name refers to one complete copy of it. (Regions may arrive in
+//    any order, so either `reduce` must ignore the order of its values, or the worker must fix one. Ours orders them by map task.)
+//
+// **The result is therefore the same as that of a sequential run without failures.** A function may be *called* many times, but its output
+// *counts* once. Side effects are not covered: a `map` that sends an e-mail may send it twice.
+//
+// ## 5 · Two more functions: combine and partition
+//
+// The shuffle is the expensive step, and ours is wasteful: map task 1 sends (do, 1) three times. A **combiner** runs on the map worker and
+// merges the values of one key before they are sent. Its output goes to `reduce`, not to the result.
+
+// %%
+class CombinedCount extends Count {
+    public List<Integer> combine(String word, List<Integer> ones) {
+        return reduce(word, ones);                 // a subtotal for this split
+    }
+}
+shuffle(new CombinedCount(), twoSplits, 2)
+
+// %% [markdown]
+// The totals are the same, from five pairs instead of eight. On real text, a split's thousands of pairs for "the" become one.
+//
+// Here `reduce` itself can be the combiner, because addition is *associative* and *commutative*: neither the grouping nor the order of the
+// values matters. That is not true of a mean. The mean of 1, 2 and 6 is 3, but combining 1 and 2 first gives the mean of 1.5 and 6, which
+// is 3.75. To combine means, send sums and counts.
+//
+// ### Stage 2: a combiner
+//
+// Write `combine` in your `Index`. It gets all the values that *one* document produced for a word, and returns those to send. No pair may
+// be sent twice, and the index must stay the same. Before you write, decide whether your `reduce` would do.
+//
+// Any worker may repeat any call, so all your methods must depend only on their arguments.
+
+// %%
+grade("21-index", Index.class)
+
+// %% [markdown]
+// ### Choosing the parts
+//
+// Hashing spreads the keys evenly, but scatters related ones over all the files. A job can replace it with its own **partitioning
+// function**. This one keeps words of the same length together:
+
+// %%
+class ByLength extends CombinedCount {
+    public int partition(String word, int parts) { return word.length() % parts; }
+}
+shuffle(new ByLength(), twoSplits, 2)
+
+// %% [markdown]
+// All the two-letter words now share a file, and one reduce task has most of the work: a careless choice causes skew. The sort gives each
+// part a range of keys. Since a reduce task handles its keys in order, the R files, one after the other, are the sorted result.
+//
+// ### Stage 3: choose the part
+//
+// Write `partition`, so that a word's first letter tells a reader which file to open. It returns a number from 0 to `parts - 1`. Words with
+// the same first letter must get the same number on every worker, even if that letter is é. If there are several parts, don't put all the
+// words in one.
+
+// %%
+grade("21-index", Index.class)
+
+// %% tags=["check"]
+{
+    assert raffled.contains("=[]") && raffled.matches("(?s).*\\[ticket \\d+, ticket \\d+].*") : raffled;
+    assert fair.startsWith("0 of 18") : fair;
+    assert shuffle(new Count(), twoSplits, 2).text().contains("8 pairs") : "without a combiner";
+    assert shuffle(new CombinedCount(), twoSplits, 2).text().contains("5 pairs") : "with a combiner";
+    assert Sequential.run(new CombinedCount(), twoSplits, 2).equals(Sequential.run(new Count(), twoSplits, 2)) : "the totals";
+    assert Sequential.run(new ByLength(), twoSplits, 2).toString().equals("[[be: 3, do: 3, or: 1], [not: 1]]") : "by length";
+    assert took(alone) / took(normal) > 1.35 && took(alone) / took(normal) < 1.65 && extra == 1 : took(alone) + ", " + extra;
+}
+
+// %% [markdown]
+// ## 6 · What it costs
+//
+// Tasks can be repeated because they share no state and never talk to each other, and that also limits what they can do. MapReduce is
+// **batch processing**: a job reads its whole input, so it suits neither small updates nor quick answers. An algorithm with many rounds
+// needs a job for each, and writes all its data to GFS in between.
+//
+// Google built its search index this way, and Hadoop is an open-source version of the design. Its successor Spark can keep data in memory
+// between rounds, but still shuffles by key and recomputes what a crash has lost.
+//
+// Our model leaves out locality, since every worker has all the input, and failures of the master. In the paper, these abort the job, and
+// the user can retry. The master could save its state, but the authors did not bother: among thousands of machines some will fail, but one
+// particular machine rarely does.
+//
+// ## What to remember
+//
+// 1. **Choose the key, and the system does the rest.** `map` emits pairs, the shuffle brings equal keys together, and `reduce` merges them.
+// 2. **Dead or slow, run it again.** Deterministic functions and atomic output make the result that of a run without failures.
+// 3. **Spare the network.** Run tasks where their input is, and combine values before sending them.
+//
+// Test yourself:
+//
+// 1. How would you find each shop's mean sale, using a combiner?
+// 2. Why must a dead worker's completed map tasks run again, but not its completed reduce tasks?
+// 3. One customer placed half of all orders. Will backup tasks speed up the join?
+// 4. A `map` uses the current time as its key. What can a crash do to the result?
+//
+// <details><summary>Answers</summary>
+//
+// 1. `map` emits the shop as the key, with the value (amount, 1). The combiner adds up both numbers; `reduce` does the same, and divides.
+// 2. Map output is on that worker's disk, while reduce output is in GFS.
+// 3. Hardly. That key's reduce task is just as large on another machine.
+// 4. A second execution may put a record in a different part, so it can appear twice or not at all.
+// </details>
+//
+// You are now ready for [the reading](#The-reading), the paper itself.
+//
+// ## The next problem
+//
+// Your index contains no code for failures, because the master handles them all. But how does it know what has been lost? A worker may die
+// with a file half written, restart before the master notices, or return after being declared dead. In the lab, you write that master.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The protocol in Java
+//
+// Here is a whole MapReduce in three cells, with rules that you can delete. It follows this diagram.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
 sketch("The master directs, but the data never passes through it", "input", "master w1 w2", "w3 w4", "output")
-        .subtitle("the job in the table above; the master's messages to and from w2 and w4 are left out")
+        .subtitle("a word count with M = 2 and R = 2; the master's messages to and from w2 and w4 are left out")
         .role("input output", "in GFS")
         .role("w1", "map task 0").role("w2", "map task 1").role("w3", "reduce task 0").role("w4", "reduce task 1")
         .holds("master", "tasks, locations").holds("w1 w2", "2 regions on disk")
@@ -160,59 +471,6 @@ sketch("The master directs, but the data never passes through it", "input", "mas
         .arrow("w4", "output", "file 1", "w4 writes the other file.")
 
 // %% [markdown]
-// The master passes on only locations: each reduce worker fetches its regions directly from the map workers' disks. It sorts them because
-// its partition holds many keys, and sorting brings the values of each key together. It may fetch regions as soon as they exist, but it
-// **cannot call `reduce` until every map task has finished**: the last one could still emit any key.
-//
-// When all reduce tasks are complete, the master wakes the user's program. The result is R files, often the input of the next job.
-//
-// For each task, the master records its state (*idle*, *in progress* or *completed*) and its worker. For each completed map task it also
-// records the locations and sizes of the R regions.
-//
-// **Locality.** In 2004 the network was the bottleneck. The paper's 1,800 machines shared 100 to 200 Gbit/s at the root of their network,
-// which is 7 to 14 MB/s each. But the workers are the same machines that store the GFS files, so the master runs a map task on a machine
-// that holds a copy of its split, or failing that on one nearby. Most input then never crosses the network. For the same reason, regions
-// stay on the local disk instead of being copied into GFS: they are needed only briefly, and can be recomputed.
-//
-// **Many small tasks.** M and R should be much larger than the number of workers; the paper often uses M = 200,000 and R = 5,000 on 2,000
-// machines. A fast worker then simply takes more tasks than a slow one, and a dead worker's tasks can be spread over all the others. The
-// limit is the master, which makes M + R assignments and tracks M × R regions in memory. Also, each reduce task makes a separate file.
-//
-// ### When a worker fails
-//
-// The master pings every worker regularly, and declares it dead if it does not respond in time. What must be repeated, or **re-executed**,
-// follows from where the results are:
-//
-// | the dead worker's task | its output is | so the task |
-// |---|---|---|
-// | in progress | incomplete | becomes idle, and is assigned again |
-// | a completed map task | on that worker's disk, out of reach | becomes idle too; reduce workers are told the new location |
-// | a completed reduce task | in GFS | stays completed |
-//
-// If the *master* fails, the job is aborted and the user can retry. It could save checkpoints of its state, but the authors did not bother:
-// among thousands of machines some will fail, but one particular machine rarely does.
-//
-// ### Why repeating a task is safe
-//
-// A task may be abandoned halfway. And since a silent worker may only be slow, two executions of one task may both finish. So each
-// execution writes to **private temporary files**, and its output counts only after one indivisible step, an **atomic commit**:
-//
-// - A map task commits when the master records its "done" message. The master ignores such a message for a task that is already completed.
-// - A reduce task commits by **renaming** its finished file to the final name, which GFS does atomically. If two executions do so, the name
-//   ends up referring to the complete file of one of them.
-//
-// Now suppose that `map` and `reduce` are **deterministic**: the same input always gives the same output. Then:
-//
-// 1. All executions of a map task read the same split, so they produce the same regions.
-// 2. A reduce task takes exactly one complete region per map task. By step 1, its input does not depend on which executions it read.
-// 3. So all executions of a reduce task produce the same file, and the final name refers to one complete copy of it. (Regions may arrive in
-//    any order, so either `reduce` must ignore the order of its values, or the worker must fix one. Ours orders them by map task.)
-//
-// **The result is therefore the same as that of a sequential run without failures.** A function may be *called* many times, but its output
-// *counts* once. Side effects are not covered: a `map` that sends an e-mail may send it twice.
-//
-// ## 3 · The protocol in Java
-//
 // **First, the messages and the file system,** which is a single reliable node here. `m` numbers the map tasks and `r` the reduce tasks.
 
 // %%
@@ -326,7 +584,7 @@ class MiniMaster extends JobNode {
 // %% [markdown]
 // **Third, the worker.** It has three duties:
 //
-// - **Map:** run `map`, keep one region per partition, and report `MapDone`. This takes two seconds.
+// - **Map:** run `map`, keep one region per part, and report `MapDone`. This takes two seconds.
 // - **Serve:** respond to another worker's `Fetch` with the region that it asks for.
 // - **Reduce:** fetch a region of every map task, group the pairs, and write a temporary file, at one line per second. Then rename it.
 
@@ -395,6 +653,11 @@ class MiniWorker extends JobNode {
     }
 }
 
+// %%
+var texts = List.of(new Split("a", "that is the question"),
+        new Split("b", "to do is to be"), new Split("c", "to be or not to be"),
+        new Split("d", "do be do be do"));
+
 // %% jupyter={"source_hidden": true}
 // Helpers: a cluster for a job; its files; whether its output equals a sequential run's; which tasks were assigned twice; drawing
 Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces) { return mapReduce(job, input, reduces, 3); }
@@ -454,9 +717,9 @@ printFiles(counted);
 wordsOnTheMove(counted)
 
 // %% [markdown]
-// ## 4 · Crashes and stragglers
+// ### Crashes and stragglers
 //
-// ### One worker dies
+// #### One worker dies
 //
 // w2 crashes when it has completed map task 1 and is partway through reduce task 1.
 
@@ -530,41 +793,9 @@ assert !files(oneCrash()).containsKey("out-1") && repeated(oneCrash()).equals("R
 assert files(oneCrash()).get("out-1").size() > 7 && !everyCrash(counting()).stream().allMatch(r -> countsAreRight(r)) : files(oneCrash());
 
 // %% [markdown]
-// ### One worker is slow
+// #### A ninth of the workers die
 //
-// Back to the sort. A machine that takes unusually long is a **straggler**. The cause may be a bad disk, or another program on the machine.
-// It still answers pings, so none of our rules helps. But near the end of a job other machines are idle, so the master starts a second
-// execution of each task that is still in progress. This is a **backup task**, and whichever execution finishes first counts. We have
-// already seen why that is safe. The library's master starts a backup only for a task that is taking longer than usual.
-
-// %%
-var question = "Without backup tasks, the paper's sort took 44 % longer. "
-        + "How many extra tasks do our machines run to avoid that?";
-predict(question, "", "less than 1 %", "about 10 %", "about 44 %",
-        "100 %: each task is done twice")
-
-// %%
-var normal = sort(sorters(true, slowdown));
-tasks("With backup tasks", normal, alone)
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction, from this run
-long needed = 515 + 137, extra = normal.uses().stream().filter(use -> List.of("Read", "Sorted").contains(use.what())).count() - needed;
-System.out.println("Tasks needed: " + needed + ". Extra executions: " + extra + ".");
-reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed ? "about 10 %"
-        : extra < 0.7 * needed ? "about 44 %" : "100 %: each task is done twice")
-
-// %% [markdown]
-// One task is done twice, and the sort takes about a third less time: only the straggler's task was late enough to get a backup.
-//
-// <!-- end of reveal -->
-//
-// Google's master backs up all the tasks that are still running near the end. That is cheap too, because few remain; it costs a few percent
-// of a job's resources. The hedged requests of lesson 19 use the same idea.
-//
-// ### A ninth of the workers die
-//
-// In another run the authors killed 200 of their 1,746 workers, several minutes after the start. New workers were started immediately on
+// In one sort, the paper's authors killed 200 of their 1,746 workers, several minutes after the start. New workers started immediately on
 // the same machines, but the work of the old ones was lost. We do the same to 7 of our 60.
 
 // %%
@@ -592,135 +823,17 @@ reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : lon
 // map tasks, run again. That is quick, because they are small and many workers share them. The paper's sort took 5% longer.
 //
 // <!-- end of reveal -->
-//
-// ## 5 · Writing your own jobs
-//
-// ### When map is not deterministic
-//
-// Section 2's argument that repeating a task is safe needed a deterministic `map`. Here is a raffle: each prize is a split, and `map` draws
-// one of twenty tickets as its winner. A second call may draw a different ticket.
-
-// %% jupyter={"source_hidden": true}
-// Helper: what goes wrong with a raffle of eight prizes in six partitions, whichever worker crashes and when
-var prizes = Stream.of("ball", "bell", "book", "cup", "hat", "lamp", "pen", "watch").map(prize -> new Split(prize, "1 to 20")).toList();
-Map<String, List<String>> winners(Run<?> run) {
-    var winners = new TreeMap<String, List<String>>();
-    for (Split prize : prizes) winners.put(prize.name(), new ArrayList<>());
-    files(run).forEach((name, lines) -> {
-        if (!name.contains("tmp")) for (var line : lines) winners.get((String) line.value()).add(line.key());
-    });
-    return winners;
-}
-String underCrashes(Supplier<Job<?>> raffle) {
-    var results = everyCrash(mapReduce(raffle, prizes, 6, 3)).stream().map(run -> winners(run)).toList();
-    for (var result : results) result.values().removeIf(tickets -> tickets.size() == 1);
-    var wrong = results.stream().filter(result -> !result.isEmpty()).toList();
-    return wrong.size() + " of " + results.size() + " runs have a prize without exactly one winner"
-            + wrong.stream().distinct().limit(4).map(result -> "\nfor example " + result).collect(Collectors.joining());
-}
-
-// %%
-class Raffle implements Job<String> {
-    int draws;                                     // how often this worker has drawn
-    long seed(String prize) { return prize.hashCode() + draws++; }
-
-    public List<Pair<String>> map(String prize, String text) {
-        int ticket = 1 + new SplittableRandom(seed(prize)).nextInt(20);
-        return List.of(new Pair<>("ticket " + ticket, prize));
-    }
-    public List<String> reduce(String ticket, List<String> won) { return won; }
-}
-var raffled = underCrashes(Raffle::new);
-raffled
-
-// %% [markdown]
-// A prize can end up with two winners, or with none. No sequential run could end like this, whichever tickets it drew. Say that the first
-// execution of a map task draws a ticket in partition 0, and reduce task 0 commits it. The worker dies, and the second execution draws a
-// ticket in partition 4, which reduce task 4 commits. Now both tickets have won.
-//
-// So for non-deterministic functions the guarantee is weaker: **each output file matches some sequential run, but different files may match
-// different runs.** The fix is to make the draw depend only on the input:
-
-// %%
-class FairRaffle extends Raffle {
-    @Override long seed(String prize) { return prize.hashCode(); }
-}
-underCrashes(FairRaffle::new)
-
-// %% [markdown]
-// ### Two more functions: combine and partition
-//
-// The exercise uses two optional functions of a job. The first saves network traffic. A worker that has mapped "do be do be do" would send
-// (do, 1) three times. A **combiner** runs on the map worker and merges the values of one key first, so that only (do, 3) is sent. Its
-// output goes to a reduce task, not to the result.
-//
-// Often `reduce` itself can be the combiner, if its operation is *associative* and *commutative*: neither the grouping nor the order of the
-// values matters. A sum qualifies, since (1 + 2) + 6 = 1 + 2 + 6. A mean does not: the mean of 1, 2 and 6 is 3, but combining 1 and 2 first
-// gives the mean of 1.5 and 6, which is 3.75. To combine means, send sums and counts.
-//
-// The second, the **partitioning function**, replaces `hash(key) mod R` when certain keys should share a file. Hashing only a URL's host
-// name keeps each site together. The sort gives each partition a range of keys. Since **keys are processed in increasing order within a
-// partition**, its R files, one after the other, are the sorted result.
 
 // %% tags=["check"]
 {
     var sorted = UserProgram.in(normal.nodes()).result();
     assert sorted.equals(Sequential.run(new Sort(), Sort.input(515), 137)) : "with backups";
     assert sorted.equals(UserProgram.in(alone.nodes()).result()) && sorted.equals(UserProgram.in(seven.nodes()).result()) : "with faults";
-    assert took(alone) / took(normal) > 1.35 && took(alone) / took(normal) < 1.65 && extra == 1 : took(alone) + ", " + extra;
     assert longer > 0 && longer < 10 : longer;
-    assert raffled.contains("=[]") && raffled.matches("(?s).*\\[ticket \\d+, ticket \\d+].*") : raffled;
-    var fair = everyCrash(mapReduce(FairRaffle::new, prizes, 6, 3)).stream().map(run -> winners(run)).distinct().toList();
-    assert fair.size() == 1 && fair.getFirst().values().stream().allMatch(tickets -> tickets.size() == 1) : fair;
 }
 
 // %% [markdown]
-// ## 6 · Your turn: an index (20 min)
-//
-// Write a job that builds the index of a small collection of documents. This kind of index, called an *inverted index*, lists the documents
-// in which each word occurs. `map` gets the name of one document and its text, whose words are in lower case and separated by single
-// spaces.
-//
-// - A word that occurs in only one document is left out: `reduce` returns `List.of()` for it.
-// - For the other words `reduce` returns the names of the documents in alphabetical order, each once.
-// - `combine` receives all the values that one document produced for a word. It must remove duplicates, so that no worker sends the same pair twice.
-// - `partition` returns the number of a part, from 0 to `parts - 1`. Words with the same first letter must get the same number, on every
-//   worker. `partition` must not put all the words in the same part.
-// - Any worker may repeat any of these calls, and must get the same result regardless of what it has done before.
-
-// %%
-class Index implements Job<String> {
-    public List<Pair<String>> map(String name, String text) {
-        // BEGIN SOLUTION
-        return Arrays.stream(text.split(" ")).map(word -> new Pair<>(word, name)).toList();
-        // END SOLUTION
-    }
-
-    public List<String> reduce(String word, List<String> documents) {
-        // BEGIN SOLUTION
-        var each = new TreeSet<>(documents);
-        return each.size() > 1 ? List.copyOf(each) : List.of();
-        // END SOLUTION
-    }
-
-    public List<String> combine(String word, List<String> documents) {
-        // BEGIN SOLUTION
-        return List.copyOf(new TreeSet<>(documents));                       // not reduce: another machine may have the second document
-        // END SOLUTION
-    }
-
-    public int partition(String word, int parts) {
-        // BEGIN SOLUTION
-        return word.charAt(0) % parts;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("21-index", Index.class)
-
-// %% [markdown]
-// ## 7 · MapReduce in practice (further)
+// ### MapReduce in practice
 //
 // **Bad records.** Re-execution cannot help if a bug makes `map` crash on the same record every time. So a crashing worker sends the master
 // the number of its current record. In an optional mode, a record that has caused more than one failure is skipped from then on.
@@ -734,11 +847,7 @@ grade("21-index", Index.class)
 // it. When Google rewrote its web indexing as a sequence of MapReduce jobs, one phase shrank from 3,800 lines of C++ to 700, because the
 // code for distribution and failures had moved into the library.
 //
-// **Limits.** Tasks cannot talk to each other or share state. A job processes its whole input, so it suits neither small updates nor quick
-// answers. An algorithm with many rounds needs a job for each, and writes all its data to disk in between. And all the values of one key go
-// to one reduce task, so a very frequent key makes a slow task that no backup can speed up.
-//
-// ## The reading
+// ### The reading
 //
 // Jeffrey Dean and Sanjay Ghemawat,
 // [*MapReduce: Simplified Data Processing on Large Clusters*](https://pdos.csail.mit.edu/6.824/papers/mapreduce.pdf), OSDI 2004, thirteen
@@ -768,7 +877,7 @@ grade("21-index", Index.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A worker has finished ten map tasks and two reduce tasks, and then dies. Which tasks are done again?
 // 2. Why does a reduce task first write to a file with a temporary name?
@@ -793,7 +902,7 @@ grade("21-index", Index.class)
 // 8. Some people get the e-mail twice.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -804,19 +913,32 @@ grade("21-index", Index.class)
 // | straggler | a machine that works, but far more slowly than the others |
 // | backup task | a task in progress that is also given to a second machine |
 //
-// ## Further
+// ### Further
 //
-// - Slow down a second machine: add `.fault(new Fault.Straggler(ms(0), null, 31, 5))` to `sorters(…)` in sections 1 and 4. How much longer
+// - Slow down a second machine: add `.fault(new Fault.Straggler(ms(0), null, 31, 5))` to `sorters(…)` in the first two sorts. How much longer
 //   does the sort take, with backup tasks and without?
 // - Kill the seven workers at a different time. At what time does their loss delay the sort most?
 // - The paper's other benchmark is `grep` (section 5.2): `map` returns a line if it contains the pattern, and `reduce` passes its input
 //   through unchanged. What do its input, shuffle and output curves look like?
 //
-// ## Appendix: the numbers of figure 3 (optional)
+// ### Appendix: the numbers of figure 3
 //
 // We **fitted** one number, the speed of the processors, to make the first row agree, and we chose the straggler's speed. The first two
 // rows are therefore not independent checks, and the times in the other rows depend on the fitted speed too. The paper's figure plots
 // the rate at which data moves through each phase; here is ours.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the rate of each phase
+Chart rates(String condition, Run<Node<?>> run) {
+    var chart = chart("%s, the sort takes %,.0f s".formatted(condition, took(run)))
+            .subtitle("60 machines, 33 GB; one point per 20 s, seed 1").x("time (s)").xFrom(0).y("total rate (MB/s)");
+    for (String phase : List.of("input", "shuffle", "output")) {
+        double[] bytes = run.series(phase).values(), rate = new double[bytes.length];
+        for (int i = 0; i < rate.length; i++) rate[i] = (bytes[i] - (i == 0 ? 0 : bytes[i - 1])) / 20e6;
+        chart = chart.line(phase, Arrays.stream(run.series(phase).times()).mapToDouble(t -> t / 1e9).toArray(), rate);
+    }
+    return chart;
+}
 
 // %%
 rates("With backup tasks", normal)                 // or: alone, seven

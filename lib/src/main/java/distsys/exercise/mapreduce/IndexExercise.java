@@ -10,9 +10,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Draws;
+import distsys.see.view.Description;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,6 +34,17 @@ import org.junit.jupiter.api.Order;
                 + "have everything repeated that was lost. And a reduce that leaves something out must not be the combiner: one worker "
                 + "sees only some of the values.",
         visible = @Runs(seeds = 30, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 8, nodes = {2, 3, 5}))
+@Stage(id = "index", title = "Map and reduce", in = IndexStages.class, seeds = 4, checks = {"smallIndex", "index"},
+        task = "Write `map` and `reduce`. For each word that occurs in at least two documents, list those documents' names in "
+                + "alphabetical order, each once. Leave other words out. Words are separated by single spaces.",
+        calls = {"new Pair<>(key, value): one pair for map to return",
+                "List.of(): what reduce returns to leave a word out"})
+@Stage(id = "combine", title = "A combiner", in = IndexStages.class, seeds = 4, checks = {"smallCombined", "combined", "again"},
+        task = "Write `combine`. It gets the values that one document produced for a word, and returns those to send. No pair "
+                + "may be sent twice, and the index must not change. All methods must depend only on their arguments.")
+@Stage(id = "partition", title = "Choose the part", in = IndexStages.class, seeds = 4, checks = {"smallPartitioned", "parts"},
+        task = "Write `partition`. It returns a number from 0 to `parts - 1`, the same on every worker. Words with the same "
+                + "first letter, even é, share a part. If there are several parts, use more than one.")
 public final class IndexExercise implements Exercise {
 
     /** Several begin alike, so that a part has to hold more than one word. Two have a character beyond a to z. */
@@ -52,6 +65,10 @@ public final class IndexExercise implements Exercise {
     /** Numbers of parts that a formula easily forgets: a single one, powers of two, and as many as there are letters or more. */
     private static final List<Integer> EXTREMES = List.of(1, 40, 2, 4, 7, 8, 13, 16, 25, 26, 27, 256, 100_000);
 
+    @Override public Description view() {
+        return Shuffle.VIEW;
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "Words are separated by spaces, and by nothing else", mutant = "OnlyLetters"),
@@ -70,7 +87,7 @@ public final class IndexExercise implements Exercise {
         trials.andOnce(trial -> index(trial, largeCollection())).each(trial -> index(trial, documents(trial)));
     }
 
-    private static void index(Trial<Job<String>> trial, Map<String, String> documents) {
+    static void index(Trial<Job<String>> trial, Map<String, String> documents) {
         var values = new TreeMap<String, List<String>>();
         for (String name : inputOrder(trial, documents)) {
             byWord(mapped(trial.make(), name, documents.get(name))).forEach((word, all) -> add(values, word, all));
@@ -92,7 +109,7 @@ public final class IndexExercise implements Exercise {
         trials.andOnce(trial -> combined(trial, largeCollection())).each(trial -> combined(trial, documents(trial)));
     }
 
-    private static void combined(Trial<Job<String>> trial, Map<String, String> documents) {
+    static void combined(Trial<Job<String>> trial, Map<String, String> documents) {
         var values = new TreeMap<String, List<String>>();
         for (String name : inputOrder(trial, documents)) {
             Map<String, List<String>> here = byWord(mapped(trial.make(), name, documents.get(name)));
@@ -173,7 +190,7 @@ public final class IndexExercise implements Exercise {
         }
     }
 
-    private static int part(Job<String> job, String word, int parts) {
+    static int part(Job<String> job, String word, int parts) {
         int part = job.partition(word, parts);
         if (part >= 0 && part < parts) return part;
         throw broken("There is no such part.", "partition(\"" + word + "\", " + parts + ") is " + part + ".")
@@ -275,7 +292,7 @@ public final class IndexExercise implements Exercise {
         return trial.draws(5).shuffled(List.copyOf(documents.keySet()));
     }
 
-    private static Map<String, List<String>> byWord(List<Pair<String>> pairs) {
+    static Map<String, List<String>> byWord(List<Pair<String>> pairs) {
         var values = new TreeMap<String, List<String>>();
         for (Pair<String> pair : pairs) add(values, pair.key(), List.of(pair.value()));
         return values;

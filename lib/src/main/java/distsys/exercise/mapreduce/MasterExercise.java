@@ -11,17 +11,23 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -31,19 +37,61 @@ import org.junit.jupiter.api.Order;
                 + "done twice, and only the first result counts. What is left open: the master itself must not fail. The paper's master "
                 + "gives up the job in that case.",
         visible = @Runs(seeds = 24, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 200, length = 8, nodes = {2, 3, 5}))
+@Stage(id = "assign", title = "Assign tasks", in = MasterStages.class, seeds = 2, checks = {"smallJob", "oneAtATime", "noneIdle"},
+        task = "Write `receive`, `done` and `next`. Give every free worker one waiting task. Reduce tasks wait until all map "
+                + "tasks are completed. When all parts are completed, send the user `Finished`. Nothing fails yet; ignore `Alive`.",
+        calls = {"Submit(maps, parts): the job, from the user; tasks are numbered from 0",
+                "Started(): the sender is a free worker; it may arrive before Submit",
+                "Done(task): the sender has completed this MapTask or ReduceTask",
+                "new MapTask(number, parts): a task to send to a worker",
+                "new ReduceTask(part, mapped, \"out-\" + part): a task that appends its result to that file",
+                "send(user, new Finished()): ends the job"})
+@Stage(id = "crashes", title = "Dead workers", in = MasterStages.class, seeds = 1, checks = {"deadWorker", "failedFetch", "healthyWorker"},
+        task = "Workers now crash and stay down. After 20 seconds without a message from one, call `lost`: it gets no more "
+                + "tasks, and its running task and completed map tasks must be redone. On `Failed`, free the sender.",
+        calls = {"Alive(): a worker's heartbeat, every five seconds",
+                "after(seconds(20), new Silent(worker)): starts or restarts that timer",
+                "Failed(task): the sender could not fetch a region, and gave up its reduce task"})
+@Stage(id = "files", title = "Complete files", in = MasterStages.class, seeds = 1, checks = {"halfWritten"},
+        task = "A worker can crash with its file half written. Give every execution of a reduce task a new temporary file name. "
+                + "At the first `Done` for a part, rename that file, before you send any `Finished`.",
+        calls = {"send(user, new Rename(task.file(), \"out-\" + task.part())): gives the file its final name, atomically"})
+@Stage(id = "returns", title = "Workers return", in = MasterStages.class, seeds = 4, checks = {"restarted", "reconnected", "crashes", "whole"},
+        task = "A worker that sends `Started` again is free, but has lost its task and map output. One that was declared dead "
+                + "may send `Alive`, `Done` or `Failed`: take it back. A heartbeat must not free a busy worker.")
+@Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2, checks = {"straggler", "slow"},
+        task = "When a task has run for 60 seconds, give it to one more worker, as soon as one is free. The first result counts. "
+                + "The slow worker stays busy, and keeps its map output.",
+        calls = {"after(seconds(60), new Late(worker)): a timer for the task that this worker has just been given",
+                "cancel(new Late(worker)): stops that timer"})
 public final class MasterExercise implements Exercise {
 
     private static final String GAVE = "did your master give a worker a task";
     /** For so long a worker may be without a task: a master may look for free workers now and then. In nanoseconds. */
     private static final long IDLE = 1_000_000_000L;
     /** After this time a second worker may have the task, in nanoseconds. */
-    private static final long LATE = 60_000_000_000L;
+    static final long LATE = 60_000_000_000L;
     /** After this time a silent worker is dead, in nanoseconds. */
     private static final long SILENT = 20_000_000_000L;
     /** A master may round its clock, and may look at it only with each heartbeat. In nanoseconds. */
     private static final long ROUNDING = 100_000_000L, SLACK = 6_000_000_000L;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINNING = 60;
+
+    @Override public Description view() {
+        List<Description.Rule> labels = List.of(label("MapTask", "map {number}"), label("ReduceTask", "reduce {part}"),
+                label("Done", "Done"), label("Failed", "Failed"), label("Fetch", "fetch"), label("Pieces", "regions"),
+                label("Write", "append to {file}"), label("Rename", "rename to {to}"));
+        List<MessagePattern> routine = Stream.of("Alive", "Written", "Stop").map(MessagePattern::of).toList();
+        return new Description(null, "n0 is your master. n1 is the user, and holds the shared files. The other nodes are workers.",
+                Description.NONE.cards(), new Description.Messages(labels, List.of(), routine, List.of(), null),
+                new Description.Places(List.of(), Map.of(), List.of(), Map.of("n0", "master", "n1", "user")),
+                Description.NONE.focus(), List.of());
+    }
+
+    private static Description.Rule label(String message, String words) {
+        return new Description.Rule(MessagePattern.of(message), Template.of(words));
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
@@ -102,7 +150,7 @@ public final class MasterExercise implements Exercise {
         }
     }
 
-    private static void shares(Shift shift) {
+    static void shares(Shift shift) {
         var known = new TreeMap<String, Event>();
         for (Event e : shift.tasks().given()) {
             if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
@@ -272,7 +320,7 @@ public final class MasterExercise implements Exercise {
         return complete(trial, Shift.of(trial, world), by);
     }
 
-    private static Shift complete(Trial<Node<?>> trial, Plan plan) {
+    static Shift complete(Trial<Node<?>> trial, Plan plan) {
         return complete(trial, new Shift(trial, plan), Shift.END);
     }
 
@@ -310,7 +358,7 @@ public final class MasterExercise implements Exercise {
         there.values().forEach(v -> wrong(shift, v));
     }
 
-    private static void wrong(Shift shift, Version version) {
+    static void wrong(Shift shift, Version version) {
         List<Pair<Integer>> right = shift.right(version.file());
         if (version.lines().equals(right)) return;
         String what = right == null ? ", but there is no such part." : ". On one machine it would have " + right + ".";

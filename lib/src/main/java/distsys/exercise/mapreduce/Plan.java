@@ -24,6 +24,11 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
         return new Plan(workers, input(1, 4), 1, List.of());
     }
 
+    /** A job that is short enough to watch, in which a worker needs a second map task. */
+    static Plan small() {
+        return new Plan(2, input(3, 4), 2, List.of());
+    }
+
     /** More map tasks than Java has shared Integer objects. */
     static Plan manyMaps() {
         return new Plan(3, input(132, 1), 1, List.of());
@@ -55,6 +60,26 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
     /** n2 crashes in the only reduce task, after its heartbeat at 10 s. The heartbeats of n3 wake the master just after the 20 s. */
     static Plan diesReducing() {
         return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(12_000), null, FIRST)));
+    }
+
+    /** n2 crashes after its map task and before n3 has finished the other, so n3 cannot fetch its regions. */
+    static Plan diesBeforeShuffle() {
+        return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(6_500), null, FIRST)));
+    }
+
+    /** n2 crashes between the two halves of its file, which are due at 27.5 s and 30 s. */
+    static Plan diesWriting() {
+        return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(29_500), null, FIRST)));
+    }
+
+    /** The only worker crashes at the same point, and is back before a timeout could notice. */
+    static Plan restartsWriting() {
+        return new Plan(1, input(1, LARGE), 1, List.of(new Fault.Crash(ms(29_500), ms(31_500), FIRST)));
+    }
+
+    /** The only worker is cut off, so its Done is lost. It returns with Alive at 40 s. */
+    static Plan shortOutage() {
+        return new Plan(1, input(1, LARGE), 1, List.of(cut(3_000, 39_000)));
     }
 
     /** The only worker restarts immediately, 20 times during its map task and 12 times during its reduce task. */
