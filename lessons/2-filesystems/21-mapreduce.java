@@ -87,7 +87,8 @@ class Count implements Job<Integer> {
         return List.of(ones.stream().mapToInt(one -> one).sum());
     }
 }
-var twoSplits = List.of(new Split("a", "be or not be"), new Split("b", "do be do do"));
+var twoSplits = List.of(new Split("a", "tea egg tea rice"),
+        new Split("b", "egg tea egg egg"));
 Sequential.run(new Count(), twoSplits, 1)          // 1: the number of output files
 
 // %% [markdown]
@@ -150,7 +151,7 @@ grade("21-index", Index.class)
 // is one **reduce task**. The usual name for a part is *partition*: this is a data partition, which has nothing to do with a network
 // partition.
 //
-// Both of our splits contain "be". If their map tasks sent it to different reduce tasks, we would get two partial counts. So a key belongs
+// Both of our splits contain "tea". If their map tasks sent it to different reduce tasks, we would get two partial counts. So a key belongs
 // to part `hash(key) mod R`. Every machine computes the same hash, and equal keys meet without any coordination. Our helper `shuffle` runs
 // a job and draws where its pairs go.
 
@@ -338,7 +339,7 @@ fair
 //
 // ## 5 · Two more functions: combine and partition
 //
-// The shuffle is the expensive step, and ours is wasteful: map task 1 sends (do, 1) three times. A **combiner** runs on the map worker and
+// The shuffle is the expensive step, and ours is wasteful: map task 1 sends (egg, 1) three times. A **combiner** runs on the map worker and
 // merges the values of one key before they are sent. Its output goes to `reduce`, not to the result.
 
 // %%
@@ -379,7 +380,7 @@ class ByLength extends CombinedCount {
 shuffle(new ByLength(), twoSplits, 2)
 
 // %% [markdown]
-// All the two-letter words now share a file, and one reduce task has most of the work: a careless choice causes skew. The sort gives each
+// All the three-letter words now share a file, and one reduce task has most of the work: a careless choice causes skew. The sort gives each
 // part a range of keys. Since a reduce task handles its keys in order, the R files, one after the other, are the sorted result.
 //
 // ### Stage 3: choose the part
@@ -398,7 +399,7 @@ grade("21-index", Index.class)
     assert shuffle(new Count(), twoSplits, 2).text().contains("8 pairs") : "without a combiner";
     assert shuffle(new CombinedCount(), twoSplits, 2).text().contains("5 pairs") : "with a combiner";
     assert Sequential.run(new CombinedCount(), twoSplits, 2).equals(Sequential.run(new Count(), twoSplits, 2)) : "the totals";
-    assert Sequential.run(new ByLength(), twoSplits, 2).toString().equals("[[be: 3, do: 3, or: 1], [not: 1]]") : "by length";
+    assert Sequential.run(new ByLength(), twoSplits, 2).toString().equals("[[rice: 1], [egg: 4, tea: 3]]") : "by length";
     assert took(alone) / took(normal) > 1.35 && took(alone) / took(normal) < 1.65 && extra == 1 : took(alone) + ", " + extra;
 }
 
@@ -915,7 +916,7 @@ reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : lon
 //
 // ### Further
 //
-// - Slow down a second machine: add `.fault(new Fault.Straggler(ms(0), null, 31, 5))` to `sorters(…)` in the first two sorts. How much longer
+// - Slow down a second machine: add `.fault(new Fault.Straggler(ms(0), null, 31, 5))` to `sorters(…)` in the core. How much longer
 //   does the sort take, with backup tasks and without?
 // - Kill the seven workers at a different time. At what time does their loss delay the sort most?
 // - The paper's other benchmark is `grep` (section 5.2): `map` returns a line if it contains the pattern, and `reduce` passes its input

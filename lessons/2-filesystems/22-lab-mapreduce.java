@@ -71,7 +71,7 @@ distsys.see.StateTimeline picture(Run<?> run) { return lanes(run, shownUntil(run
 // Recorded: the finished master, when w1 crashes at 22 s
 var survived = job(MyMaster::new, crash(w1, 22));
 assert isRight(survived) && survived.sent("MapTask") == 8 && survived.sent("ReduceTask") == 4 : outcome(survived);
-picture(survived)
+picture(survived).title("w1 crashes during one task, and three tasks are redone")
 
 // %% [markdown]
 // This is a recording of our solution, with three workers. Each bar is one *execution* of a task. When w1 crashes, it is running just one
@@ -90,8 +90,8 @@ picture(survived)
 // task leaves one *region* of pairs per part on its worker's own disk. A reduce task fetches its region from every map task, and writes a
 // file to the shared file system.
 //
-// The workers are provided. So is the node `user`, which submits the job and also plays the shared file system. Our first master deals out
-// the tasks in advance, like cards.
+// The workers and their messages are provided. So is the node `user`, which plays the shared file system. It starts the job with `Submit`,
+// and waits for `Finished`. Our first master deals out the tasks in advance, like cards.
 
 // %%
 class SimpleMaster extends Node<Object> {
@@ -129,16 +129,17 @@ class SimpleMaster extends Node<Object> {
 // Rule 1 is a **barrier**, a point where one phase must end before the next begins. Any map task may have pairs for any part, so a reduce
 // task that started sooner would miss records.
 //
-// Our helper `job` runs the sort under a given master, with any faults that we list, and `picture` draws it. Let's make one worker slower.
+// Our helper `job` runs a small sorting job under a given master, with any faults that we list, and `picture` draws it. Let's make one
+// worker slower.
 
 // %%
 var dealt = job(SimpleMaster::new, slow(w1, 0, 2.5));    // from 0 s, 2.5 times slower
 picture(dealt)
 
 // %% [markdown]
-// Two workers sit idle at the barrier while w1 works through its share. The master chose before it knew which workers were fast. It should
-// decide as late as it can: give a worker one task, and the next only when it is free again. Here is a recording of our solution with the
-// same slow worker.
+// Each worker runs its two map tasks side by side. Then w2 and w3 sit idle at the barrier until w1 has worked through its share. The master
+// chose before it knew which workers were fast. It should decide as late as it can: give a worker one task, and the next only when it is
+// free again. Here is a recording of our solution with the same slow worker.
 
 // %% tags=["recorded"]
 // Recorded: tasks assigned on demand, with the same slow worker
@@ -334,8 +335,8 @@ picture(stuck)
 // - On every message from a worker, call `after(seconds(20), new Silent(from))`. Setting a timer with an equal message restarts it, so
 //   `Silent` arrives only after 20 seconds of silence.
 // - When it does, forget the worker that it names. Write `lost`, which removes it from `free` and `busy`, and its entries from `mapped`.
-//   Those tasks are then waiting, and no new reduce task starts until they are redone. Running ones carry on: they may have their regions
-//   already.
+//   Those tasks are then waiting, and no new reduce task starts until the map tasks are redone. Running ones carry on: they may have their
+//   regions already.
 // - `Failed(task)` means that a healthy worker could not fetch a region. Free it, so that its task is waiting again.
 
 // %%
@@ -376,7 +377,8 @@ withFile(doubled)
 // the file before the retry would not help, because w1 is still alive and may append at any moment.
 //
 // So **every execution writes to a file of its own**, and the master publishes the first one to finish by renaming it. Renaming is atomic:
-// the whole result appears in one step. In this recording of our solution, w1 stalls at the same moment.
+// the whole result appears in one step. In this recording of our solution, w1 stalls at the same moment, and w2 again takes over after a
+// minute.
 
 // %% tags=["recorded"]
 // Recorded: the same stall, with temporary files and a rename
@@ -447,7 +449,7 @@ picture(heldUp)
 // Recorded: a backup task overtakes the same straggler
 var backedUp = job(MyMaster::new, slow(w1, 15, 10));
 assert isRight(backedUp) && backedUp.sent("ReduceTask") == 4 && end(backedUp).toSeconds() < 110 : outcome(backedUp);
-picture(backedUp).between(ms(0), end(heldUp))
+lanes(backedUp, end(heldUp)).rows("w1", "w2", "w3").mark(e -> e.type().equals("Finished"), "the job is finished")
 
 // %% [markdown]
 // The one-minute rule is ours. Google's master backs up the tasks that are still running near the end of the job, when most workers are

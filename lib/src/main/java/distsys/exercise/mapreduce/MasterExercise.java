@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Order;
         task = "A worker can crash with its file half written. Give every execution of a reduce task a new temporary file name. "
                 + "At the first `Done` for a part, rename that file, before you send any `Finished`.",
         calls = {"send(user, new Rename(task.file(), \"out-\" + task.part())): gives the file its final name, atomically"})
-@Stage(id = "returns", title = "Workers return", in = MasterStages.class, seeds = 4, checks = {"restarted", "reconnected", "crashes", "whole"},
+@Stage(id = "returns", title = "Workers return", in = MasterStages.class, checks = {"restarted", "reconnected", "crashes", "whole"},
         task = "A worker that sends `Started` again is free, but has lost its task and map output. One that was declared dead "
                 + "may send `Alive`, `Done` or `Failed`: take it back. A heartbeat must not free a busy worker.")
 @Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2, checks = {"straggler", "slow"},

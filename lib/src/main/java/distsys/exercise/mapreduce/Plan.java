@@ -64,17 +64,17 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
 
     /** n2 crashes after its map task and before n3 has finished the other, so n3 cannot fetch its regions. */
     static Plan diesBeforeShuffle() {
-        return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(6_500), null, FIRST)));
+        return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(5_500), null, FIRST)));
     }
 
-    /** n2 crashes between the two halves of its file, which are due at 27.5 s and 30 s. */
+    /** n2 crashes between the two halves of its file, which are due at 26 s and 28 s. */
     static Plan diesWriting() {
-        return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(29_500), null, FIRST)));
+        return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(27_500), null, FIRST)));
     }
 
     /** The only worker crashes at the same point, and is back before a timeout could notice. */
     static Plan restartsWriting() {
-        return new Plan(1, input(1, LARGE), 1, List.of(new Fault.Crash(ms(29_500), ms(31_500), FIRST)));
+        return new Plan(1, input(1, LARGE), 1, List.of(new Fault.Crash(ms(27_500), ms(29_500), FIRST)));
     }
 
     /** The only worker is cut off, so its Done is lost. It returns with Alive at 40 s. */
