@@ -13,8 +13,9 @@ export class ExerciseLinks {
   /** The exercise whose screen is open, and the one that was open last. */
   current = null;
   recent = null;
-  /** The element of the lesson from which the screen was opened, if any. */
+  /** The element of the lesson from which the screen was opened, if any. `departure` has its `top` and the page's `hash` then. */
   origin = null;
+  departure = null;
 
   constructor(cells) {
     /** Each has its `id` and `hash`, its `className`, the `cell` that declares that class, its `checks`, and the first `check`. */
@@ -50,7 +51,11 @@ export class ExerciseLinks {
     if (wanted === this.current) return;
     this.current?.screen?.close();
     this.current = wanted;
-    if (!wanted) return;
+    if (!wanted) {
+      // The browser restores an offset, but pictures above may have started and grown since.
+      if (this.origin && location.hash === this.departure.hash) scrollBy(0, this.origin.getBoundingClientRect().top - this.departure.top);
+      return;
+    }
     this.recent = wanted;
     wanted.check.place.closest('.further')?.setAttribute('open', '');
     try {
@@ -66,6 +71,7 @@ export class ExerciseLinks {
   /** However many exercises the learner goes through, Back returns to the lesson. */
   open(exercise, origin) {
     if (exercise !== this.current) this.origin = this.current ? null : origin;
+    if (!this.current) this.departure = { top: origin.getBoundingClientRect().top, hash: location.hash };
     if (this.current) history.replaceState(history.state, '', exercise.hash);
     else history.pushState({ isFromLesson: true }, '', exercise.hash);
     return this.follow();

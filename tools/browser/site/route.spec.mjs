@@ -1,7 +1,7 @@
 // Following a route: its stops, its electives, and the end of each core. Java is a stub here.
 import { expect, expectAccessible } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
-import { original, pageOf, test } from './changing-site.mjs';
+import { BLANK, original, pageOf, test } from './changing-site.mjs';
 import { FIRST_PAGE, expectKernel, leaveExercise, verdictOf } from './lesson-page.mjs';
 import { poll, savedProgress } from './stored-work.mjs';
 
@@ -11,22 +11,21 @@ const addressOf = (number) => pageOf(lessonOf(number).notebook);
 
 test.use({ opensFurther: false, viewport: { width: 1366, height: 768 } });
 
-test.describe('without scripts', () => {
-  test.use({ javaScriptEnabled: false });
-
-  test('Next leads through all stops of the main route, to its ending', async ({ page, server }) => {
-    const { stops } = settings().routes[0];
-    // Laying out the lessons would take most of the time.
-    await page.route('**/*.{svg,ttf}', (route) => route.abort());
-    server.publish('assets/site.css', '.prose, .cell, .lessons { display: none; }');
-    await page.goto('./');
-    for (const [index, stop] of stops.entries()) {
-      await page.locator(index ? 'a[rel=next]' : '.begin .start').press('Enter');
-      await expect(page.locator(`.top:has(+ [data-lesson="${stop}"])`)).toContainText(`Stop ${index + 1} of ${stops.length}`);
+test('without scripts, Next leads through all stops of the main route, to its ending', async ({ page, server }) => {
+  const { stops } = settings().routes[0];
+  await page.goto(BLANK);
+  // The pages are only parsed: showing them all would take most of a minute on a busy host.
+  const seen = await page.evaluate(async (start) => {
+    const visited = new Map();
+    for (let address = start; address && !visited.has(address);) {
+      const html = new DOMParser().parseFromString(await (await fetch(address)).text(), 'text/html');
+      const next = html.querySelector('.begin .start, a[rel=next]'), labels = html.querySelectorAll('.position b, .finale h2');
+      visited.set(address, [html.querySelector('article')?.dataset.lesson, ...[...labels].map((label) => label.textContent)]);
+      address = next && new URL(next.getAttribute('href'), address).href;
     }
-    await expect(page.locator('.finale')).toContainText('The main route ends here');
-    await expect(page.locator('a[rel=next]')).toHaveCount(0);
-  });
+    return [...visited.values()].slice(1).flat();
+  }, server.url);
+  expect(seen).toEqual([...stops.flatMap((stop, index) => [stop, `Stop ${index + 1} of ${stops.length}`]), 'The main route ends here']);
 });
 
 test('a route is chosen by a link or a control, and remembered; an elective leads back to it', async ({ page }) => {

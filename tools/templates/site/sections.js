@@ -19,6 +19,7 @@ function follow(hash) {
   const headings = [...document.querySelectorAll("article :is(h2, h3, h4)[id]")];
   const target = exact || anchor && headings.find(({id}) => titleIn(id) === titleIn(anchor));
   if (!target) return;
+  document.documentElement.classList.remove("unread");  // until then, positions are estimates: see site.css
   const wasHidden = further?.contains(target) && !further.open;
   if (wasHidden) further.open = true;
   target.querySelector(":scope > .setup")?.setAttribute("open", "");
