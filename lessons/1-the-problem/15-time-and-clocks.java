@@ -1,39 +1,61 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 15 · Time and clocks
 //
-// Which of two writes is the newer one? Who asked for the lock first? On one machine, you look at the clock. Across machines, the clocks
-// disagree, and can put an effect before its cause. Leslie Lamport showed in 1978 how to order events without them.
+// **When two events happen on different machines, how can we tell which came first?**
 //
-// | | |
-// |---|---|
-// | **Time** | core 90 min: sections 1–11, exercise 1 · further 80 min: sections 12 and 13, your own run, exercises 2 and 3 · the paper 60 min |
-// | **Needs** | Java records and `switch`; lesson 00: how a cell runs |
-// | **You can then** | tell which of two events could have caused the other; build a clock that never puts an effect before its cause; explain what that clock *cannot* tell you; build a lock that needs no server |
-// | **Its model** | network: every message arrives eventually (and, for the lock, in order) · processes: never crash · timing: asynchronous; section 12 bounds delays and drift |
+// On one machine, you look at the clock. Across machines, the clocks disagree, and can put an effect before its cause.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import distsys.algo.clock.*;
+import distsys.run.Fault;
 
 lesson("15-time-and-clocks", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: a question and its answer, with the time that each speaker's watch shows
+SpaceTime twoWatches() {
+    var run = cluster(2, AskAndAnswer::new).names("Ann", "Bob").latency(exponential(ms(5), ms(2))).skew(ms(40)).seed(7).run();
+    var lines = run.logBook().lines();
+    var sends = run.trace().ofKind(Kind.SEND);
+    return run.spaceTime().simple().withoutFields().without(e -> !e.isMessage()).between(ms(46), ms(68))
+            .title("By their watches, Bob answers before Ann has asked").subtitle("the axis shows true time, which neither of them knows")
+            .mark(sends.get(0).seq(), "Ann's watch: " + lines.get(0).clock() / 1_000_000 + " ms")
+            .violation(sends.get(1).seq(), "Bob's watch: " + lines.get(1).clock() / 1_000_000 + " ms");
+}
+twoWatches()
+
 // %% [markdown]
+// Ann asks Bob where the cat is, and he answers. Each notes the time on their own watch: 80 ms for the question, and 58 ms for the answer.
+// Leslie Lamport showed in 1978 how to get the order right without any watch.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercises 25–45 min · the paper 60 min |
+// | **Needs** | [00](../0-start-here/00-start-here.ipynb): nodes, messages and seeds |
+// | **You can then** | choose the right clock for a job; tell which events could have caused which; build a Lamport clock and a vector clock |
+// | **Its model** | messages arrive, after any delay and in any order · no node crashes · clocks may be wrong |
+//
 // ## 1 · The answer comes before the question
 //
-// Ann asks Bob where the cat is. Each of them logs what they say, with the time on their own watch. The watches differ by up to 40 ms, and
-// a message takes at least 5 ms. We merge the two logs and sort them by time, as a log viewer does.
+// Ann and Bob run the library's node `AskAndAnswer`, and log what they say with a **timestamp** from their own watch. We merge the two logs
+// and sort them by it, as a log viewer does. `knob` adds a slider for the seed, which starts at 7.
 
 // %%
 var talk = cluster(2, AskAndAnswer::new).names("Ann", "Bob")
-        .latency(exponential(ms(5), ms(2))).skew(ms(40));
-knob("seed", 1, 20, seed -> talk.seed(seed).run().logBook().sortedByClock()).at(7)
+        .latency(exponential(ms(5), ms(2)))    // a message takes 5 ms or a bit more
+        .skew(ms(40));                         // the watches differ by up to 40 ms
+knob("seed", 1, 20, seed -> talk.seed(seed).run()
+        .logBook().sortedByClock()).at(7)      // all log lines, sorted by timestamp
 
 // %% [markdown]
-// With seed 7, Bob answers a question that has not been asked yet. No message was lost and nothing crashed. (A *seed* determines everything
-// random in a run: here, the delays and the errors of the watches.) With most seeds all looks fine, which is how such bugs survive testing.
+// With most seeds all looks fine, which is how such bugs survive testing. And more than logs are at stake. Many databases settle two writes
+// to one key by keeping the one with the larger timestamp, a rule called **last writer wins**. Had Bob been correcting a value that Ann had
+// just written, his correction would be silently discarded.
 //
-// A computer keeps time by counting the vibrations of a quartz crystal, and no two crystals run at quite the same rate. The resulting
-// difference between two clocks at one moment is called **skew**. How large can it get before an answer appears ahead of its question?
+// A computer keeps time by counting the vibrations of a quartz crystal, and no two crystals run at quite the same rate. This error in rate
+// is **drift**: 20 parts per million add up to 1.7 seconds a day. The resulting difference between two clocks at one moment is **skew**.
+// How large can it get before an answer appears ahead of its question?
 
 // %%
 var question = "How much skew is harmless when a message takes at least 5 ms?";
@@ -48,54 +70,64 @@ double percentBobFirst(double skewMillis) {
 String harmlessSkew() {
     return IntStream.of(40, 10, 5).filter(skew -> percentBobFirst(skew) == 0).mapToObj(skew -> skew + " ms").findFirst().orElse("none");
 }
+Chart bobFirstChart(double... skews) {
+    return chart("How often the answer is sorted before the question")
+            .x("largest difference between the watches (ms)").y("runs (%)").yFrom(0)
+            .line("Bob first", skews, Arrays.stream(skews).map(skew -> percentBobFirst(skew)).toArray());
+}
 
 // %%
-double[] skews = {0, 5, 8, 10, 15, 20, 30, 40};
-double[] bobFirst = Arrays.stream(skews).map(skew -> percentBobFirst(skew)).toArray();
-System.out.println(reveal(question, harmlessSkew()));
-chart("How often the answer is sorted before the question")
-        .x("largest difference between the watches (ms)").y("runs (%)").yFrom(0)
-        .line("Bob first", skews, bobFirst)
+System.out.println(reveal(question, harmlessSkew()));  // measures the right option
+bobFirstChart(0, 5, 8, 10, 15, 20, 30, 40)             // 500 runs for each skew, in ms
 
 // %% [markdown]
-// Bob's line comes first only if his watch is behind Ann's by more than the message took. So timestamps are safe as long as the skew stays
-// below the delay of the fastest message, and no clock ever steps backwards. But real clocks do step backwards:
-// one that has run ahead may be set back, and
-// then even two events on the same machine can get timestamps in the wrong order. Nor is the skew small enough.
-// Within a data centre, a message can take as little as 50 µs, while clocks synchronized over the
-// internet by NTP (the Network Time Protocol) differ by milliseconds. We need an order that does not come from such clocks.
+// Bob's line comes first only if his watch is behind Ann's by more than the message took. So the skew must stay below the delay of the
+// fastest message.
+// <!-- end of reveal -->
 //
-// ## 2 · How it works
+// Can we synchronize clocks that well? With **NTP**, the Network Time Protocol, a client asks a time server for the time. It measures the
+// round trip, minus the time that the server held the request, and assumes that the reply took half of that. If the round trip took 20 ms
+// and the reply says 500, it is now about 510. But the two directions need not be equally fast, so that can be wrong by up to half the
+// round trip. Over the internet, this leaves errors of milliseconds, while a message within a data centre can take just 0.05 ms.
 //
-// Bob's answer is later than Ann's question, and we need no watch to know it: he had *heard* the question. So let them number what they do
-// instead of timing it. Each counts their own steps and writes the count on every message. The receiver of a message moves their own
-// counter past that number. Now an answer always has a larger number than its question.
+// ## 2 · A clock that goes backwards
+//
+// NTP corrects a small error by running the clock slightly faster or slower, called *slewing*. It corrects a large one by *stepping* the
+// clock to the new time. Here a node times a job of 30 ms by reading its clock, `now()`, and that clock is stepped in the middle.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the idea of a logical clock
-sketch("Counters instead of watches", "Ann", "Bob").subtitle("each message carries its sender's counter")
-        .holds("Ann", "counter: 7, 8, then 11").holds("Bob", "counter: 2, then 9, 10")
-        .arrow("Ann", "Bob", "where is the cat? (8)", "Ann counts from 7 to 8 and sends. Bob was at 2, so he jumps past 8, to 9.")
-        .arrow("Bob", "Ann", "on the roof (10)", "Bob counts to 10 and answers. Ann jumps past 10, to 11.")
+// %%
+class Stopwatch extends Node<String> {
+    Duration began;
+
+    @Override protected void start() { after(ms(500), "begin"); }
+
+    @Override protected void receive(NodeId from, String timer) {
+        if (timer.equals("begin")) { began = now(); after(ms(30), "end"); }
+        else log("the job took " + now().minus(began).toMillis() + " ms");
+    }
+}
+var stepped = cluster(1, Stopwatch::new)   // at 510 ms, node 0's clock goes back 100 ms
+        .fault(new Fault.ClockJump(ms(510), 0, ms(-100))).run();
+stepped.logBook().lines().forEach(line -> System.out.println(line.text()));
 
 // %% [markdown]
-// That is the whole mechanism. To see what it guarantees, we need some terms. A distributed system consists of **processes** that share no
-// memory and communicate only by messages. Each process is a sequence of **events**: local steps, sends and receipts.
+// This happened to Cloudflare on 1 January 2017. A *leap second*, added to keep official time in step with the Earth's rotation, set its
+// clocks back. A measured duration came out negative, and some lookups in its name service failed.
 //
-// A process knows the order of its own events, and it knows that a message is sent before it is received. Lamport builds everything from
-// these two facts, in four steps:
+// Yet our timer fired after 30 ms, as it should, because timers use a different clock. A computer has two:
 //
-// | step | what it gives us | sections |
-// |---|---|---|
-// | the **happened-before** relation | a meaning for "earlier" that needs no clock: *could have caused* | 3, 4 |
-// | a **logical clock** | a counter in each process, whose value gives each event a *timestamp* that respects this relation | 5, 6 |
-// | a **total order** | one sequence of all events, the same for every process | 7 |
-// | a **replicated state machine** | every process applies the same commands in that order, so no server has to decide | 10 |
+// | clock | in Java | counts from | can go backwards | use it for |
+// |---|---|---|---|---|
+// | **wall clock**, or time-of-day clock | `System.currentTimeMillis()` | 1970 | yes | dates and times of day |
+// | **monotonic clock** | `System.nanoTime()` | an arbitrary moment, such as start-up | no | durations and timeouts |
 //
-// **The model's limits.** No process crashes and no message is lost, but a message may take any time. The last step also needs messages to
-// arrive in order. What people tell each other outside the system is invisible to it (section 12).
+// Each machine's monotonic clock has its own starting point, so comparing readings from two machines is meaningless. Neither clock can
+// order events across machines.
 //
 // ## 3 · Happened before
+//
+// Bob's answer is later than Ann's question, and we need no watch to know it: he had *heard* the question. Lamport builds everything on
+// this. He calls a node a *process*, and sees it as a sequence of **events**: local steps, sends and receipts.
 //
 // We write **a → b**, "*a* happened before *b*", in exactly these three cases:
 //
@@ -103,9 +135,9 @@ sketch("Counters instead of watches", "Ann", "Bob").subtitle("each message carri
 // 2. *a* is the sending of a message, and *b* is the receipt of that message.
 // 3. There is an event *c* with a → c and c → b: the relation is *transitive*.
 //
-// Draw each process as a line and each message as an arrow, and you have a **space-time diagram**. In it, a → b means that you can walk
-// from *a* to *b* along lines and arrows, from left to right. These are the only ways in which information can travel, so a → b says that
-// *a* **could have influenced** *b*. It does not say that it did. Here are three processes that say hello now and then.
+// In a space-time diagram, a → b means that you can walk from *a* to *b* along lines and arrows, from left to right. These are the only
+// ways in which information can travel within the system, so a → b says that *a* **could have influenced** *b*. It does not say that it
+// did. Here are three `Chatter` processes, which say hello to each other now and then.
 
 // %% jupyter={"source_hidden": true}
 // Helper: a process that says hello to a random other one now and then
@@ -139,15 +171,14 @@ SpaceTime pastAndFuture(Run<?> run) {
 // %%
 var chat = cluster(3, Chatter::new).names("A", "B", "C")
         .latency(uniform(ms(5), ms(15))).seed(7).run(ms(120));
-pastAndFuture(chat)
+pastAndFuture(chat)                    // draws the run, with one event selected
 
 // %% [markdown]
 // The selected event has a **past** (filled): the events that happened before it. It has a **future** (hollow): the events that it happened
 // before. All others are *elsewhere* (dashed). Event #13 is 35 ms earlier than #24, yet it cannot have caused #24: the only message that B
 // sends in between goes to C, and arrives too late.
 //
-// Click other events, or step with the arrow keys. (One dot can hold several events: a timer fires, a message leaves, the timer is set
-// again. If the picture does not respond, run its cell or mark the notebook as trusted.)
+// Click other events, or step with the arrow keys. One dot can hold several events, such as a timer that fires and a send.
 //
 // ## 4 · Concurrent events
 //
@@ -174,8 +205,8 @@ cluster(3, Chatter::new).names("A", "B", "C").latency(uniform(ms(5), ms(15))).se
 //
 // ## 5 · What we need from a clock
 //
-// We can see the whole diagram, but a process cannot. So we want each process to give each of its events a number, its **timestamp** or
-// *stamp* C(a), such that sorting by stamps never puts an effect before its cause. This is the **clock condition**:
+// We can see the whole diagram, but a process cannot. So we want each process to give each of its events a timestamp, or
+// *stamp*, C(a), such that sorting by stamps never puts an effect before its cause. This is the **clock condition**:
 //
 // > If a → b, then C(a) < C(b).
 //
@@ -185,18 +216,274 @@ cluster(3, Chatter::new).names("A", "B", "C").latency(uniform(ms(5), ms(15))).se
 // - **C1.** Within a process, each event has a larger stamp than the one before.
 // - **C2.** The receipt of a message has a larger stamp than its sending.
 //
-// Ann's and Bob's watches satisfied C1 and violated C2. But neither condition mentions seconds, so we do not need a watch at all.
+// Ann's and Bob's watches violated C2, and the stopwatch violated C1. But neither condition mentions seconds, so let each process simply
+// count its events. The library's interface `LogicalClock` has two methods, which both return the new event's stamp.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the same eight events, stamped by any clock, and their picture
+class Scripted extends Node<Object> {
+    record Step(int atMillis, String to) {}                        // to: the receiver, or "" for a local step
+    record Message(Object stamp) {}
+    final transient UnaryOperator<Object> clock;                   // from the arriving stamp, or null, to the event's stamp
+    int events;
+
+    Scripted(LogicalClock counter) { clock = stamp -> stamp == null ? counter.tick() : counter.receive((Long) stamp); }
+    @SuppressWarnings("unchecked") Scripted(IntFunction<CausalClock> ofProcess) {
+        CausalClock vector = ofProcess.apply(id().index());
+        clock = stamp -> stamp == null ? vector.tick() : vector.receive((List<Integer>) stamp);
+    }
+    @Override protected void start() {
+        var script = List.of(List.of(new Step(8, "B"), new Step(34, "")),
+                List.of(new Step(3, ""), new Step(10, ""), new Step(27, "C")), List.of(new Step(22, "")));
+        for (Step step : script.get(id().index())) after(ms(step.atMillis()), step);
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        Object stamp = clock.apply(msg instanceof Message m ? m.stamp() : null);
+        log(id().name().toLowerCase() + ++events + ": " + stamp);
+        for (NodeId peer : peers()) if (msg instanceof Step step && step.to().equals(peer.name())) send(peer, new Message(stamp));
+    }
+    static SpaceTime draw(Supplier<Scripted> process) {
+        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().spaceTime().simple().withoutFields()
+                .withArguments().toScale().saying(text -> text.replaceAll("Message\\((?:stamp=)?(.*)\\)", "stamp $1"))
+                .title("Eight events and their timestamps").subtitle("each label gives an event's name and stamp; squares are local steps");
+    }
+    static List<String> stamps(SpaceTime picture) {
+        return picture.trace().ofKind(Kind.LOG).stream().map(e -> distsys.trace.LogLine.of(e).text()).sorted().toList();
+    }
+}
+SpaceTime eightEvents(Supplier<LogicalClock> clock) {
+    var picture = Scripted.draw(() -> new Scripted(clock.get()));
+    long[] stamps = Scripted.stamps(picture).stream().mapToLong(label -> Long.parseLong(label.split(": ")[1])).toArray();
+    long b4 = stamps[5], c2 = stamps[7];
+    return c2 > b4 ? picture : picture.title("A message is sent with stamp " + b4 + ", and received with stamp " + c2);
+}
+
+// %%
+class JustCount implements LogicalClock {
+    long time = 0;
+
+    public long tick() { return ++time; }               // a local step or a send
+    public long receive(long stamp) { return tick(); }  // a message with this stamp
+}
+eightEvents(JustCount::new)            // draws a fixed run, stamped by this clock
+
+// %% [markdown]
+// The stamps grow along every line, so C1 holds. But follow the arrow from b4 to c2: the message is sent at 4 and received at 2. C has been
+// less busy than B, so its counter is behind, just as Bob's watch was.
 //
 // ## 6 · A clock that counts
 //
-// Give each process a counter that starts at 0. An event's stamp is the counter's value at that event. Two implementation rules move the
-// counter, one for each condition:
+// The message itself tells C that it is behind, so C can catch up. That gives Lamport's two implementation rules, one for each condition:
 //
-// - **IR1.** A process increases its counter between any two of its events. That gives C1.
-// - **IR2.** A message carries the stamp of its sending. The receiver sets its counter to a number greater than both this stamp and the
-//   counter's current value. That gives C2, and keeps C1.
+// - **IR1.** Each process has a counter that starts at 0. At every event it adds one, and the result is the event's stamp.
+// - **IR2.** A message carries the stamp of its sending. If that is larger than the receiver's counter, the receiver first raises its
+//   counter to it. Then it counts the receipt like any other event.
 //
 // Such a counter is a **logical clock**, or **Lamport clock**. It needs no extra messages, and works even if messages overtake each other.
+// Here is a recording of our solution on the same eight events.
+
+// %% tags=["recorded"]
+// Recorded: the eight events, stamped by a Lamport clock
+var lamportStamps = eightEvents(LamportClock::new).title("With Lamport clocks, the stamps grow along every line and every arrow");
+assert Scripted.stamps(lamportStamps).toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]");
+lamportStamps
+
+// %% [markdown]
+// When A's message arrives, B's counter is already ahead, so b3 gets max(2, 1) + 1 = 3. C has counted only to 1, so its counter jumps: c2
+// gets max(1, 4) + 1 = 5. Along the walk a1 → b3 → b4 → c2, the stamps are now 1, 3, 4, 5.
+//
+// ### Your turn: Lamport's clock
+//
+// Implement rules IR1 and IR2 of section 6. `tick()` is called for each local event or send; if the event sends a message, the message
+// carries the stamp that `tick()` returned. `receive(stamp)` is called when a message with this stamp arrives; an arrival is an event, too.
+//
+// What must hold: each process's stamps increase; a message's arrival has a later stamp than its send; and only events move the clock. Each
+// event adds one: on an arrival, the clock moves to one more than the larger of the two stamps.
+
+// %%
+class LamportClock implements LogicalClock {
+    long time = 0;
+
+    public long tick() {
+        // BEGIN SOLUTION
+        return ++time;
+        // END SOLUTION
+    }
+
+    public long receive(long stamp) {
+        // BEGIN SOLUTION
+        time = Math.max(time, stamp) + 1;
+        return time;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("15-lamport-clock", LamportClock.class)
+
+// %% [markdown]
+// ## 7 · A total order
+//
+// Events at different processes can have equal stamps. Break such ties by any fixed order of the processes, say by name. We write
+// **a ⇒ b** if C(a) < C(b), or if the stamps are equal and *a*'s process comes first. This is a **total order**: of any two events, it says
+// which is first. By the clock condition, a → b implies a ⇒ b. And every process that knows two events' stamps and processes orders them
+// the same way, without asking anyone. Our example becomes:
+//
+// > a1 ⇒ b1 ⇒ c1 ⇒ a2 ⇒ b2 ⇒ b3 ⇒ b4 ⇒ c2
+//
+// For concurrent events the choice is arbitrary: a2 comes before b2, although it occurred later. Other clocks or another tie-break would
+// give another total order, just as valid. Only happened-before is determined by the run itself.
+//
+// ## 8 · What the clock cannot tell
+//
+// You find two events with C(a) = 2 and C(b) = 4. Did *a* happen before *b*? You cannot tell. In our example b2 → b4, but a2 and b4, which
+// have the same two stamps, are concurrent. **The converse of the clock condition is false.** C(a) < C(b) tells you only that *b* did not
+// happen before *a*.
+//
+// No clock with a single number can make it true. It would have to give concurrent events equal stamps. But a2 is concurrent with both b1
+// and b2, so all three would be equal, although b1 → b2.
+//
+// ## 9 · A clock that captures causality
+//
+// Two users edit the same document on different servers. If one had seen the other's edit, the newer version can replace the older. If the
+// edits are concurrent, keeping only the one with the larger stamp silently loses the other. So we need a clock that tells the cases apart.
+//
+// A **vector clock** (Fidge 1988, Mattern 1989) keeps one counter **per process**. Its stamp is a summary of an event's past: entry *i* of
+// V(a) counts the events of process *i* that happened before *a*, or are *a* itself. All entries start at 0.
+//
+// 1. At each event, a process adds one to its own entry.
+// 2. A message carries the whole vector of its sending.
+// 3. On a receipt, the process first takes the larger of its own and the message's value, entry by entry. It now knows what the sender
+//    knew. Then it counts the receipt, by rule 1.
+//
+// Here are our eight events again, in a recording of our solution.
+
+// %% tags=["recorded"]
+// Recorded: the eight events, stamped by a vector clock, with the past of b4 filled
+var vectorStamps = Scripted.draw(() -> new Scripted((int me) -> new VectorClock(3, me)));
+assert Scripted.stamps(vectorStamps).containsAll(List.of("a1: [1, 0, 0]", "a2: [2, 0, 0]", "b4: [1, 4, 0]", "c2: [1, 4, 2]"));
+vectorStamps.select(vectorStamps.trace().ofKind(Kind.SEND).getLast().seq())
+        .title("A vector counts an event's past: b4 knows of one event at A, four at B and none at C")
+        .subtitle("entries are in the order A, B, C; b4 is selected, and its past is filled")
+
+// %% [markdown]
+// Take c2. C has [0, 0, 1], and the message brings [1, 4, 0]. The larger entries are [1, 4, 1], and C adds one to its own: [1, 4, 2].
+// C has never heard from A, yet it knows of a1, through B.
+//
+// ### Your turn: the vector clock
+//
+// Write the clock of process number `me`, counting from 0, among `size` processes. It implements the library's `CausalClock`. **Stage 1**
+// is `tick()`, for a local step or a send, and `receive(stamp)`, for a receipt. Each event adds one to the process's own entry, and a
+// receipt first takes the larger value of each entry.
+//
+// Both methods keep the new vector in `known`, and return it as the event's stamp. A stamp must never change afterwards, so work on a copy,
+// `new ArrayList<>(known)`. If you hand out a list and write to it later, you rewrite history. Leave `before` for stage 2.
+
+// %%
+class VectorClock implements CausalClock {
+    final int me;
+    List<Integer> known;
+
+    VectorClock(int size, int me) {
+        this.me = me;
+        known = Collections.nCopies(size, 0);
+    }
+
+    public List<Integer> tick() {
+        // BEGIN SOLUTION
+        var now = new ArrayList<>(known);
+        now.set(me, now.get(me) + 1);
+        return known = List.copyOf(now);
+        // END SOLUTION
+    }
+
+    public List<Integer> receive(List<Integer> stamp) {
+        // BEGIN SOLUTION
+        var now = new ArrayList<Integer>();
+        for (int i = 0; i < stamp.size(); i++) now.add(Math.max(known.get(i), stamp.get(i)));
+        known = now;
+        return tick();
+        // END SOLUTION
+    }
+
+    public boolean before(List<Integer> a, List<Integer> b) {
+        // BEGIN SOLUTION
+        for (int i = 0; i < a.size(); i++) if (a.get(i) > b.get(i)) return false;
+        return !a.equals(b);
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("15-vector-clock", VectorClock.class)
+
+// %% [markdown]
+// ## 10 · Comparing vectors
+//
+// We write V(a) < V(b) if no entry of V(a) is larger than the matching entry of V(b), and the two vectors differ. So a1's [1, 0, 0] is
+// smaller than c2's [1, 4, 2], and indeed a1 → c2.
+//
+// Now take the pair that Lamport's clock could not decide. a2 has [2, 0, 0], and b4 has [1, 4, 0]. Each is ahead in one entry, so each
+// knows of an event that the other does not. Neither is smaller: they are concurrent. If they were edits, we would keep both and merge
+// them.
+//
+// This always works: **V(a) < V(b) if and only if a → b.** If a → b, then *b*'s past includes *a* and all of *a*'s past, so no count is
+// smaller, and *b*'s own is larger. Conversely, let *a* be the *k*-th event of its process. If V(a) < V(b), then *b*'s past has at least
+// *k* events of that process, and so includes *a*.
+//
+// The price is size. A Lamport stamp takes 8 bytes, however large the system is. A vector of 4-byte counters takes 4 kB for 1,000
+// processes. In the worst case, no vector with fewer entries than processes captures causality exactly (Charron-Bost, 1991).
+//
+// Both logical clocks also share a blind spot: they see only the system's own messages. If Ann makes an edit and then *telephones* Bob, his
+// edit can still count as concurrent with hers.
+//
+// ### Stage 2: compare two stamps
+//
+// Write `before(a, b)`. It is given the stamps of two events, and returns whether the first happened before the second. So it must return
+// `false` for concurrent events, and for two equal stamps.
+
+// %%
+grade("15-vector-clock", VectorClock.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Physical clocks cannot order events that are close together on different machines.** Use the wall clock to tell people roughly when,
+//    and the monotonic clock for durations.
+// 2. **A Lamport clock never puts an effect before its cause.** With a tie-break, it gives one order that all processes share. But a
+//    smaller stamp does not imply a cause.
+// 3. **A vector clock captures happened-before exactly,** so it detects concurrent writes. It costs one entry per process.
+//
+// Test yourself:
+//
+// 1. A process whose Lamport clock shows 7 receives a message stamped 4, and then one stamped 12. What are the stamps of the receipts?
+// 2. Two different events have the same Lamport stamp. What does that tell you?
+// 3. How are the events with the vectors [2, 1, 0], [2, 3, 1] and [3, 1, 0] related?
+// 4. A client puts the deadline `System.nanoTime() + timeout` into a request, for the server to check. What is wrong?
+//
+// <details><summary>Answers</summary>
+//
+// 1. 8 and 13.
+// 2. They are concurrent: if either had happened before the other, its stamp would be smaller.
+// 3. The first happened before both of the others, which are concurrent.
+// 4. The server's monotonic clock has a different starting point. The client should send the time that remains instead.
+// </details>
+//
+// Lamport's paper is only eight pages long, and you are now ready for [the reading](#The-paper).
+//
+// ## The next problem
+//
+// Copies of a database stay identical if they apply the same writes in the same order. Lamport stamps define such an order, but a copy
+// cannot apply a write until it knows that no smaller stamp is still on its way. For that it must hear from *every* other process, so one
+// crash stops them all. Most databases instead let one server choose the order. What happens when that server fails?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Experiments with Lamport's clock
+//
+// The rest of this page uses the following clock. It is an answer to the first exercise, so write yours first.
 
 // %%
 class Lamport implements LogicalClock {
@@ -212,51 +499,8 @@ class Lamport implements LogicalClock {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Drawing: eight events, stamped by the clock above
-class Scripted extends Node<Object> {
-    record Step(int atMillis, String to) {}                        // to: the receiver, or "" for a local step
-    record Message(long stamp) {}
-    final Lamport clock = new Lamport();
-    int events;
-
-    @Override protected void start() {
-        var script = List.of(List.of(new Step(8, "B"), new Step(34, "")),
-                List.of(new Step(3, ""), new Step(10, ""), new Step(27, "C")), List.of(new Step(22, "")));
-        for (Step step : script.get(id().index())) after(ms(step.atMillis()), step);
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        long stamp = msg instanceof Message m ? clock.receive(m.stamp()) : clock.tick();
-        log(id().name().toLowerCase() + ++events + ": " + stamp);
-        for (NodeId peer : peers()) if (msg instanceof Step step && step.to().equals(peer.name())) send(peer, new Message(stamp));
-    }
-}
-Run<Scripted> eightEvents() { return cluster(3, Scripted::new).names("A", "B", "C").latency(constant(ms(10))).run(); }
-eightEvents().spaceTime().withArguments().toScale().title("Eight events and their Lamport timestamps")
-        .subtitle("each label gives an event's name and then its stamp; squares are local steps")
-
 // %% [markdown]
-// Work it through by hand:
-//
-// 1. A's first event, a1, gets stamp 1 and sends a message with that stamp. Meanwhile, B counts two local steps: 1, 2.
-// 2. B receives the message. Its own counter is already ahead, so b3 gets max(2, 1) + 1 = 3.
-// 3. B sends to C. This event, b4, gets stamp 4, and the message carries 4.
-// 4. C has counted only to 1. On receipt its counter jumps: c2 gets max(1, 4) + 1 = 5.
-//
-// Along the walk a1 → b3 → b4 → c2, the stamps are 1, 3, 4, 5. *Try it:* delete the line of rule IR2 and run both cells again. Now c2 gets
-// stamp 2, so the message is received "before" it is sent.
-//
-// ## 7 · A total order
-//
-// Events at different processes can have equal stamps. Break such ties by any fixed order of the processes, say by name. We write
-// **a ⇒ b** if C(a) < C(b), or if the stamps are equal and *a*'s process comes first. This is a **total order**: of any two events, it says
-// which is first. By the clock condition, a → b implies a ⇒ b. And every process that knows two events' stamps and processes orders them
-// the same way, without asking anyone. Our example becomes:
-//
-// > a1 ⇒ b1 ⇒ c1 ⇒ a2 ⇒ b2 ⇒ b3 ⇒ b4 ⇒ c2
-//
-// For concurrent events the choice is arbitrary: a2 comes before b2, although it occurred later. Other clocks or another tie-break would
-// give another total order, just as valid. Only happened-before is determined by the run itself.
+// *Try it:* delete the line of rule IR2, and draw `eightEvents(Lamport::new)`. The clock then behaves like `JustCount`.
 //
 // **Break it.** Must a receipt add one? The receiver already takes the larger number. Let's search random runs for an effect that is sorted
 // before its cause. (`Traffic` is a process that takes local steps, sends messages at random, and logs each stamp, as in `[5]`.)
@@ -291,14 +535,7 @@ searchForInversion(NoPlusOne::new, 700)              // try Lamport::new
 // Two events are enough: n1 sends a message with stamp 1, and n0 gives the receipt stamp 1 as well. The tie goes to n0, so the receipt is
 // sorted before the send. With `Lamport`, the same search finds nothing, as sections 5 and 6 have proved.
 //
-// ## 8 · What the clock cannot tell
-//
-// You find two events with C(a) = 2 and C(b) = 4. Did *a* happen before *b*? You cannot tell. In our example b2 → b4, but a2 and b4, which
-// have the same two stamps, are concurrent. **The converse of the clock condition is false.** C(a) < C(b) tells you only that *b* did not
-// happen before *a*.
-//
-// No clock with a single number can make it true. It would have to give concurrent events equal stamps. But a2 is concurrent with both b1
-// and b2, so all three would be equal, although b1 → b2.
+// ### How much does a smaller stamp tell us?
 //
 // How often does a smaller stamp mislead? Five processes each take 20 local steps a second, and also send messages. We consider pairs of
 // events that are at different processes and at most 100 ms apart. (Events far apart are mostly ordered, because news has had time to
@@ -329,44 +566,34 @@ chart("How often a smaller stamp really means “happened before”")
 // %% [markdown]
 // The less the processes communicate, the less their stamps tell us.
 //
-// ## 9 · A clock that captures causality
+// ### Your own run
 //
-// Two users edit the same document on different servers. If one had seen the other's edit, the newer version can replace the older. If the
-// edits are concurrent, keeping only the one with the larger stamp silently loses the other. So we need a clock that tells the cases apart.
+// What did your clock do? Three processes work at different speeds and send each other `Hello` messages. Each message's stamp is shown in
+// brackets. The field `clock` shows the stamp that the clock class returned most recently. The seed is derived from a name, so every
+// learner gets a different run, with different answers. Here is the run for a learner called Ada, with the class `Lamport`. Step
+// through it and answer the three questions before you read the answers below.
+
+// %%
+questions("15-lamport-clock", Lamport.class, "Ada")
+
+// %%
+var ada = answers("15-lamport-clock", "#51", "Hello(4) from n0", "Hello(27) from n1");
+ada
+
+// %% [markdown]
+// The second answer is the one to remember: n2 learnt about n1 before any message from n1 reached it.
 //
-// A **vector clock** (Fidge 1988, Mattern 1989) keeps one counter **per process**. Its stamp is a summary of an event's past: entry *i* of
-// V(a) counts the events of process *i* that happened before *a*, or are *a* itself. All entries start at 0.
-//
-// - At each event, a process adds one to its own entry. A message carries the whole vector.
-// - On a receipt, the process first takes the larger of its own and the message's value, entry by entry. It now knows what the sender knew.
-// - V(a) < V(b) means that no entry of V(a) is larger than the matching entry of V(b), and that the two vectors differ.
-//
-// Here are our eight events again, with entries in the order A, B, C:
-//
-// | process | first event | second | third | fourth |
-// |---|---|---|---|---|
-// | A | a1 [1, 0, 0] | a2 [2, 0, 0] | | |
-// | B | b1 [0, 1, 0] | b2 [0, 2, 0] | b3 [1, 3, 0] | b4 [1, 4, 0] |
-// | C | c1 [0, 0, 1] | c2 [1, 4, 2] | | |
-//
-// Take c2. C has [0, 0, 1], and the message brings [1, 4, 0]. The larger entries are [1, 4, 1], and C adds one to its own: [1, 4, 2].
-//
-// V(a1) < V(c2), and indeed a1 → c2. But a2 is ahead of b4 in A's entry and behind it in B's, so neither is smaller: they are concurrent.
-//
-// This always works: **V(a) < V(b) if and only if a → b.** If a → b, then *b*'s past includes *a* and all of *a*'s past, so no count is
-// smaller, and *b*'s own is larger. Conversely, let *a* be the *k*-th event of its process. If V(a) < V(b), then *b*'s past has at least
-// *k* events of that process, and so includes *a*.
-//
-// The price is size. A Lamport stamp takes 8 bytes, however large the system is. A vector of 4-byte counters takes 4 kB for 1,000
-// processes. In the worst case, no vector with fewer entries than processes captures causality exactly (Charron-Bost, 1991).
-//
-// | clock | if *a* has a smaller stamp than *b* | use it to |
-// |---|---|---|
-// | a watch | either may have caused the other, if they are close | tell people roughly when |
-// | Lamport clock | *b* did not cause *a* | agree on one order |
-// | vector clock | *a* happened before *b* | detect concurrent writes |
-//
-// ## 10 · What order is good for: a lock without a server
+// Now try a run with your own class: put your name between the quotes in the next cell, and your answers in the cell after it. Identify a
+// message by its number in the picture, or by its text and its sender.
+
+// %%
+questions("15-lamport-clock", LamportClock.class, "")
+
+// %%
+answers("15-lamport-clock", "", "", "")
+
+// %% [markdown]
+// ### What order is good for: a lock without a server
 //
 // Several processes share a printer. Letting only one at a time use such a resource is called **mutual exclusion**. A process that gets the
 // lock *enters*, and is the *owner* until it releases it. We want three things:
@@ -375,7 +602,7 @@ chart("How often a smaller stamp really means “happened before”")
 // - **II.** Requests are granted in the order in which they were made: if one happened before another, it is served first.
 // - **III.** If every owner eventually releases the lock, every request is eventually granted.
 //
-// I and II are **safety** properties: something bad never happens. III is a **liveness** property: something good eventually happens.
+// I and II are safety properties: something bad never happens. III is a liveness property: something good eventually happens.
 //
 // Even a central server that serves requests as they arrive can violate II. A sends its request, and then a message to B. B receives that
 // and sends its own request, which may reach the server first.
@@ -412,7 +639,8 @@ oneEntry(3).view().title("A lock without a server")
         .note("Release", "A is done. Every process removes the request from its queue.").diagram()
 
 // %% [markdown]
-// Here is the lock for two processes, whose queue needs only two fields. (Any number of processes is exercise 3.) The library's `Lock`
+// Here is the lock for two processes, whose queue needs only two fields. (Any number of processes is an exercise below.) The library's
+// `Lock`
 // calls `request()` and `release()` at random times, and logs "request", "enter" and "leave".
 
 // %%
@@ -495,7 +723,7 @@ lockTimeline(duel)
 // 4. A's acknowledgement satisfies 5b for B, but 5a still holds B back.
 // 5. A releases the lock. When the release reaches B, B's request is first, and B enters.
 //
-// ### Why it works
+// #### Why it works
 //
 // Take two requests, by P and by Q, with P's first in the total order. When can Q enter?
 //
@@ -511,20 +739,20 @@ lockTimeline(duel)
 // With N processes, one entry costs N − 1 requests, as many acknowledgements and as many releases: **3(N − 1) messages**. (A process may
 // skip the acknowledgement if it has already sent the requester a later stamp.)
 //
-// ### From a lock to any service
+// #### From a lock to any service
 //
-// Little of this is specific to printers. A **state machine** is a program whose next state depends only on its current state and a
+// Little of this is specific to printers. A *state machine* is a program whose next state depends only on its current state and a
 // command. Here the state is the queue, and the commands are *request* and *release*.
 //
 // Let every process run its own copy of any state machine, and apply the commands in the order ⇒. Each command is sent to all over FIFO
 // links, and every process acknowledges it to all, so that even an idle one is heard from. Once a process has a later stamp from every
-// other, it knows all earlier commands and may apply this one. So the copies go through the same states. This is **state machine
-// replication**.
+// other, it knows all earlier commands and may apply this one. So the copies go through the same states. This is state machine
+// replication, which [lesson 59](../5-consistency/59-replication-and-failover.ipynb) builds with one server that chooses the order.
 //
 // The weakness is the word *every*. If one process crashes, all the others wait for its stamp forever. Nor can they decide to go on without
 // it: without physical time, a crashed process looks just like a slow one. Part 4 of the course is largely about that problem.
 //
-// ## 11 · Break it: links that lose or reorder messages
+// ### Break it: links that lose or reorder messages
 //
 // Click a message to lose or delay it. A message that you delay can be overtaken, even on these FIFO links.
 
@@ -576,9 +804,9 @@ everyOrder().fifo().verdict()
 // %% [markdown]
 // With FIFO links, no reachable state has two owners. *Try it:* remove `.fifo()`, or delete rule 5b, and the checker shows you one.
 //
-// ## 12 · Physical clocks (further)
+// ### Physical clocks
 //
-// ### What logical clocks miss
+// #### What logical clocks miss
 //
 // You change your password and *telephone* your assistant, who logs in on another computer. No message in the system connects the two
 // events, so the total order may put the login first. Lamport calls this **anomalous behaviour**. There are two remedies. You can carry the
@@ -592,7 +820,7 @@ everyOrder().fifo().verdict()
 // news leaves, the receiver's clock is less than ε behind the sender's. While it travels, that clock advances by at least (1 − κ)μ. So the
 // receipt gets the larger stamp if **ε ≤ (1 − κ)μ**. This is what we saw in section 1: the skew must be less than the shortest delay.
 //
-// ### Keeping clocks together
+// #### Keeping clocks together
 //
 // Clocks with different rates **drift** apart, so PC2 needs messages. Let a message cross every link at least every **τ** seconds, carrying
 // its sender's time T. It takes between a known minimum μ and μ + **ξ**, so on arrival the sender's clock shows at least about T + μ. If
@@ -622,7 +850,7 @@ chart("The skew between clocks that all send their time to each other")
 // and the longest delay together. More frequent messages shrink only the term 2κτ; ξ remains. And a skew of 22 ms is far above μ = 1 ms, so
 // these clocks do not rule out anomalies.
 //
-// ## 13 · Hybrid clocks, and why there is no now (further)
+// ### Hybrid clocks, and why there is no now
 //
 // A **hybrid logical clock** (Kulkarni and others, 2014) is a Lamport clock whose stamps stay close to physical time. A stamp has two
 // parts. The first is the latest physical time that the process knows of, from its own clock or from a message. The second is a counter
@@ -661,179 +889,12 @@ System.out.println("question: " + asked + "\nanswer:   " + answered);
 // cannot reach it by fibre. Justin Sheehy (*There is No Now*, 2015) draws the conclusion: either wait for messages, or decide without them
 // and repair the damage later.
 
-// %% tags=["check"]
-{
-    var watches = talk.seed(7).run().logBook().lines().stream().map(line -> line.clock() / 1_000_000).toList();
-    assert watches.equals(List.of(80L, 58L)) && answered.isAfter(asked) : watches;
-    assert harmlessSkew().equals("5 ms") && bobFirst[3] > 0 && bobFirst[7] < 50 : Arrays.toString(bobFirst);
-    assert pastAndFuture(chat).text().contains("#13 comes 35 ms before #24") : pastAndFuture(chat).text();
-    Event first = chat.trace().event(15), second = chat.trace().event(22), third = chat.trace().event(25);
-    assert chat.causality().before(first, third) && chat.causality().before(second, third) : "event 3";
-    assert chat.causality().concurrent(first, second) && Math.round((second.time() - first.time()) / 1e6) == 23 : "events 1 and 2";
-    var stamps = eightEvents().logBook().lines().stream().map(line -> line.text()).sorted().toList();
-    assert stamps.toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]") : stamps;
-    assert searchForInversion(Lamport::new, 700) instanceof Count none && none.hits() == 0 : "an inversion";
-    var tie = Stamps.totalOrder(((SpaceTime) searchForInversion(NoPlusOne::new, 700)).trace());
-    assert tie.size() == 2 && tie.get(1).clock() == 1 && tie.get(0).event().time() > tie.get(1).event().time() : tie;
-    assert ordered[0] > 2 && ordered[0] < 8 && ordered[3] > 60 : Arrays.toString(ordered);
-    var scalar = Stamps.Pairs.sum(cluster(4, Traffic.with(Lamport::new, 20)).until(ms(250)).seeds(1, 30)
-            .map(run -> Stamps.byClock(run.trace(), seconds(1))));
-    assert scalar.missed() == 0 && scalar.concurrent() > 0 : scalar;
-    var vector = Stamps.Pairs.sum(cluster(5, VectorTraffic.with(distsys.algo.clock.VectorClock::new, 20)).until(ms(400)).seeds(1, 10)
-            .map(run -> Stamps.byVector(run.trace(), seconds(1))));
-    var clocks = IntStream.range(0, 3).mapToObj(i -> new distsys.algo.clock.VectorClock(3, i)).toList();
-    for (int i : List.of(1, 1, 2)) clocks.get(i).tick();
-    assert clocks.get(1).receive(clocks.get(0).tick()).equals(List.of(1, 3, 0)) : "b3";
-    assert clocks.get(2).receive(clocks.get(1).tick()).equals(List.of(1, 4, 2)) : "c2";
-    assert vector.ordered() > 0 && vector.missed() == 0 && vector.concurrent() == 0 : vector;
-}
-
-// %% tags=["check"]
-{
-    assert oneEntry(3).sent() == 6 && oneEntry(5).sent() == 12 : "3(N - 1)";
-    assert cluster(5, () -> new LamportLock(1)).latency(uniform(ms(1), ms(20))).fifo().seeds(1, 100).count("bad",
-            run -> !oneOwner(run) || !allServed(run) || MutualExclusion.overtakings(run.trace()) > 0).hits() == 0 : "I to III";
-    var sparing = cluster(5, () -> new SparingLock(2)).latency(uniform(ms(1), ms(20))).fifo().run();
-    assert oneOwner(sparing) && allServed(sparing) && sparing.sent() < 120 : sparing.sent();
-    assert oneOwner(duel) && allServed(duel) && duel.sent() == 6 : duel.text();
-    for (Event send : duel.trace().ofKind(Kind.SEND)) {
-        String what = send.node() + " " + send.type();
-        var lost = duel.losing(send.seq());
-        assert oneOwner(lost) != what.equals("A Request") && allServed(lost) != what.equals("A Release") : what;
-        assert !what.equals("A Request") || !oneOwner(duel.delaying(send.seq(), ms(20))) : "a late request";
-    }
-    assert twoOwners(unordered, 500) instanceof SpaceTime && twoOwners(unordered.fifo(), 500) instanceof Count : "FIFO";
-    var inOrder = everyOrder().fifo();
-    assert inOrder.isExhaustive() && inOrder.holds("one owner") && everyOrder().finding("one owner").steps() == 4 : inOrder.text();
-    double bound = PhysicalClock.bound(1, kappa, tau, xi);
-    assert Math.abs(bound - 22) < 1e-6 && Arrays.stream(skew.values()).allMatch(s -> s <= bound) : bound;
-    var onRing = cluster(5, PhysicalClock.ring(tau, mu)).drift(kappa).latency(uniform(mu, mu.plus(xi)))
-            .probe("skew", seconds(6), PhysicalClock::spreadMillis).run(seconds(3600)).series("skew");
-    assert Arrays.stream(onRing.values()).skip(40).allMatch(s -> s <= 4 * bound) : "a ring, d = 4";
-    assert ada.text().startsWith("3 of 3") : ada.text();
-}
-
-// %% tags=["check"] without="RULE IR2"
-assert eightEvents().logBook().text().contains("c2: 2") : eightEvents().logBook().text();
-
-// %% tags=["check"] without="RULE 5b"
-assert everyOrder().fifo().hasViolation() : "5b is not needed";
-
 // %% [markdown]
-// ## 14 · Your turn
-//
-// These three exercises are graded by checking properties: the report tells you which property your code violates, and shows the shortest
-// run that demonstrates the violation. You have seen the first clock above. Write it *without looking*: if you rebuild it from the rules,
-// you will remember it.
-//
-// ### Exercise 1 · Lamport's clock (10 min)
-//
-// Implement rules IR1 and IR2 of section 6. `tick()` is called for each local event or send; if the event sends a message, the message
-// carries the stamp that `tick()` returned. `receive(stamp)` is called when a message with this stamp arrives; an arrival is an event, too.
-//
-// What must hold: each process's stamps increase; a message's arrival has a later stamp than its send; and only events move the clock. Each
-// event adds one: on an arrival, the clock moves to one more than the larger of the two stamps.
-
-// %%
-class LamportClock implements LogicalClock {
-    long time = 0;
-
-    public long tick() {
-        // BEGIN SOLUTION
-        return ++time;
-        // END SOLUTION
-    }
-
-    public long receive(long stamp) {
-        // BEGIN SOLUTION
-        time = Math.max(time, stamp) + 1;
-        return time;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("15-lamport-clock", LamportClock.class)
-
-// %% [markdown]
-// ### Your own run (10 min, further)
-//
-// What did your clock do? Three processes work at different speeds and send each other `Hello` messages. Each message's stamp is shown in
-// brackets. The field `clock` shows the stamp that the clock class returned most recently. The seed is derived from a name, so every
-// learner gets a different run, with different answers. Here is the run for a learner called Ada, with the clock from section 6. Step
-// through it and answer the three questions before you read the answers below.
-
-// %%
-questions("15-lamport-clock", Lamport.class, "Ada")
-
-// %%
-var ada = answers("15-lamport-clock", "#51", "Hello(4) from n0", "Hello(27) from n1");
-ada
-
-// %% [markdown]
-// The second answer is the one to remember: n2 learnt about n1 before any message from n1 reached it.
-//
-// Now try a run with your own class: put your name between the quotes in the next cell, and your answers in the cell after it. Identify a
-// message by its number in the picture, or by its text and its sender.
-
-// %%
-questions("15-lamport-clock", LamportClock.class, "")
-
-// %%
-answers("15-lamport-clock", "", "", "")
-
-// %% [markdown]
-// ### Exercise 2 · The vector clock (20 min, further)
-//
-// Write the clock of section 9 for process number `me` of `size` processes. `tick()` and `receive(stamp)` are called as in exercise 1. Both
-// return the stamp of the event: a list with one number per process, which never changes afterwards. (If you hand out a list and write to
-// it later, you rewrite history.) `before(a, b)` is given the stamps of two events, and returns whether the first happened before the
-// second.
-
-// %%
-class VectorClock implements CausalClock {
-    final int me;
-    List<Integer> known;
-
-    VectorClock(int size, int me) {
-        this.me = me;
-        known = Collections.nCopies(size, 0);
-    }
-
-    public List<Integer> tick() {
-        // BEGIN SOLUTION
-        var now = new ArrayList<>(known);
-        now.set(me, now.get(me) + 1);
-        return known = List.copyOf(now);
-        // END SOLUTION
-    }
-
-    public List<Integer> receive(List<Integer> stamp) {
-        // BEGIN SOLUTION
-        var now = new ArrayList<Integer>();
-        for (int i = 0; i < stamp.size(); i++) now.add(Math.max(known.get(i), stamp.get(i)));
-        known = now;
-        return tick();
-        // END SOLUTION
-    }
-
-    public boolean before(List<Integer> a, List<Integer> b) {
-        // BEGIN SOLUTION
-        for (int i = 0; i < a.size(); i++) if (a.get(i) > b.get(i)) return false;
-        return !a.equals(b);
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("15-vector-clock", VectorClock.class)
-
-// %% [markdown]
-// ### Exercise 3 · The lock (30 min, further)
+// ### Exercise: the lock
 //
 // `Lock` calls `request()` when your process wants the resource and `release()` when it has finished with it. It passes you messages from
 // the other processes through `message(from, msg)`. `waiting()` tells you whether you have a request that has not been served yet. You call
-// `enter()`, once, when rule 5 of section 10 holds. Messages between two processes arrive in the order in which they were sent.
+// `enter()`, once, when the lock's rule 5 holds. Messages between two processes arrive in the order in which they were sent.
 //
 // What must hold: there are never two owners. This must not depend on luck: a process enters only after it has been told, directly or
 // through others, that the previous owner has left. A request that happened before another is served before it. Every request is served.
@@ -894,7 +955,7 @@ class QueueLock extends Lock<QueueLock.Msg> {
 grade("15-lock", QueueLock.class)
 
 // %% [markdown]
-// ## The paper
+// ### The paper
 //
 // Leslie Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, Communications of the ACM 21(7), July 1978,
 // pp. 558–565. [Author's page](https://www.microsoft.com/en-us/research/publication/time-clocks-ordering-events-distributed-system/) ·
@@ -928,7 +989,7 @@ grade("15-lock", QueueLock.class)
 // **Evidence.** Proofs: short ones in the text, and the bound in the appendix. One worked example, the lock. No implementation and no
 // measurement; all measurements in this lesson are ours.
 //
-// **What would break it.** Links that reorder messages: two owners (section 11). One silent process: no process ever enters again. A
+// **What would break it.** Links that reorder messages: two owners. One silent process: no process ever enters again. A
 // telephone call: the total order contradicts what people saw, unless the physical clocks are good enough. A clock that can be set back:
 // the events of one process get out of order.
 //
@@ -942,7 +1003,7 @@ grade("15-lock", QueueLock.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Can two events at one process be concurrent? What about two arrivals of the same broadcast message?
 // 2. Two events at different processes have C(a) = C(b). What does that tell you?
@@ -970,12 +1031,14 @@ grade("15-lock", QueueLock.class)
 //    (part 4).
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | skew | the difference between two clocks at one moment |
 // | drift | the rate at which two clocks move apart; κ bounds the rate error of one clock |
+// | wall clock | a clock that shows the date and the time of day, and can be set back |
+// | monotonic clock | a clock that never goes backwards, and measures durations on one machine |
 // | a → b, happened before | information could have flowed from a to b |
 // | concurrent | neither a → b nor b → a |
 // | clock condition | a → b implies C(a) < C(b) |
@@ -985,13 +1048,74 @@ grade("15-lock", QueueLock.class)
 // | safety, liveness | something bad never happens; something good eventually happens |
 // | κ, τ, μ, ξ, d | rate error, period, minimum delay, variation of delay, diameter |
 //
-// ## Further
+// ### Further
 //
 // - C. Fidge, *Timestamps in message-passing systems that preserve the partial ordering*, 1988; F. Mattern, *Virtual time and global states
 //   of distributed systems*, 1989: vector clocks, invented twice.
-// - S. Kulkarni, M. Demirbas, D. Madappa, B. Avva, M. Leone, *Logical physical clocks*, OPODIS 2014: the hybrid clock of section 13.
+// - S. Kulkarni, M. Demirbas, D. Madappa, B. Avva, M. Leone, *Logical physical clocks*, OPODIS 2014: the hybrid clock.
 // - J. Sheehy, [*There is No Now*](https://queue.acm.org/detail.cfm?id=2745385), ACM Queue 13(3), 2015.
 // - L. Lamport's own remarks on the paper, on [his page of writings](https://lamport.azurewebsites.net/pubs/pubs.html#time-clocks): the
 //   idea came from special relativity, and he is surprised at how many readers miss the state machines.
 // - Open-ended exercise: make the lock survive one crashed process *without* ever having two owners. (You will find out why part 4 is
 //   long.)
+
+// %% tags=["check"]
+{
+    var watches = talk.seed(7).run().logBook().lines().stream().map(line -> line.clock() / 1_000_000).toList();
+    assert watches.equals(List.of(80L, 58L)) && answered.isAfter(asked) : watches;
+    assert harmlessSkew().equals("5 ms") && percentBobFirst(40) < 50 : "the harmless skew";
+    var timed = stepped.logBook().lines().getFirst();
+    assert timed.text().equals("the job took -70 ms") && timed.time() == ms(530).toNanos() : timed;
+    assert Scripted.stamps(eightEvents(JustCount::new)).containsAll(List.of("b4: 4", "c2: 2")) : "counting alone";
+    assert pastAndFuture(chat).text().contains("#13 comes 35 ms before #24") : pastAndFuture(chat).text();
+    Event first = chat.trace().event(15), second = chat.trace().event(22), third = chat.trace().event(25);
+    assert chat.causality().before(first, third) && chat.causality().before(second, third) : "event 3";
+    assert chat.causality().concurrent(first, second) && Math.round((second.time() - first.time()) / 1e6) == 23 : "events 1 and 2";
+    var stamps = Scripted.stamps(eightEvents(Lamport::new));
+    assert stamps.toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]") : stamps;
+    assert searchForInversion(Lamport::new, 700) instanceof Count none && none.hits() == 0 : "an inversion";
+    var tie = Stamps.totalOrder(((SpaceTime) searchForInversion(NoPlusOne::new, 700)).trace());
+    assert tie.size() == 2 && tie.get(1).clock() == 1 && tie.get(0).event().time() > tie.get(1).event().time() : tie;
+    assert ordered[0] > 2 && ordered[0] < 8 && ordered[3] > 60 : Arrays.toString(ordered);
+    var scalar = Stamps.Pairs.sum(cluster(4, Traffic.with(Lamport::new, 20)).until(ms(250)).seeds(1, 30)
+            .map(run -> Stamps.byClock(run.trace(), seconds(1))));
+    assert scalar.missed() == 0 && scalar.concurrent() > 0 : scalar;
+    var vector = Stamps.Pairs.sum(cluster(5, VectorTraffic.with(distsys.algo.clock.VectorClock::new, 20)).until(ms(400)).seeds(1, 10)
+            .map(run -> Stamps.byVector(run.trace(), seconds(1))));
+    var clocks = IntStream.range(0, 3).mapToObj(i -> new distsys.algo.clock.VectorClock(3, i)).toList();
+    for (int i : List.of(1, 1, 2)) clocks.get(i).tick();
+    assert clocks.get(1).receive(clocks.get(0).tick()).equals(List.of(1, 3, 0)) : "b3";
+    assert clocks.get(2).receive(clocks.get(1).tick()).equals(List.of(1, 4, 2)) : "c2";
+    assert vector.ordered() > 0 && vector.missed() == 0 && vector.concurrent() == 0 : vector;
+}
+
+// %% tags=["check"]
+{
+    assert oneEntry(3).sent() == 6 && oneEntry(5).sent() == 12 : "3(N - 1)";
+    assert cluster(5, () -> new LamportLock(1)).latency(uniform(ms(1), ms(20))).fifo().seeds(1, 100).count("bad",
+            run -> !oneOwner(run) || !allServed(run) || MutualExclusion.overtakings(run.trace()) > 0).hits() == 0 : "I to III";
+    var sparing = cluster(5, () -> new SparingLock(2)).latency(uniform(ms(1), ms(20))).fifo().run();
+    assert oneOwner(sparing) && allServed(sparing) && sparing.sent() < 120 : sparing.sent();
+    assert oneOwner(duel) && allServed(duel) && duel.sent() == 6 : duel.text();
+    for (Event send : duel.trace().ofKind(Kind.SEND)) {
+        String what = send.node() + " " + send.type();
+        var lost = duel.losing(send.seq());
+        assert oneOwner(lost) != what.equals("A Request") && allServed(lost) != what.equals("A Release") : what;
+        assert !what.equals("A Request") || !oneOwner(duel.delaying(send.seq(), ms(20))) : "a late request";
+    }
+    assert twoOwners(unordered, 500) instanceof SpaceTime && twoOwners(unordered.fifo(), 500) instanceof Count : "FIFO";
+    var inOrder = everyOrder().fifo();
+    assert inOrder.isExhaustive() && inOrder.holds("one owner") && everyOrder().finding("one owner").steps() == 4 : inOrder.text();
+    double bound = PhysicalClock.bound(1, kappa, tau, xi);
+    assert Math.abs(bound - 22) < 1e-6 && Arrays.stream(skew.values()).allMatch(s -> s <= bound) : bound;
+    var onRing = cluster(5, PhysicalClock.ring(tau, mu)).drift(kappa).latency(uniform(mu, mu.plus(xi)))
+            .probe("skew", seconds(6), PhysicalClock::spreadMillis).run(seconds(3600)).series("skew");
+    assert Arrays.stream(onRing.values()).skip(40).allMatch(s -> s <= 4 * bound) : "a ring, d = 4";
+    assert ada.text().startsWith("3 of 3") : ada.text();
+}
+
+// %% tags=["check"] without="RULE IR2"
+assert Scripted.stamps(eightEvents(Lamport::new)).contains("c2: 2") : "IR2 is not needed";
+
+// %% tags=["check"] without="RULE 5b"
+assert everyOrder().fifo().hasViolation() : "5b is not needed";

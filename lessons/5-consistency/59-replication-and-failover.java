@@ -1,15 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 59 · Replication and failover
 //
-// A typical production database has one server that takes the writes, and copies that can take over when it dies. Making the copies is the
-// easy part. The takeover is where writes get lost, sometimes when no server has failed at all.
+// **How can a backup take over without losing a write, even if the server that it replaces is still alive?**
 //
-// | | |
-// |---|---|
-// | **Time** | core 70 min: sections 1 to 7 with the exercise · further 20 min: section 8 and the appendices · the reading 10 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
-// | **You can then** | estimate what automatic failover saves in a year, and explain how it loses data; choose its timeout; make an old primary harmless before you promote a new one |
-// | **Its model** | *network:* delays messages; loses them, or is partitioned, where a section says so · *processes:* one server at a time fails; the controller does not · *timing:* timeouts, which may be wrong |
+// A typical database has one server that takes the writes, and copies that can take over when it dies. Making the copies is the easy part;
+// the takeover is where writes get lost.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -22,61 +17,148 @@ import distsys.wild.Wild;
 
 lesson("59-replication-and-failover", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: a failover that loses a write, on the library's servers
+Run<Node<?>> carelessFailover() {
+    class Careless extends Controller {
+        @Override protected void alive(NodeId server) {}
+        @Override protected void look() { if (now().equals(ms(400))) promote(servers().get(1), 2); }
+        @Override protected void fenced(NodeId server, int epoch, int end) {}
+    }
+    class Writer extends Node<Object> {
+        @Override protected void start() { after(ms(10), "A"); after(ms(350), "B"); after(ms(450), "C"); }
+        @Override protected void receive(NodeId from, Object msg) {
+            if (msg instanceof String value) send(members().get(value.equals("C") ? 2 : 1), new Server.Write(value));
+        }
+    }
+    return cluster(1, Careless::new).with(3, Server::new).with(1, Writer::new).names("controller", "n1", "n2", "n3", "Ann")
+            .fault(new Fault.Cut(ms(70), seconds(1), List.of(1), List.of(0, 2), false)).latency(constant(ms(10))).run(ms(500));
+}
+carelessFailover().logs("log").asBlocks().roles("old primary", "successor", "backup").at(ms(500))
+        .title("Ann was told that write B is safe, but the server that took over doesn't have it")
+        .subtitle("each row lists one server's writes by position (offset); no server has crashed")
+
 // %% [markdown]
-// ## 1 · Acknowledged, and gone
+// Three servers store the same data. One, the **primary**, accepts writes and copies them to the two **backups**. A separate node, the
+// **controller**, watches the primary. If it hears nothing for 300 ms, it **promotes** a backup to primary. This is **failover**.
 //
-// Three servers store the same data. One, the **primary**, accepts writes and copies them to the other two, the **backups**. It
-// **acknowledges** a write, which means promising the client that the write is safe, only when a backup has it too. A separate node,
-// the **controller**, watches the primary. If it hears nothing for 300 ms, it **promotes** a backup to primary. This is **failover**.
+// Move the slider back: Ann's write B was on both n1 and n3 when n1 **acknowledged** it, promising her that it was safe. You might think
+// that it takes two crashes to lose such a write. Here it took only a bad network.
 //
-// Every acknowledged write is on two servers, so you might think that it takes two failures to lose one. Here it takes only a bad network.
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 35–60 min · the reading 10 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): retries · [14](../1-the-problem/14-failure-modes.ipynb): heartbeats and quorums |
+// | **You can then** | keep copies identical with a log; explain how a failover loses writes; build a controller that loses none |
+// | **Its model** | messages may be late or lost · one server at a time fails, but never the controller · timeouts may be wrong |
+//
+// ## 1 · How do the copies stay identical?
+//
+// Take an account with 100 euros, and two writes: "add 10" and "double it". A copy that applies them in this order has 220 euros, and one
+// that swaps them has 210. So the copies, or *replicas*, need the same writes *in the same order*.
+//
+// In **primary-backup replication**, also called *leader-follower* replication, the primary decides that order. It appends each write to a
+// list, its **log**, and ships the log to the backups. (This log holds data, unlike the notes that a node prints with `log(…)`.)
+//
+// A *state machine* is a program whose next state depends only on its current state and a command. If its replicas start alike and apply
+// the same log, they stay alike: they form a **replicated state machine**. The commands must be deterministic. If one needs the time or a
+// random number, the primary picks the value and puts it into the log.
+//
+// All that remains is to keep the logs equal, so our writes are just letters. One write takes four kinds of message. Those between servers
+// carry an **epoch**, which numbers the primaries: it is 1 until the first failover.
+
+// %%
+interface WriteMessages {
+    interface Stamped { int epoch(); }
+    record Write(String value) {}                                  // from the client
+    record Ship(int epoch, List<String> log) implements Stamped {} // to a backup
+    record Have(int epoch, int length) implements Stamped {}       // "I stored it"
+    record Done(String value) {}                                   // to the client
+}
 
 // %% jupyter={"source_hidden": true}
-// Drawing: a failover that loses a write. Run the collapsed cells, but you need not read them.
-sketch("No server crashes, yet an acknowledged write is erased", "Ann controller", "n1 n2", "n3")
-        .subtitle("a sketch; n1 is running, but cannot reach the controller or n2")
-        .role("Ann", "client").role("n1", "old primary").role("n2", "new primary").role("n3", "backup")
-        .holds("n1", "has B, for now").holds("n2", "never gets B").holds("n3", "stores B, then erases it")
-        .lostArrow("n1", "controller", "alive", "n1 tried to report that it is alive.")
-        .arrow("controller", "n2", "promote", "Hearing nothing, the controller promotes n2. n1 does not know that.")
-        .arrow("Ann", "n1", "write B", "Ann does not know it either, and sends a write to n1.")
-        .arrow("n1", "n3", "replicate B", "n1 copies the write to n3.")
-        .arrow("n3", "n1", "ack", "n3 confirms that it has stored B.")
-        .arrow("n1", "Ann", "B is safe", "Two servers have B, so n1 acknowledges it.")
-        .arrow("n2", "n3", "data without B", "n2 makes the backups match its own data, which lacks B. So n3 discards B, as n1 will later.")
+// Helpers: Member, a node that knows the others; the client Ann; the cluster for one write, and its picture
+class Member extends Node<Object> implements WriteMessages {
+    enum Role { PRIMARY, BACKUP }
+    record NewPrimary(NodeId server) {}                            // from the controller to the client
+    NodeId controller() { return members().get(0); }
+    List<NodeId> servers() { return members().subList(1, 4); }     // n1, n2, n3
+    NodeId client() { return members().get(4); }
+    void toOtherServers(Object msg) { for (NodeId server : servers()) if (!server.equals(id())) send(server, msg); }
+    @Override protected void receive(NodeId from, Object msg) {}
+}
+class Ann extends Member {
+    record Due(int number) {}
+    final int[] times;
+    NodeId primary = servers().getFirst();
+    List<String> acknowledged = new ArrayList<>();
+    Ann(int... times) { this.times = times; }
+    void write(int number) { send(primary, new Write(number < 26 ? "" + (char) ('A' + number) : "W" + number)); }
+    @Override protected void start() {
+        for (int i = 0; i < times.length; i++) if (times[i] == 0) write(i); else after(ms(times[i]), new Due(i));
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Due(int number)) write(number);
+        if (msg instanceof Done(String value)) acknowledged.add(value);
+        if (msg instanceof NewPrimary(NodeId server)) primary = server;
+    }
+}
+Cluster<Node<?>> fiveNodes(Supplier<? extends Member> controller, Supplier<? extends Member> server, int... times) {
+    return cluster(1, controller).with(3, server).with(1, () -> new Ann(times)).names("controller", "n1", "n2", "n3", "Ann");
+}
+Cluster<Node<?>> oneWrite(Supplier<Member> server) { return fiveNodes(Member::new, server, 0).latency(constant(ms(10))); }
+SpaceTime drawWrite(Run<Node<?>> run) {
+    return run.spaceTime().simple().rows("Ann", "n1", "n2", "n3").withoutFields().subtitle("n1 is the primary")
+            .title(run.sent("Done") == 0 ? "Ann is promised nothing"
+                    : "The write is acknowledged, " + (run.sent("Have") == 0 ? "but no backup has it" : "and a backup has it"));
+}
 
 // %% [markdown]
-// For a moment, two servers acted as primary. This is called **split brain**. Why doesn't n2 just add B to its data afterwards? Because
-// the two primaries may have made conflicting decisions. If B created order number 17, n2 may already have given that number to another
-// customer. Discarding B does harm too, since the number may be in an email or another database by now. In 2012, GitHub promoted a backup
-// that lacked recent writes. It reused row numbers that another store still referred to, and some users saw other users' private data.
-//
-// The controller mistook silence for death, and no controller can avoid that: a crashed server, a slow server and a broken link all look
-// the same from outside. So we need a failover that is safe *even when the old primary is still alive*. We will derive one, and then run it
-// on exactly this fault.
-//
-// ## 2 · How it works
-//
-// ### How do the copies stay identical?
-//
-// Copies of the data, or **replicas**, stay identical if they apply the same writes in the same order. In **primary-backup replication**
-// (also called *leader-follower* or *single-leader* replication), the primary decides that order. It appends each write to a list, its
-// **log**, and **replicates** the log to the backups.
+// Our server extends `Member`, a helper that knows the other nodes: it provides `client()`, `controller()` and `toOtherServers(message)`.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the parts of the system, and one write
-sketch("Writes go through the primary; the controller only watches", "Ann controller", "n1", "n2 n3")
-        .subtitle("a sketch of one write, when nothing fails").role("Ann", "client")
-        .role("n1", "primary").role("n2 n3", "backup").holds("n1 n2 n3", "a copy of the log")
-        .arrow("Ann", "n1", "write A", "Ann sends a write to the primary, which appends it to its log.")
-        .arrow("n1", "n2", "replicate", "The primary sends the log to one backup …")
-        .arrow("n1", "n3", "replicate", "… and, at the same time, to the other.")
-        .arrow("n3", "n1", "ack", "Each backup stores the log and confirms that with an ack. Here n3 is faster.")
-        .arrow("n1", "Ann", "A is safe", "After the first ack, the primary acknowledges the write to Ann.")
-        .arrow("n1", "controller", "heartbeat", "Every 50 ms, it sends the controller a heartbeat, which says only that it is alive.")
+// %%
+class LogServer extends Member {
+    Role role = id().index() == 1 ? Role.PRIMARY : Role.BACKUP;    // node 1 is n1
+    int epoch = 1;                         // the highest that I have seen
+    List<String> log = new ArrayList<>();
+    int onBackup;                          // as primary: entries that a backup has
+    int acknowledged;                      // as primary: entries already answered
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Ship copy) {    // an older, shorter copy may arrive late
+            if (copy.log().size() > log.size()) log = new ArrayList<>(copy.log());
+            send(from, new Have(copy.epoch(), copy.log().size()));
+        }
+        if (role != Role.PRIMARY) return;
+        if (msg instanceof Write write) { log.add(write.value()); ship(); }
+        if (msg instanceof Have have) onBackup = Math.max(onBackup, have.length());
+        while (acknowledged < log.size()) {
+            if (acknowledged >= onBackup) return;      // RULE 1: wait for a backup
+            send(client(), new Done(log.get(acknowledged++)));
+        }
+    }
+    void ship() { toOtherServers(new Ship(epoch, List.copyOf(log))); }
+}
+
+// %%
+drawWrite(oneWrite(LogServer::new).run())  // Ann sends one write to three such servers
 
 // %% [markdown]
-// The main choice is how long the primary waits before it acknowledges the write:
+// ## 2 · When is a write safe?
+//
+// Rule 1 makes Ann wait for an extra round trip, from n1 to a backup and back. Is that worth it? Let's cut off both backups, and crash n1
+// soon after the write.
+
+// %%
+ruleSwitch(1, () -> oneWrite(LogServer::new)
+        .partition(ms(0), ms(40), 2, 3).crash(1, ms(30)).run(ms(45)))
+        .check("every acknowledged write is on a backup",
+                run -> run.sent("Done") <= run.sent("Have"))   // counts messages
+        .show(run -> drawWrite(run))
+
+// %% [markdown]
+// Without the rule, Ann is told `Done`, and the only copy dies with n1. With it, the write is gone too, but she has been promised nothing
+// and can retry. There are three choices:
 //
 // | replication | the primary waits for | if the primary dies | if one backup is slow or down |
 // |---|---|---|---|
@@ -84,222 +166,66 @@ sketch("Writes go through the primary; the controller only watches", "Ann contro
 // | **semi-synchronous** | any one backup | one backup has every acknowledged write, but we must find out which | writes continue |
 // | **synchronous** | every backup | every backup has every acknowledged write | all writes wait |
 //
-// We use semi-synchronous replication. It adds a round trip to each write, but any one server can fail without losing data or blocking
-// writes for good. Note that the other backup may be behind; that delay is its **replication lag**.
+// Asynchronous replication is the fastest, and a common default. Ours is semi-synchronous, so any one server can fail without taking an
+// acknowledged write with it. The other backup may be behind; that delay is its **replication lag**. If Ann reads from that backup, she may
+// not see her own write.
 //
-// ### Which primary should a backup obey?
+// ## 3 · Which primary should a backup obey?
 //
-// After a failover, a backup may hear from both the old primary and the new one. To tell them apart, the controller numbers the primaries.
-// n1 is the primary of **epoch** 1, its successor is the primary of epoch 2, and no epoch has two primaries. Messages between servers carry
-// the sender's epoch, and each server remembers the highest epoch that it has seen:
-//
-// - A message from an **earlier epoch** is rejected.
-// - A message from a **later epoch** makes the receiver adopt that epoch. If it was the primary, it steps down and becomes a backup.
-//
-// ### How do we stop a primary that we cannot reach?
-//
-// Epochs alone do not save Ann's write in section 1: when B reached n3, n3 had not yet heard of epoch 2. And we cannot ask n1 to stop,
-// since our messages may not reach it.
-//
-// But n1 cannot acknowledge a write without help from n2 or n3, and we can reach those. So the controller tells both backups about
-// epoch 2 *before* it promotes either. Then n1 can keep running, but no backup will store its writes. Making a server harmless without its
-// cooperation is called **fencing**. The backups form the fence, and we call a backup *fenced* once it has adopted the new epoch.
-//
-// That stops new writes. We must also keep the writes that n1 has *already* acknowledged, and one backup may lack some of them. So the
-// controller asks both what they have, and only then chooses:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a failover with a fence
-sketch("The fence: once a backup is in epoch 2, it stores nothing more from n1", "controller", "n2 n3", "n1")
-        .subtitle("a sketch; n1 has acknowledged A with n3's help, and is now trying to replicate B")
-        .role("n1", "old primary").role("n2 n3", "backup").holds("n1", "log: A B").holds("n2", "log: empty").holds("n3", "log: A")
-        .arrow("controller", "n2", "fence 2", "The controller tells n2 to reject every epoch before 2 …")
-        .arrow("controller", "n3", "fence 2", "… and tells n3 the same.")
-        .arrow("n2", "controller", "length 0", "n2 confirms the fence and reports the length of its log.")
-        .arrow("n3", "controller", "length 1", "So does n3. n1 can no longer change either log.")
-        .arrow("n1", "n3", "B, epoch 1", "n1 is still running, and tries to replicate B.")
-        .arrow("n3", "n1", "reject", "n3 rejects epoch 1. B is never acknowledged, and n1 steps down.")
-        .arrow("controller", "n3", "promote", "The controller promotes n3, whose log has the acknowledged write A.")
-
-// %% [markdown]
-// Every failover follows the same **five steps**:
-//
-// 1. The controller times out, picks the next epoch, and sends it to both backups in a `Fence` message.
-// 2. Each backup adopts that epoch, so from now on it rejects the old primary. It replies `Fenced`, and says how up to date its log is.
-// 3. The controller waits for **both** replies.
-// 4. It promotes the backup with the **more up-to-date log**, which in the first failover is simply the longer one, and tells the clients.
-// 5. The new primary replicates its log, which replaces the logs of the others.
-//
-// ### Why is no acknowledged write lost?
-//
-// Take any write that n1 acknowledges, such as A in the picture.
-//
-// - Some backup stored the write, because n1 waits for an ack.
-// - That backup stored it *before* it was fenced, because afterwards it rejects n1. So the write was in the log that it reported.
-// - Both backups copied their logs from n1, which only appends. So the longer log contains all of the shorter.
-// - The controller promotes the server with the longer log, which therefore has the write.
-//
-// The argument never mentions time, or whether n1 is really dead. It holds even if a slow ack makes n1 acknowledge the write after the
-// failover.
-//
-// What it needs is an overlap. A write is stored on two of the three servers, and the controller fences two of the three, so at least one
-// fenced server has the write. In general, if a write must be on W of N servers, we must fence at least N − W + 1. That leaves at most
-// W − 1 unfenced servers, too few to acknowledge a write on their own.
-//
-// The same overlap lets the servers **elect** a primary without a controller. A candidate picks the next epoch and needs the votes of a
-// majority, and each server votes at most once per epoch. Any two majorities share a server, so an epoch has at most one winner. The old
-// primary may not have heard of the election, and may still act as the primary of *its* epoch. But it needs a majority to acknowledge a
-// write, and every majority includes a voter, which now rejects it. The votes are the fence. To protect acknowledged writes, a server
-// also refuses its vote to a candidate whose log is behind its own. The next question is what "behind" means.
-//
-// ### Does the longer log always win?
-//
-// No: after several failovers, the logs may come from different primaries. Suppose that n1 was cut off in epoch 1, and kept appending
-// writes that it could not acknowledge. Its successor n3 acknowledged D with n2's help. Now n3 dies, and n1 is reachable again:
-//
-// | candidate | its log | came from the primary of | acknowledged writes in it |
-// |---|---|---|---|
-// | n1 | `A B C` | epoch 1 | A |
-// | n2 | `A D` | epoch 2 | A and D |
-//
-// Choosing the longer log would lose D. So **the log from the later epoch is more up to date**, and length only breaks a tie. This is safe
-// because the primary of epoch 2 started with every write that was acknowledged in epoch 1, as we have just shown. A log copied from it
-// has all those writes too. The same reasoning carries them from epoch 2 to epoch 3, and so on.
-//
-// ### Couldn't the old primary stop on its own?
-//
-// We could give n1 a **lease**, the right to act as primary until a certain time, and promote a successor only after that time. But n1
-// might check its lease and then pause, for example for garbage collection:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a lease, a pause and a fencing token
-Timeline.of("The lease does not stop n1's late write; the epoch does",
-        "a sketch; n1 checks its lease at 1 s, the lease expires at 10 s, and n1 wakes up at 15 s", List.of(
-        new Timeline.Bar("lease", "n1 may act as primary", 0, 100, "0 s", "10 s", false),
-        new Timeline.Bar("n1", "lease ok", 10, 20, "1 s", "", false),
-        new Timeline.Bar("n1", "paused for 14 seconds", 21, 149, "", "", false),
-        new Timeline.Bar("n1", "sends B, epoch 1", 150, 160, "15 s", "", true),
-        new Timeline.Bar("n2", "primary of epoch 2", 120, 180, "12 s", "", false),
-        new Timeline.Bar("n3", "in epoch 1", 0, 109, "0 s", "", false),
-        new Timeline.Bar("n3", "fenced: in epoch 2", 110, 181, "11 s", "", false),
-        new Timeline.Bar("n3", "rejects B: 1 < 2", 161, 180, "", "", false))).key("a state, or a step")
-
-// %% [markdown]
-// n1 wakes up and sends B, although its lease has expired. A delayed message or a slow clock has the same effect. That is why the check
-// belongs where the write *arrives*: B carries epoch 1, and n3 has seen epoch 2. A number that is used in this way is called a **fencing
-// token**. The receiver must check the token and store the write in one atomic step. Otherwise it could pass the check, answer a `Fence`,
-// and only then store the write, which would be missing from its report.
-//
-// ### What does the fence not do?
-//
-// - **It does not settle unacknowledged writes.** Such a write survives if the promoted backup stored it before being fenced, and is
-//   discarded otherwise. A client that gets no response cannot know which, so it must be able to retry without applying the write twice.
-// - **It does not stop stale reads**, which return outdated data. If Ann reads from n1 after the failover, n1 answers from its own copy,
-//   without the new primary's writes. No backup is involved, so none can object. To prevent that, a primary must ask a backup whether its
-//   epoch is still current before each answer, or else rely on a lease, and thus on clocks.
-// - **It does not keep the service up at any price.** If one of the two backups is unreachable as well, the controller must wait.
-// - **It does not protect against servers that lie.** It stops a server that is honest but out of date. One that makes up a higher epoch,
-//   or sends an ack for a write that it never stored, defeats it. Such faults are called *Byzantine*.
-//
-// ## 3 · The protocol in Java
-//
-// What does this take in code? **First, the messages.** `Stamped` marks those that carry an epoch.
+// After a failover, a backup may hear from both the old primary and the new one. Epochs tell them apart, because the controller gives each
+// new primary the next number. A server refuses any message from an earlier epoch. A message from a later epoch makes it adopt that epoch
+// and, if it was the primary, step down.
 
 // %%
-abstract class Member extends Node<Object> {
-    interface Stamped { int epoch(); }
-    record Write(String value) {}                                  // from the client
-    record WriteOk(String value) {}                                // acknowledges it
-    record Replicate(int epoch, List<String> log) implements Stamped {}
-    record Ack(int epoch, int length) implements Stamped {}
-    record Reject(int epoch) implements Stamped {}
-    record Fence(int epoch) implements Stamped {}
-    record Fenced(int length) {}
-    record Promote(int epoch) implements Stamped {}
-    record NewPrimary(NodeId server) {}                            // to the client
-    record Heartbeat() {}
-    record Timeout() {}                                            // a timer
-
-    NodeId controller() { return members().get(0); }
-    List<NodeId> servers() { return members().subList(1, 4); }     // n1, n2, n3
-    NodeId client() { return members().get(4); }
+interface FailoverMessages extends WriteMessages {
+    record Beat() {}                                   // a heartbeat: "I am alive"
+    record Promote(int epoch) implements Stamped {}    // "you are the primary"
+    record Refused(int epoch) implements Stamped {}    // "your epoch is over"
+    record Fence(int epoch) implements Stamped {}      // announces an epoch: section 5
+    record Fenced(int end) {}                          // the reply: where my log ends
+    record Timeout() {}                                // a timer
 }
 
 // %% [markdown]
-// **Second, a server.** `receive` compares epochs before it does anything else, and that comparison is the whole fence. Then follow one
-// write: the primary calls `replicate`, each backup calls `store` and sends an `Ack`, and the primary's `acknowledge` answers Ann for every
-// entry that a backup now has. Later you will delete the lines marked `RULE`.
+// `Replica` compares epochs before it does anything else, and leaves the writes to `LogServer`. While it is the primary, it also sends the
+// controller a heartbeat every 50 ms.
 
 // %%
-class Replica extends Member {
-    enum Role { PRIMARY, BACKUP }
-    Role role = id().index() == 1 ? Role.PRIMARY : Role.BACKUP;
-    int epoch = 1;                         // the highest that I have seen
-    List<String> log = new ArrayList<>();
+class Replica extends LogServer implements FailoverMessages {
     int logEpoch = 1;                      // of the primary that my log came from
-    int onBackup;                          // as primary: entries that a backup has
-    int acknowledged;                      // as primary: entries already answered
 
     @Override protected void start() { after(ms(50), new Timeout()); }
 
     @Override protected void receive(NodeId from, Object msg) {
         if (msg instanceof Stamped m) {
-            if (m.epoch() < epoch) { reject(from); return; }   // RULE 1: the fence
+            if (m.epoch() < epoch) { refuse(from); return; }   // RULE 2: old epoch
             if (m.epoch() > epoch) { epoch = m.epoch(); role = Role.BACKUP; }
         }
-        switch (msg) {
-            case Write(String value) when role == Role.PRIMARY -> {
-                log.add(value);
-                replicate();
-                acknowledge();
-            }
-            case Replicate copy -> store(from, copy);
-            case Ack ack when role == Role.PRIMARY -> {
-                onBackup = Math.max(onBackup, ack.length());
-                acknowledge();
-            }
-            case Fence _ -> send(from, new Fenced(log.size()));
-            case Promote _ -> takeOver();
-            case Timeout _ -> {
-                if (role == Role.PRIMARY) send(controller(), new Heartbeat());
-                after(ms(50), new Timeout());
-            }
-            default -> {}
-        }
-    }
-    void replicate() {
-        var copy = new Replicate(epoch, List.copyOf(log));
-        for (NodeId server : servers()) if (!server.equals(id())) send(server, copy);
-    }
-    void store(NodeId primary, Replicate copy) {   // an older copy may arrive late
-        if (copy.epoch() > logEpoch || copy.log().size() > log.size()) {
-            log = new ArrayList<>(copy.log());
+        if (msg instanceof Promote) takeOver();
+        if (msg instanceof Ship copy && copy.epoch() > logEpoch) {
+            log.clear();                   // a new primary's log replaces mine
             logEpoch = copy.epoch();
         }
-        send(primary, new Ack(copy.epoch(), copy.log().size()));
-    }
-    void acknowledge() {
-        while (acknowledged < log.size()) {
-            if (acknowledged >= onBackup) return;      // RULE 2: wait for a backup
-            send(client(), new WriteOk(log.get(acknowledged++)));
+        if (msg instanceof Fence) send(from, new Fenced(log.size()));
+        if (msg instanceof Timeout) {
+            if (role == Role.PRIMARY) send(controller(), new Beat());
+            after(ms(50), msg);
         }
+        super.receive(from, msg);
     }
     void takeOver() {
         role = Role.PRIMARY;
         logEpoch = epoch;
         onBackup = 0;
         acknowledged = log.size();                     // answer only new writes
-        replicate();
+        ship();
     }
-    void reject(NodeId sender) { send(sender, new Reject(epoch)); }
+    void refuse(NodeId sender) { send(sender, new Refused(epoch)); }
 }
 
-// %% [markdown]
-// **Third, a controller.** Setting a timer again restarts it, so `Timeout` fires only when the heartbeats stop. What happens then is up to
-// a subclass.
-
-// %%
-abstract class BaseController extends Member {
+// %% jupyter={"source_hidden": true}
+// Helpers: BaseController, which calls failOver() once when the heartbeats stop; shop(controller, times of Ann's writes in ms); lost(nodes)
+abstract class BaseController extends Member implements FailoverMessages {
     int timeout;                           // in ms
     boolean suspects;                      // that n1 is dead
 
@@ -310,20 +236,177 @@ abstract class BaseController extends Member {
     @Override protected void start() { after(ms(timeout), new Timeout()); }
 
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Heartbeat && !suspects) start();
+        if (msg instanceof Beat && !suspects) start();
         if (msg instanceof Timeout) { suspects = true; failOver(); }
     }
-    void promote(NodeId server) {
-        send(server, new Promote(2));
+    void promote(NodeId server, int epoch) {
+        send(server, new Promote(epoch));
         send(client(), new NewPrimary(server));
     }
 }
+Cluster<Node<?>> shop(Supplier<BaseController> controller, int... times) { return fiveNodes(controller, Replica::new, times); }
+List<String> lost(List<Node<?>> nodes) {
+    Replica newest = null;
+    for (var node : nodes) {
+        if (node instanceof Replica r && r.role == Replica.Role.PRIMARY && (newest == null || r.epoch > newest.epoch)) newest = r;
+    }
+    var missing = new ArrayList<String>();
+    if (newest != null && nodes.getLast() instanceof Ann ann) { missing.addAll(ann.acknowledged); missing.removeAll(newest.log); }
+    return missing;
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: inWords(view), the cards and labels of the cluster view; watch(run), whose still diagram begins at the promotion
+ClusterView inWords(ClusterView view) {
+    return view.tiers("controller", "n2 n3", "n1 Ann").role("Ann", "client").colour("role").badge("epoch {epoch}")
+            .log("log").rows().routine("Beat")
+            .label("Write", "write {value}").label("Done", "{value} is done").label("Ship", "ship, epoch {epoch}")
+            .label("Have", "have {length}").label("Fence", "fence {epoch}").label("Fenced", "fenced, end {end}")
+            .label("Promote", "promote").label("NewPrimary", "use {server}");
+}
+ClusterView watch(Run<Node<?>> run) {
+    var view = inWords(run.view());
+    return run.sent("Promote") == 0 ? view.title("A run without a failover")
+            : view.request("Promote").title("n1 falls silent, and the controller promotes a backup");
+}
 
 // %% [markdown]
-// The subclass `Supervisor` follows the five steps of section 2. Turning those steps into code is your exercise, so run the next cell but
-// leave it collapsed. `Supervisor` manages just one failover, from epoch 1 to epoch 2, which is why `Fenced` need only report a length. It
-// also relies on each of its messages arriving exactly once. Your controller will handle repeated failovers, and will resend a `Fence`
-// that gets no reply.
+// The simplest controller just promotes the next server. Its helper class, `BaseController`, calls `failOver` when no heartbeat has come
+// for `timeout` ms; `promote` sends `Promote` and tells Ann. `shop` puts together a controller, three replicas and Ann, who writes A, B, …
+// at the given times.
+
+// %%
+class Hasty extends BaseController {
+    Hasty(int timeout) { super(timeout); }
+    @Override void failOver() { promote(servers().get(1), 2); }    // n2, in epoch 2
+}
+
+// %%
+var usual = shop(() -> new Hasty(300), 0, 450)         // Ann writes at 0 and 450 ms
+        .latency(constant(ms(10))).crash(1, ms(70)).run(ms(600));
+watch(usual)                                           // the cluster view: press Play
+
+// %% [markdown]
+// n1 crashes, n2 takes over, and both writes survive. So far, so good.
+//
+// ### Your turn: the controller
+//
+// You will build a controller in three stages. It manages three of the library's servers, which follow the rules of our `Replica`, except
+// that backups send heartbeats too. `servers()` lists them, and the first is the primary of epoch 1.
+//
+// **Stage 1** replaces a primary that has crashed. Write two methods:
+//
+// - `alive(server)` is called for each heartbeat. If it is the primary's, save the time, `now()`, in `heard`.
+// - `look()` is called every 50 ms. If the primary has been silent for longer than `PATIENCE`, which is 300 ms, pick another server and the
+//   next epoch, and call `promote(server, epoch)`. From then on watch that server, and count its silence from its promotion.
+//
+// Times are `Duration`s, so use `minus` and `compareTo`. Never replace a primary that was not silent for too long. Leave `fenced`,
+// `fencing` and `ends` for stage 2.
+
+// %%
+class MyController extends Controller {
+    NodeId primary = servers().getFirst();
+    java.time.Duration heard = ms(0);   // when the primary's last heartbeat arrived
+    int epoch = 1;
+    boolean fencing;   // true until the new epoch has a primary
+    final Map<NodeId, Integer> ends = new TreeMap<>();   // this epoch's replies
+
+    @Override protected void alive(NodeId server) {
+        // BEGIN SOLUTION
+        if (server.equals(primary)) heard = now();
+        // END SOLUTION
+    }
+
+    @Override protected void look() {
+        // BEGIN SOLUTION
+        if (!fencing) {
+            if (now().minus(heard).compareTo(PATIENCE) <= 0) return;
+            fencing = true;
+            epoch++;
+        }
+        for (NodeId server : servers()) if (!server.equals(primary)) fence(server, epoch);
+        // END SOLUTION
+    }
+
+    @Override protected void fenced(NodeId server, int of, int end) {
+        // BEGIN SOLUTION
+        if (!fencing || of != epoch || server.equals(primary)) return;
+        ends.put(server, end);
+        if (ends.size() < 2) return;
+        primary = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
+        ends.clear();
+        fencing = false;
+        heard = now();
+        promote(primary, epoch);
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("59-failover", MyController.class)
+
+// %% [markdown]
+// ## 4 · Without the fence
+//
+// The controller takes silence for death. But as [lesson 14](../1-the-problem/14-failure-modes.ipynb) showed, a crashed server, a slow
+// server and a broken link all look the same from outside. So let n1 stay alive this time, cut off from the controller and from n2. Ann
+// writes A early on, before the picture begins, and B just as the controller times out.
+
+// %% jupyter={"source_hidden": true}
+// Helper: drawFailover(run), from just before the controller's timeout; lost messages and the notice to Ann are left out
+SpaceTime drawFailover(Run<Node<?>> run) {
+    var dropped = run.trace().ofKind(Kind.DROP).stream().map(e -> e.cause()).toList();
+    int timeout = ((BaseController) run.node(0)).timeout;
+    var picture = run.spaceTime().rows("controller", "n2", "n3", "n1", "Ann").withoutFields()
+            .without(e -> e.kind() != Kind.SEND && e.kind() != Kind.DELIVER || dropped.contains(e.seq()))
+            .without(e -> e.type().matches("Beat|NewPrimary"))
+            .title("Acknowledged to Ann: " + ((Ann) run.node(4)).acknowledged + (lost(run.nodes()).isEmpty()
+                    ? ". No acknowledged write is lost" : ". The new primary lacks " + lost(run.nodes())))
+            .subtitle("any lost messages and any notice to Ann are left out");
+    Predicate<Event> rejected = e -> e.kind() == Kind.DELIVER && e.type().equals("Refused") && e.node().name().equals("n1");
+    if (run.events().stream().anyMatch(rejected)) picture = picture.mark(rejected, "steps down");
+    return picture.saying(message -> message.replaceAll("\"", "")
+            .replaceAll("Ship\\(epoch=(\\d+), log=(.*)\\)", "ship $2, epoch $1").replaceAll("Have\\(.*length=(\\d+)\\)", "have $1")
+            .replaceAll("Fenced\\(end=(\\d+)\\)", "fenced, end $1").replaceAll("Fence\\(epoch=(\\d+)\\)", "fence $1")
+            .replaceAll("Refused\\(.*", "refused").replaceAll("Promote\\(.*", "promote")
+            .replaceAll("Done\\(value=(.*)\\)", "$1 is done").replaceAll("Write\\(value=(.*)\\)", "write $1"))
+            .between(ms(timeout - 18), ms(timeout + 55));
+}
+
+// %%
+Run<Node<?>> cutOff(Supplier<BaseController> controller, int... times) {
+    // a fault: for 2 s, nothing passes between n1 and nodes 0 (the controller) and 2
+    var cut = new Fault.Cut(ms(0), seconds(2), List.of(1), List.of(0, 2), false);
+    return shop(controller, times).fault(cut).latency(constant(ms(10))).run(seconds(1));
+}
+drawFailover(cutOff(() -> new Hasty(300), 100, 295))   // draws the time around 300 ms
+
+// %% [markdown]
+// Both writes are acknowledged, and both are lost, for different reasons:
+//
+// - **A is lost because the controller chose a backup that was behind.** Only n1 and n3 had A, and n2's empty log replaces n3's.
+// - **B is lost because the old primary kept working.** When B reached n3, n2 was already the primary, but n3 had not yet heard of epoch 2.
+//   Two servers acted as primary, which is called **split brain**.
+//
+// Why doesn't n2 just add the missing writes afterwards? Because the two primaries may have made conflicting decisions. If B created order
+// number 17, n2 may already have given that number to another customer. Once logs have diverged, someone must rescue the stranded writes
+// and settle the conflicts, before the old primary is rebuilt as a copy of the new one.
+//
+// ## 5 · With the fence
+//
+// We cannot ask n1 to stop, since our messages may not reach it. But n1 cannot acknowledge a write without help from n2 or n3, and we can
+// reach those. So the controller tells both about epoch 2 *before* it promotes either. Then n1 can keep running, but no backup will store
+// its writes. Making a server harmless without its cooperation is called **fencing**.
+//
+// Here is the whole failover:
+//
+// 1. The controller times out, picks the next epoch, and sends it to both backups in a `Fence` message.
+// 2. Each backup adopts that epoch, so from now on it refuses the old primary. It replies `Fenced`, and says how up to date its log is.
+// 3. The controller waits for **both** replies.
+// 4. It promotes the backup with the **more up-to-date log**, which in the first failover is simply the longer one, and tells the clients.
+// 5. The new primary ships its log, which replaces the logs of the others.
+//
+// Our helper `Supervisor` follows these steps, for one failover. Let's give it the same fault.
 
 // %% jupyter={"source_hidden": true}
 // Helper: Supervisor, a controller that fences; withoutStep(3) or withoutStep(4) breaks it. Spoiler: this is part of the exercise
@@ -341,80 +424,194 @@ class Supervisor extends BaseController {
         if (!(msg instanceof Fenced(int length))) { super.receive(from, msg); return; }
         replies++;
         if (replies == 1 || length > longest && skipped != 4) { best = from; longest = length; }
-        if (replies == (skipped == 3 ? 1 : 2)) promote(best);
+        if (replies == (skipped == 3 ? 1 : 2)) promote(best, 2);
     }
-}
-
-// %% [markdown]
-// **Our model leaves out** reads, disks and restarts; a real server must save its epoch and its log before it replies. And our primary
-// sends its whole log each time, where a real one sends only the entries that a backup lacks.
-//
-// `shop` puts together a controller, three servers and Ann, who sends the writes A, B, C, … at the given times. Press **Play** to watch one
-// write, a crash, a failover, and a write to the new primary.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the client Ann; shop(controller, times of her writes in ms); lost(nodes), the acknowledged writes that the newest primary lacks
-class Ann extends Member {
-    record Due(int number) {}
-    final int[] times;
-    NodeId primary = servers().getFirst();
-    List<String> acknowledged = new ArrayList<>();
-    Ann(int... times) { this.times = times; }
-    void write(int number) { send(primary, new Write(number < 26 ? "" + (char) ('A' + number) : "W" + number)); }
-    @Override protected void start() {
-        for (int i = 0; i < times.length; i++) if (times[i] == 0) write(i); else after(ms(times[i]), new Due(i));
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Due(int number)) write(number);
-        if (msg instanceof WriteOk(String value)) acknowledged.add(value);
-        if (msg instanceof NewPrimary(NodeId server)) primary = server;
-    }
-}
-Cluster<Node<?>> shop(Supplier<BaseController> controller, int... times) {
-    return cluster(1, controller).with(3, Replica::new).with(1, () -> new Ann(times)).names("controller", "n1", "n2", "n3", "Ann");
-}
-List<String> lost(List<Node<?>> nodes) {
-    Replica newest = null;
-    for (var node : nodes) {
-        if (node instanceof Replica r && r.role == Replica.Role.PRIMARY && (newest == null || r.epoch > newest.epoch)) newest = r;
-    }
-    var missing = new ArrayList<String>();
-    if (newest != null && nodes.getLast() instanceof Ann ann) { missing.addAll(ann.acknowledged); missing.removeAll(newest.log); }
-    return missing;
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: inWords(view), the cards and labels of the cluster view; watch(run), whose still diagram shows only the failover
-ClusterView inWords(ClusterView view) {
-    return view.tiers("controller", "n2 n3", "n1 Ann").role("Ann", "client").colour("role").badge("epoch {epoch}")
-            .log("log").rows().routine("Heartbeat")
-            .label("Write", "write {value}").label("WriteOk", "{value} is safe").label("Replicate", "replicate, epoch {epoch}")
-            .label("Ack", "ack").label("Fence", "fence {epoch}").label("Fenced", "fenced, length {length}")
-            .label("Promote", "promote").label("NewPrimary", "use {server}");
-}
-ClusterView watch(Run<Node<?>> run) {
-    var view = inWords(run.view());
-    return run.sent("Fence") == 0 || run.sent("Promote") == 0 ? view.title("A run without a fenced failover")
-            : view.request("Fence").until("Promote").title("The controller fences both backups, then promotes one");
 }
 
 // %%
-var usual = shop(() -> new Supervisor(300), 0, 450)    // Ann writes at 0 and 450 ms
-        .latency(constant(ms(10))).crash(1, ms(70)).run(ms(600));
-watch(usual)
+var fenced = cutOff(() -> new Supervisor(300), 100, 295);    // A and B, in ms
+drawFailover(fenced)
 
 // %% [markdown]
-// ## 4 · Without the fence
+// Follow n3's line. The fence arrives first, so n3 refuses n1's attempt to ship B, and Ann is never told that B is safe. n3 reports
+// one entry and n2 none, so n3 is promoted, and it passes A on to n2. Write B is gone, but no promise was broken.
 //
-// Would a test notice that the fence is missing? `Hasty` is the controller of section 1: it simply promotes the next server. We give it a
-// milder fault than we did there, and break only the link between the controller and n1. Ann writes every 10 ms, and each message takes
-// 1 to 10 ms.
+// *Try it:* send B at 285 ms, so that it reaches n3 just before the fence. It is then acknowledged, and it survives.
+//
+// Couldn't n1 just check that it is still the primary before each write? No: it might pause between the check and the write, say for
+// garbage collection, and wake up after the failover. The check belongs where the write *arrives*. A growing number that the receiver
+// checks, like our epoch, is called a **fencing token**. It can protect any shared resource, such as a disk, from a former owner.
+//
+// ### Why is no acknowledged write lost?
+//
+// Take any write that n1 acknowledges.
+//
+// - Some backup stored the write, because n1 waits for a `Have`.
+// - That backup stored it *before* it was fenced, because afterwards it refuses n1. So the write was in the log that it reported.
+// - Both backups copied their logs from n1, which only appends. So the longer log contains all of the shorter.
+// - The controller promotes the server with the longer log, which therefore has the write.
+//
+// The argument never mentions time, or whether n1 is really dead. What it needs is the overlap of quorums, as in lesson 14. If a write must
+// be on W of N servers, we must fence at least N − W + 1. Then one of the fenced servers has the write, and the unfenced ones are too few
+// to acknowledge another.
+//
+// The model checker agrees. It tries every order of the messages of one write and one failover, with the timeout firing at any moment.
+// `with` adds nodes of another class, and `lost` lists the acknowledged writes that the newest primary lacks.
 
 // %%
-class Hasty extends BaseController {
-    Hasty(int timeout) { super(timeout); }
-    @Override void failOver() { promote(servers().get(1)); }       // always n2
+Exploration<Node<?>> search(Supplier<BaseController> controller) {
+    return explore(1, controller).with(3, Replica::new).with(1, () -> new Ann(0))
+            .names("controller", "n1", "n2", "n3", "Ann")
+            .timeouts(1)                               // at most one timer fires
+            .always("no acknowledged write is lost", s -> lost(s.nodes()).isEmpty());
 }
+var everyOrder = search(() -> new Supervisor(300));    // try Hasty
+everyOrder.verdict(view -> inWords(view))              // the result, with our labels
+
+// %% [markdown]
+// ### Stage 2: fence first
+//
+// Now the silent primary may be alive, and either backup may be behind. No acknowledged write may be lost.
+//
+// Instead of promoting, `look()` now begins a failover: it picks the next epoch, and calls `fence(server, epoch)` for the other two
+// servers. Set `fencing`, so that the next `look()` does not begin another one.
+//
+// Each reply arrives as a call to `fenced(server, of, end)`. Here `of` is the epoch that the server has adopted, and a larger `end` means a
+// more up-to-date log: 100005 is a log from epoch 1 with five entries. Collect the replies in `ends`. When you have both, promote the right
+// server, and watch it as in stage 1.
+
+// %%
+grade("59-failover", MyController.class)
+
+// %% [markdown]
+// ## 6 · Does the longer log always win?
+//
+// No: after several failovers, the logs may come from different primaries. Suppose that n1 was cut off in epoch 1, and kept appending
+// writes that it could not acknowledge. Its successor n3 acknowledged D with n2's help. Now n3 dies, and n1 is reachable again:
+//
+// | candidate | its log | came from the primary of | acknowledged writes in it |
+// |---|---|---|---|
+// | n1 | `A B C` | epoch 1 | A |
+// | n2 | `A D` | epoch 2 | A and D |
+//
+// Choosing the longer log would lose D. So **the log from the later epoch is more up to date**, and length only breaks a tie. This is safe
+// because the primary of epoch 2 started with every write that was acknowledged in epoch 1, as we have just shown. A log copied from it
+// has all those writes too. The same reasoning carries them from epoch 2 to epoch 3, and so on.
+//
+// The library's servers fold both numbers into `end`, so your controller can still just take the larger one. Here is a recording of our
+// solution, in which two primaries fail in turn.
+
+// %% tags=["recorded"]
+// Recorded: two failovers, the first of which has to repeat a lost fence
+var twice = cluster(1, MyController::new).with(3, Server::new).with(1, () -> new Customer(ms(50)))
+        .names("controller", "n1", "n2", "n3", "Ann").latency(constant(ms(20))).partition(ms(40), ms(560), 1)
+        .fault(new Fault.Cut(ms(345), ms(380), List.of(0), List.of(3), true)).crash(2, ms(680)).run(ms(1300));
+assert twice.node(1) instanceof Server last && last.isPrimary() && last.epoch() == 3 && twice.sent("Fence") == 6
+        && last.log().containsAll(((Customer) twice.node(4)).confirmed());
+twice.timeline().states("{primary?primary:backup} {followed?in} epoch {epoch}").rows("controller", "n1", "n2", "n3")
+        .tone("good", "primary").message("Fence", "fence {epoch}").message("Promote", "promote").between(ms(150), ms(1300))
+        .title("Two servers may act as primary at the same time, but never in the same epoch")
+        .subtitle("n1 is cut off until 560 ms; the first fence to n3 is lost; n2 crashes at 680 ms")
+
+// %% [markdown]
+// ### Stage 3: fail over again and again
+//
+// Now any primary may fail, and a fence or its reply may be lost or very late. So repeat the fence in every `look()` until both servers
+// have replied. Count only the replies to the failover in progress, and choose only one primary per epoch. A failover must finish within a
+// second once the other two servers can be reached. Sending `promote` once is enough.
+//
+// **Before you write any code**, try to answer these questions:
+//
+// - Both of the other servers must be fenced. What if one of them does not answer?
+// - You have started fencing, and then you hear from the old primary again. Can you stop?
+// - An answer for epoch 2 arrives while you are fencing for epoch 3. Can you count it?
+
+// %%
+grade("59-failover", MyController.class)
+
+// %% [markdown]
+// <details><summary>Our answers</summary>
+//
+// - Ask again, and wait: the old primary may be acknowledging writes with that server's help. Two of the three servers must obey the new
+//   epoch. If the old primary itself answers, it counts as one of them.
+// - No: the fenced servers no longer obey it, so it may be unable to acknowledge any more writes.
+// - No: the server may still obey the primary of epoch 2, and its log may have grown since.
+// </details>
+//
+// ## 7 · What does the fence not do?
+//
+// - **It does not settle unacknowledged writes.** Such a write survives only if the promoted backup has it. The client cannot know, so it
+//   retries, and the servers need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb).
+// - **It does not stop outdated reads.** If Ann reads from n1 after the failover, no backup is involved, so none can object. To prevent
+//   that, a primary can ask a backup before each answer whether its epoch is still current.
+// - **It does not choose the timeout.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
+//   slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
+// - **It does not keep the service up at any price.** If a backup is unreachable as well, the controller must wait. And if the controller
+//   is down, there is no failover at all; [lesson 44](../4-consensus/44-raft-election.ipynb) does without one.
+//
+// Our model also leaves out restarts: a real server must sync its epoch and its log to disk before it replies. And real primaries, as in
+// PostgreSQL and MySQL, ship only the entries that a backup lacks. A new backup starts from a copy of the data at a known position in the
+// log, and catches up from there.
+//
+// ## What to remember
+//
+// 1. **The same log gives the same state.** The primary chooses the order, and every replica applies it.
+// 2. **A write outlives its primary only if a backup has it.** Waiting for that costs a round trip.
+// 3. **Fence, compare, then promote.** The timeout decides how quick a failover is; the fence decides whether it is correct.
+//
+// Test yourself:
+//
+// 1. A paused primary wakes up a minute after it was replaced. What happens to its next write?
+// 2. There are five servers, and a write is acknowledged once two of them have it. How many must be fenced?
+// 3. Does our fence prevent lost writes if replication is asynchronous?
+// 4. Why can't the controller compare the logs first, and fence afterwards?
+//
+// <details><summary>Answers</summary>
+//
+// 1. The others refuse its old epoch, so the write is never acknowledged. The refusal makes it step down.
+// 2. Four: 5 − 2 + 1. Two unfenced servers could still acknowledge a write.
+// 3. No. The old primary needs no backup's help to acknowledge a write.
+// 4. In between, the old primary could get a write acknowledged through the backup that was not chosen.
+// </details>
+//
+// [The reading](#The-reading) asks whose job failover should be.
+//
+// ## The next problem
+//
+// We have judged our database by one thing: whether it keeps what it has acknowledged. Its users also expect their pages to load. Next you
+// are on call for a website with a replicated database, and an alert has just fired.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Acknowledged, and gone
+//
+// Here is a split brain once more, one message at a time.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a failover that loses a write. Run the collapsed cells, but you need not read them.
+sketch("No server crashes, yet an acknowledged write is erased", "Ann controller", "n1 n2", "n3")
+        .subtitle("a sketch; n1 is running, but cannot reach the controller or n2")
+        .role("Ann", "client").role("n1", "old primary").role("n2", "new primary").role("n3", "backup")
+        .holds("n1", "has B, for now").holds("n2", "never gets B").holds("n3", "stores B, then erases it")
+        .lostArrow("n1", "controller", "alive", "n1 tried to report that it is alive.")
+        .arrow("controller", "n2", "promote", "Hearing nothing, the controller promotes n2. n1 does not know that.")
+        .arrow("Ann", "n1", "write B", "Ann does not know it either, and sends a write to n1.")
+        .arrow("n1", "n3", "ship B", "n1 copies the write to n3.")
+        .arrow("n3", "n1", "have", "n3 confirms that it has stored B.")
+        .arrow("n1", "Ann", "B is safe", "Two servers have B, so n1 acknowledges it.")
+        .arrow("n2", "n3", "data without B", "n2 makes the backups match its own data, which lacks B. So n3 discards B, as n1 will later.")
+
+// %% [markdown]
+// Discarding B does harm beyond the database, since what B created may be in an email or another store by now. In 2012, GitHub promoted a
+// backup that lacked recent writes. It reused row numbers that another store still referred to, and some users saw other users' private
+// data.
+//
+// ### Would a test notice?
+//
+// We give `Hasty` a milder fault than in section 4, and break only the link between the controller and n1. Ann writes every 10 ms, and each
+// message takes 1 to 10 ms.
 
 // %%
 long runsWithLoss(Supplier<BaseController> controller, int runs) {
@@ -433,86 +630,62 @@ System.out.println("Of " + runs + " runs, " + hasty + " lose an acknowledged wri
 // %% [markdown]
 // About nine in ten hasty failovers go well here, which is how such a bug survives testing. To be lost, a write must arrive at just the
 // wrong moment. It must reach n2 after the promotion, so that n2 rejects it. But it must reach n3 before n2's first message does, so that
-// n3 still stores it and sends an ack. That window lasts only a few milliseconds.
-//
-// ## 5 · With the fence
-//
-// Does the fence withstand the fault of section 1? Again n1 is alive, but cut off from the controller and from n2. Ann's write A is
-// acknowledged early on, before the picture begins, so n1 and n3 have it. Her write B reaches n1 just after the failover has begun.
-
-// %% jupyter={"source_hidden": true}
-// Helper: drawFailover(run), from just before the controller's timeout; lost messages and the notice to Ann are left out
-SpaceTime drawFailover(Run<Node<?>> run) {
-    var dropped = run.trace().ofKind(Kind.DROP).stream().map(e -> e.cause()).toList();
-    int timeout = ((BaseController) run.node(0)).timeout;
-    var picture = run.spaceTime().rows("controller", "n2", "n3", "n1", "Ann").withoutFields()
-            .without(e -> e.kind() != Kind.SEND && e.kind() != Kind.DELIVER || dropped.contains(e.seq()))
-            .without(e -> e.type().matches("Heartbeat|NewPrimary"))
-            .title("Acknowledged to Ann: " + ((Ann) run.node(4)).acknowledged + (lost(run.nodes()).isEmpty()
-                    ? ". No acknowledged write is lost" : ". The new primary lacks " + lost(run.nodes())))
-            .subtitle("any lost messages and any notice to Ann are left out");
-    Predicate<Event> rejected = e -> e.kind() == Kind.DELIVER && e.type().equals("Reject") && e.node().name().equals("n1");
-    if (run.events().stream().anyMatch(rejected)) picture = picture.mark(rejected, "steps down");
-    return picture.saying(message -> message.replaceAll("\"", "")
-            .replaceAll("Replicate\\(epoch=(\\d+), log=(.*)\\)", "replicate $2, epoch $1").replaceAll("Ack\\(.*", "ack")
-            .replaceAll("Fenced\\(length=(\\d+)\\)", "fenced, length $1").replaceAll("Fence\\(epoch=(\\d+)\\)", "fence $1")
-            .replaceAll("Reject\\(.*", "reject").replaceAll("Promote\\(.*", "promote")
-            .replaceAll("WriteOk\\(value=(.*)\\)", "$1 is safe").replaceAll("Write\\(value=(.*)\\)", "write $1"))
-            .between(ms(timeout - 18), ms(timeout + 55));
-}
-
-// %%
-Run<Node<?>> cutOff(Supplier<BaseController> controller, int... times) {
-    var cut = new Fault.Cut(ms(0), seconds(2), List.of(1), List.of(0, 2), false);
-    return shop(controller, times).fault(cut).latency(constant(ms(10))).run(seconds(1));
-}
-var fenced = cutOff(() -> new Supervisor(300), 100, 295);    // A and B, in ms
-drawFailover(fenced)
-
-// %% [markdown]
-// Follow n3's line. The fence arrives first, so n3 rejects n1's attempt to replicate B, and Ann is never told that B is safe. n3 reports
-// one entry and n2 none, so n3 is promoted, and it passes A on to n2. Write B is gone, but no promise was broken.
-//
-// *Try it:* send B at 285 ms, so that it reaches n3 just before the fence. Then go back to 295 and replace `Supervisor` with `Hasty`.
-//
-// <details><summary>What happens</summary>
-//
-// At 285 ms, B is acknowledged, n3 reports two entries, and both survive. With `Hasty`, A and B are both acknowledged, and both are lost.
-// </details>
+// n3 still stores it and confirms it. That window lasts only a few milliseconds.
 //
 // ### Is every rule needed?
 //
-// A few runs prove little. The **model checker** `explore` tries *every* order of the messages of one write and one failover, with the
-// timeout firing at any moment. That covers a crash of n1 too, because to the others a crash looks like messages that have not arrived yet.
-
-// %%
-Exploration<Node<?>> search(Supplier<BaseController> controller) {
-    return explore(1, controller).with(3, Replica::new).with(1, () -> new Ann(0))
-            .names("controller", "n1", "n2", "n3", "Ann").timeouts(1)
-            .always("no acknowledged write is lost", s -> lost(s.nodes()).isEmpty());
-}
-var everyOrder = search(() -> new Supervisor(300));
-everyOrder.verdict(view -> inWords(view))
-
-// %% [markdown]
-// **Now you.** With `Hasty`, the same search finds a lost write. Go back to `Supervisor`, and break one thing at a time. Guess what will
-// go wrong before you run the search again.
+// Go back to the search in section 5, and break one thing at a time. Guess what will go wrong before you run it again.
 //
-// - In `Replica`, comment out rule 1 or rule 2, and run that class's cell.
+// - Comment out rule 1 in `LogServer` or rule 2 in `Replica`, and run that class's cell.
 // - Use `new Supervisor(300).withoutStep(3)`, which does not wait for the second reply, or `withoutStep(4)`, which does not compare the
 //   logs.
 //
 // <details><summary>What goes wrong</summary>
 //
-// - **Rule 1.** Both backups report empty logs, and afterwards one of them helps n1 to acknowledge a write. Comparing logs is useless if
-//   they can still change.
-// - **Rule 2.** This is asynchronous replication. n1 acknowledges a write that neither backup has, and the fence then keeps it from
+// - **Rule 1.** This is asynchronous replication. n1 acknowledges a write that neither backup has, and the fence then keeps it from
 //   reaching them.
+// - **Rule 2.** Both backups report empty logs, and afterwards one of them helps n1 to acknowledge a write. Comparing logs is useless if
+//   they can still change.
 // - **Step 3.** The controller promotes one backup, while the other, which it has not heard from, helps n1 to acknowledge a write.
 // - **Step 4.** The controller promotes the backup that answers first, although only the other one has the write.
 // </details>
 //
-// ## 6 · Choosing the timeout
+// ### Electing a primary
+//
+// Overlapping quorums let the servers **elect** a primary without a controller. A candidate picks the next epoch and needs the votes of a
+// majority, and each server votes at most once per epoch. Any two majorities share a server, so an epoch has at most one winner. The old
+// primary may not have heard of the election, and may still act as the primary of *its* epoch. But it needs a majority to acknowledge a
+// write, and every majority includes a voter, which now rejects it. The votes are the fence. To protect acknowledged writes, a server
+// also refuses its vote to a candidate whose log is behind its own. Section 6 says what "behind" means.
+//
+// ### Couldn't the old primary stop on its own?
+//
+// We could give n1 a *lease*, a permission to act as primary that expires, and promote a successor only after it has expired. But n1
+// might check its lease and then pause, for example for garbage collection:
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a lease, a pause and a fencing token
+Timeline.of("The lease does not stop n1's late write; the epoch does",
+        "a sketch; n1 checks its lease at 1 s, the lease expires at 10 s, and n1 wakes up at 15 s", List.of(
+        new Timeline.Bar("lease", "n1 may act as primary", 0, 100, "0 s", "10 s", false),
+        new Timeline.Bar("n1", "lease ok", 10, 20, "1 s", "", false),
+        new Timeline.Bar("n1", "paused for 14 seconds", 21, 149, "", "", false),
+        new Timeline.Bar("n1", "sends B, epoch 1", 150, 160, "15 s", "", true),
+        new Timeline.Bar("n2", "primary of epoch 2", 120, 180, "12 s", "", false),
+        new Timeline.Bar("n3", "in epoch 1", 0, 109, "0 s", "", false),
+        new Timeline.Bar("n3", "fenced: in epoch 2", 110, 181, "11 s", "", false),
+        new Timeline.Bar("n3", "rejects B: 1 < 2", 161, 180, "", "", false))).key("a state, or a step")
+
+// %% [markdown]
+// n1 wakes up and sends B, although its lease has expired. A delayed message or a slow clock has the same effect. That is why the check
+// belongs where the write *arrives*: B carries epoch 1, and n3 has seen epoch 2. The epoch is the fencing
+// token. The receiver must check the token and store the write in one atomic step. Otherwise it could pass the check, answer a `Fence`,
+// and only then store the write, which would be missing from its report.
+//
+// A fence stops only a server that is honest but out of date. One that makes up a higher epoch, or confirms a write that it never stored,
+// defeats it. Such faults are called *Byzantine*.
+//
+// ### Choosing the timeout
 //
 // The fence makes failover safe. How quickly should it happen? Suppose that the primary fails once a month. An engineer on call needs half
 // an hour to replace it, whereas a program needs ten seconds.
@@ -536,7 +709,7 @@ var question = "No server ever fails. With a timeout of 100 ms, how often does "
 predict(question, "", "never", "about 10 times", "a few hundred times")
 
 // %% [markdown]
-// ### Measure it
+// #### Measure it
 //
 // `Supervisor` fails over only once, so **the next chart uses the library's classes instead of ours**: the controller `Watchman`, which can
 // fail over repeatedly, and `Server`, which follows the same rules as our `Replica`. `Watchman` checks every 50 ms whether the primary has
@@ -596,100 +769,12 @@ outageChart(100, 200, 300, 400)                     // timeouts in ms
 // available the service is; the fence decides whether it is correct.**
 
 // %% [markdown]
-// ## 7 · Your turn: the controller (35 min)
-//
-// Write a controller that survives any number of failovers, even if fence messages or their answers are lost or late. Sending
-// `promote` once is enough; a lost `promote` is a task under *Further*.
-//
-// **The exercise uses the library's `Server`, not our `Replica`.** Its primary also acknowledges a write as soon as one of the other two
-// servers has stored it, but five messages have different names in the grader's pictures:
-//
-// | in section 3 | `Replicate` | `Ack` | `Reject` | `WriteOk` | `Heartbeat` |
-// |---|---|---|---|---|---|
-// | **in the library** | `Ship` | `Have` | `Refused` | `Done` | `Beat` |
-//
-// `servers()` lists the three servers; the first one is the primary of epoch 1.
-//
-// | method | is called |
-// |---|---|
-// | `alive(server)` | for each heartbeat, 20 times a second from each server |
-// | `look()` | 20 times a second |
-// | `fenced(server, epoch, end)` | when a server has answered `fence`: it no longer obeys any epoch before this one. `end` says how up to date its log is: a larger value means more up to date |
-//
-// | you can call | effect |
-// |---|---|
-// | `fence(server, epoch)` | tells the server to obey no epoch before this one. The message or its answer may be lost, or arrive late |
-// | `promote(server, epoch)` | the server becomes the primary of this epoch, unless it has heard of a later one |
-// | `now()`, `PATIENCE` | the time, and how long a primary may be silent |
-//
-// Whenever `look()` finds that the primary has been silent for longer than `PATIENCE`, your controller must replace it, and must do so
-// within a second if the other two servers can be reached. It must not lose an acknowledged write, give an epoch two primaries, or replace
-// a primary that was never silent for too long.
-//
-// **Before you write any code**, try to answer these questions:
-//
-// - Both of the other servers must be fenced. What if one of them does not answer?
-// - You have started fencing, and then you hear from the old primary again. Can you stop?
-// - An answer for epoch 2 arrives while you are fencing for epoch 3. Can you count it?
-
-// %%
-class MyController extends Controller {
-    NodeId primary = servers().getFirst();
-    java.time.Duration heard = ms(0);   // when the primary's last heartbeat arrived
-    int epoch = 1;
-    boolean fencing;   // true until the new epoch has a primary
-    final Map<NodeId, Integer> ends = new TreeMap<>();   // the answers to this epoch's fence
-
-    @Override protected void alive(NodeId server) {
-        // BEGIN SOLUTION
-        if (server.equals(primary)) heard = now();
-        // END SOLUTION
-    }
-
-    @Override protected void look() {
-        // BEGIN SOLUTION
-        if (!fencing) {
-            if (now().minus(heard).compareTo(PATIENCE) <= 0) return;
-            fencing = true;
-            epoch++;
-        }
-        for (NodeId server : servers()) if (!server.equals(primary)) fence(server, epoch);
-        // END SOLUTION
-    }
-
-    @Override protected void fenced(NodeId server, int of, int end) {
-        // BEGIN SOLUTION
-        if (!fencing || of != epoch || server.equals(primary)) return;
-        ends.put(server, end);
-        if (ends.size() < 2) return;
-        primary = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
-        ends.clear();
-        fencing = false;
-        heard = now();
-        promote(primary, epoch);
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("59-failover", MyController.class)
-
-// %% [markdown]
-// <details><summary>Our answers</summary>
-//
-// - Ask again, and wait: the old primary may be acknowledging writes with that server's help. Two of the three servers must obey the new
-//   epoch. If the old primary itself answers, it counts as one of them.
-// - No: the fenced servers no longer obey it, so it may be unable to acknowledge any more writes.
-// - No: the server may still obey the primary of epoch 2, and its log may have grown since.
-// </details>
-
-// %% [markdown]
-// ## 8 · In real systems
+// ### In real systems
 //
 // What does a production system need beyond our model?
 //
 // **The controller can fail too.** If we run three controllers, they must agree on which of them decides. That is a consensus problem,
-// which lesson 44 solves with Raft. There the servers elect their primary, as in section 2, and an epoch is called a *term*.
+// which lesson 44 solves with Raft. There the servers elect their primary, as described above, and an epoch is called a *term*.
 //
 // **There are other fences.** If the servers share a disk, the storage system can check the fencing token (lesson 49). Or the controller
 // can cut the old primary's power, and promote only when that has been confirmed.
@@ -720,7 +805,7 @@ real.stop();
 // Sentinel and Cluster, also say that acknowledged writes can be lost. A client can reduce the risk: after a write, `WAIT 1 100` blocks
 // until one replica has the write, but for at most 100 ms, and returns the number of replicas that have it.
 //
-// ## The reading
+// ### The reading
 //
 // Ilya Volodarsky,
 // [*Distributed Systems: Take Responsibility for Failover*](http://ilyavolodarsky.com/distributed-systems-take-responsibility-for-failover/),
@@ -752,7 +837,7 @@ real.stop();
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Why can't a controller simply ask the old primary to stop?
 // 2. Suppose the primary acknowledges a write only when *both* other servers have it. How many servers must be fenced before a failover,
@@ -776,24 +861,24 @@ real.stop();
 // 8. A fence is enforced by the servers that receive the requests. A lease expires on its own, and needs clocks.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | failover | handing the work of a server that is considered dead to another server |
+// | state machine replication | every server applies the same commands in the same order, so all end in the same state |
 // | semi-synchronous replication | the primary acknowledges a write once at least one backup has it, without waiting for the others |
 // | fencing | making a server harmless before another server takes over its work, whether it is dead or not |
 // | flapping | replacing the leader again and again, because slow leaders are mistaken for dead ones |
 //
-// ## Further
+// ### Further
 //
-// - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
-// - In section 4, pause n1 instead of cutting its link: `new Fault.Pause(ms(0), ms(400), 1)`. Why does `Hasty` lose nothing?
+// - In `runsWithLoss`, pause n1 instead of cutting its link: `new Fault.Pause(ms(0), ms(400), 1)`. Why does `Hasty` lose nothing?
 // - Suppose there are five servers, and a write is acknowledged when two servers besides the primary have it. How many must be fenced?
 // - `promote` is sent only once. What happens if that message is lost, and how would you fix it?
 // - Use `MyController` instead of `Watchman` in `needless`. You will have to count its failovers; its timeout is always 300 ms.
 //
-// ## Appendix: one lost message (optional)
+// ### Appendix: one lost message
 //
 // Split brain is not the only danger with `Hasty`. In the next run n1 really does crash, just after it has acknowledged a write. Click a
 // message to lose it.
@@ -801,17 +886,17 @@ real.stop();
 // %%
 var crashed = shop(() -> new Hasty(60), 0)
         .latency(constant(ms(10))).crash(1, ms(45)).run(ms(95));
-crashed.touch().hide("Timeout", "Heartbeat", "NewPrimary").fields("log")
+crashed.touch().hide("Timeout", "Beat", "NewPrimary").fields("log")
         .check("no acknowledged write is lost", run -> lost(run.nodes()).isEmpty())
         .title("Can one lost message make an acknowledged write disappear?")
 
 // %% [markdown]
 // <details><summary>Answer</summary>
 //
-// Yes: the `Replicate` from n1 to n2. Only n3 then has the write, but the controller promotes n2 without comparing the logs.
+// Yes: the `Ship` from n1 to n2. Only n3 then has the write, but the controller promotes n2 without comparing the logs.
 // </details>
 //
-// ## Appendix: more about replication (optional)
+// ### Appendix: more about replication
 //
 // **What is in the log?** Our entries are just letters. A database could log each SQL *statement*, but one that calls `RAND()` may give a
 // different result on each replica. It could ship its *write-ahead log*, which records the bytes that changed on disk. That is exact, but
@@ -831,9 +916,9 @@ crashed.touch().hide("Timeout", "Heartbeat", "NewPrimary").fields("log")
 // | She sees Bob's comment and reloads, and it is gone: the second backup is further behind. | monotonic reads | Always read from the same backup. |
 // | She sees an answer before its question, because the two are in different logs with different lags. | consistent prefix | Put related writes in the same log. |
 //
-// ## Appendix: stores side by side (optional)
+// ### Appendix: stores side by side
 //
-// Primary-backup replication is one design among many. This table compares four stores from this part of the course; each row names the
+// Primary-backup replication is one design among many. This table compares four stores from later in the course; each row names the
 // lesson that explains its store. Each store has three servers in three regions, with a client in each region. For 400 ms of each run, one
 // region is cut off. The first two results say how many of its client's requests are answered during that time, and the next two give
 // latencies when nothing fails. Then come five consistency models for single reads and writes (lessons 50 and 51), and three for
@@ -863,23 +948,25 @@ stores
     assert hasty > 5 && hasty < 15 && fencing == 0 : hasty + " and " + fencing;
     var fatal = crashed.trace().ofKind(Kind.SEND).stream().filter(e -> !lost(crashed.losing(e.seq()).nodes()).isEmpty())
             .map(e -> e.type() + " " + e.from() + " " + e.to()).toList();
-    assert lost(crashed.nodes()).isEmpty() && fatal.equals(List.of("Replicate n1 n2")) : fatal;
+    assert lost(crashed.nodes()).isEmpty() && fatal.equals(List.of("Ship n1 n2")) : fatal;
 
-    assert acked.apply(fenced).equals(List.of("A")) && fenced.sent("Reject") == 1 : "the fence";
+    assert acked.apply(fenced).equals(List.of("A")) && fenced.sent("Refused") == 1 : "the fence";
     assert fenced.node(3) instanceof Replica n3 && n3.role == Replica.Role.PRIMARY && n3.log.equals(List.of("A")) : "n3 takes over";
     assert ((Replica) fenced.node(2)).log.equals(List.of("A")) && ((Replica) fenced.node(1)).role == Replica.Role.BACKUP : "n1 and n2";
     var early = cutOff(() -> new Supervisor(300), 100, 285);
     assert acked.apply(early).equals(List.of("A", "B")) && lost(early.nodes()).isEmpty() : "B before the fence";
-    assert early.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().matches("Fence|WriteOk")).map(e -> e.type()).toList()
-            .equals(List.of("WriteOk", "Fence", "Fence", "WriteOk")) : "an acknowledgement after the fence";
-    assert lost(cutOff(() -> new Hasty(300), 100, 295).nodes()).equals(List.of("A", "B")) : "section 1";
+    assert early.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().matches("Fence|Done")).map(e -> e.type()).toList()
+            .equals(List.of("Done", "Fence", "Fence", "Done")) : "an acknowledgement after the fence";
+    assert lost(cutOff(() -> new Hasty(300), 100, 295).nodes()).equals(List.of("A", "B")) : "section 4";
+    var opening = carelessFailover();
+    assert opening.sent("Done") == 3 && ((Server) opening.node(3)).log().equals(List.of("A", "C")) : "the opening picture";
     assert everyOrder.isExhaustive() && everyOrder.holds("no acknowledged write is lost") : everyOrder;
     assert search(() -> new Hasty(300)).hasViolation() : "no fence";
-    class Asynchronous extends Replica {               // behaves like Replica without rule 2
-        @Override void acknowledge() { onBackup = log.size(); super.acknowledge(); }
+    class Asynchronous extends Replica {               // behaves like Replica without rule 1
+        @Override void ship() { onBackup = log.size(); super.ship(); }
     }
     assert explore(1, () -> new Supervisor(300)).with(3, Asynchronous::new).with(1, () -> new Ann(0)).timeouts(1)
-            .always("nothing is lost", s -> lost(s.nodes()).isEmpty()).hasViolation() : "rule 2";
+            .always("nothing is lost", s -> lost(s.nodes()).isEmpty()).hasViolation() : "rule 1";
     for (int step : List.of(3, 4)) assert search(() -> new Supervisor(300).withoutStep(step)).hasViolation() : step;
     assert shop(() -> new Hasty(300), IntStream.range(20, 40).map(i -> 10 * i).toArray()).fault(new Fault.Pause(ms(0), ms(400), 1))
             .withoutFields().until(ms(500)).seeds(1, 20).count("loss", run -> !lost(run.nodes()).isEmpty()).hits() == 0 : "a pause";
@@ -901,5 +988,5 @@ stores
     }
 }
 
-// %% tags=["check"] without="RULE 1"
-{ assert search(() -> new Supervisor(300)).hasViolation() : "without rule 1"; }
+// %% tags=["check"] without="RULE 2"
+{ assert search(() -> new Supervisor(300)).hasViolation() : "without rule 2"; }

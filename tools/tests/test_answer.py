@@ -30,7 +30,7 @@ class Project(unittest.TestCase):
 
     def test_holds_the_task_the_stub_the_imports_and_one_test(self) -> None:
         folder, _, source = self.written()
-        self.assertIn("/// # Lesson 15 · Lamport's clock", source)
+        self.assertRegex(source, "/// # Lesson 15 · .*Lamport's clock")
         self.assertIn("import distsys.algo.clock.*;\n", source)
         self.assertIn("        // YOUR CODE HERE\n", source)
         self.assertNotIn("lesson(", source)

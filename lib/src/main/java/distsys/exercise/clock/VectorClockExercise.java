@@ -11,12 +11,16 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import distsys.trace.Causality;
 import distsys.trace.Times;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -33,6 +37,14 @@ import org.junit.jupiter.api.Order;
         answer = "VectorClock", visible = @Runs(seeds = 18, length = 6, nodes = {2, 3, 5}),
         explanation = "A stamp lists how many events of each process are known, so a's stamp is less than b's exactly if b's process "
                 + "had heard of a. The price is one number per process in every message; no smaller stamp can do it (Charron-Bost 1991).")
+@Stage(id = "stamp", title = "Stamp events", checks = {"countsThePast", "stampsStay"},
+        task = "Write `tick` and `receive`. Every event adds one at index `me`; a receipt first takes the larger value at each index. "
+                + "Keep the new vector in `known` and return it. Never change a list that you have returned.",
+        calls = "new ArrayList<>(known): a copy that you can change")
+@Stage(id = "compare", title = "Compare stamps", checks = {"causesAreLess", "lessIsCaused"},
+        task = "Write `before(a, b)`: whether the event stamped `a` happened before the event stamped `b`. It is false for concurrent "
+                + "events, and for equal stamps.",
+        calls = "a.equals(b): whether two lists hold the same numbers; don't compare lists or Integers with ==")
 public final class VectorClockExercise implements Exercise {
 
     private static final int PROCESSES = 3;
@@ -40,6 +52,40 @@ public final class VectorClockExercise implements Exercise {
     private static final int SELDOM = 4, EARLIER = 200;
     private static final String MISSED = "before(a, b) is false, but a led to b.",
             INVENTED = "before(a, b) is true, but a did not lead to b.";
+
+    @Override public Description view() {
+        Description none = Description.NONE;
+        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("latest stamp", Template.of("{time} | none"))));
+        return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
+                List.of());
+    }
+
+    /** The graded properties judge stamps through before(…), which the first stage leaves unwritten. */
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Work out the marked event's stamp by hand. Which entry differs from yours: the process's own, or another one?",
+            "Every event, even a receipt, adds exactly one to the process's own entry. A receipt first takes the larger of the two "
+                    + "values in each entry. The next event continues from the result.",
+            "In `tick`, copy `known`, add one at index `me`, store the copy in `known` and return it. In `receive`, set `known` to a new "
+                    + "list with the maximum at each index, and then return `tick()`."})
+    @DisplayName("A stamp counts the events of each process that are known so far")
+    void countsThePast(Trials<CausalClock> trials) {
+        trials.each(trial -> {
+            int size = trial.size();
+            var talk = Conversation.of(trial, me -> clock(trial.make(size, me), size, List::copyOf, new ArrayList<>()));
+            for (Stamped<List<Integer>> event : talk.events()) {
+                Stamped<List<Integer>> previous = talk.previous(event), sending = talk.sendingOf(event);
+                List<Integer> own = previous == null ? Collections.nCopies(size, 0) : previous.stamp();
+                List<Integer> heard = sending == null ? own : sending.stamp();
+                int me = event.event().node().index();
+                var expected = new ArrayList<Integer>();
+                for (int i = 0; i < size; i++) expected.add(Math.max(own.get(i), heard.get(i)) + (i == me ? 1 : 0));
+                if (expected.equals(event.stamp())) continue;
+                throw broken("A stamp has the wrong counts.", tell(event) + ". Before that, its vector was " + own
+                        + (sending == null ? "." : ", and the message carried " + heard + "."))
+                        .expected(expected, event.stamp()).upTo(talk.trace(), event.event());
+            }
+        });
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {

@@ -12,12 +12,17 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -27,12 +32,39 @@ import org.junit.jupiter.api.Order;
                 + "acknowledge a write. Once both obey a new epoch it is harmless, and everything that it acknowledged is in one of "
                 + "their logs. One problem remains: the controller itself can fail.",
         visible = @Runs(seeds = 12, length = 1, nodes = 1), submission = @Runs(seeds = 48, length = Weather.LONGEST, nodes = 1))
+@Stage(id = "promote", title = "Promote a backup", in = FailoverStages.class, seeds = 2, checks = {"replacesCrashed", "keepsHealthy"},
+        task = "In `alive`, note when the primary was last heard. In `look`, if it has been silent for longer than `PATIENCE`, promote "
+                + "another server in the next epoch. Then watch that server, counting its silence from its promotion.",
+        calls = {"servers(): the three servers, which all send heartbeats; the first is the primary of epoch 1",
+                "now().minus(heard).compareTo(PATIENCE): positive if more than PATIENCE has passed since heard",
+                "promote(server, epoch): makes the server the primary of this epoch"})
+@Stage(id = "fence", title = "Fence first", in = FailoverStages.class, seeds = 2, checks = "fencesFirst",
+        task = "The silent primary may be alive. In `look`, begin one failover: set `fencing`, and fence both other servers in the next "
+                + "epoch. In `fenced`, collect both replies, then promote the server with the larger `end`.",
+        calls = {"fence(server, epoch): tells the server to refuse all earlier epochs",
+                "fenced(server, of, end): called with its reply for epoch of; a larger end means a more up-to-date log"})
+@Stage(id = "repeat", title = "Again and again", seeds = 2, checks = {"takesOver", "again", "keeps", "one", "stays"},
+        task = "Any primary may fail, and fences or replies may be lost or late. Repeat the fence in every `look` until both servers "
+                + "reply, even if the primary returns. Count only replies to the failover in progress, and choose once.")
 public final class FailoverExercise implements Exercise {
 
     /** The customer writes three times in this many nanoseconds. */
     private static final long LATELY = 150_000_000;
     /** A promotion is in flight for less than this many nanoseconds. */
     private static final long IN_FLIGHT = 20_000_000;
+
+    @Override public Description view() {
+        // The learner's controller has a field called primary too; only servers have followed.
+        var cards = new Description.Cards(Template.of("{primary?primary:backup} {followed?server}"), Template.of("epoch {epoch}"), null,
+                List.of(new Description.Row("writes", Template.of("{log.size}")), new Description.Row("ends", Template.of("{ends}")),
+                        new Description.Row("heard", Template.of("{heard}")), new Description.Row("fencing", Template.of("{fencing}"))));
+        var routine = Stream.of("Beat", "Write", "Ship", "Have", "Done").map(MessagePattern::of).toList();
+        var messages = new Description.Messages(List.of(), List.of(), routine, List.of(), List.of());
+        var places = new Description.Places(List.of(List.of("n0"), List.of("n1", "n2", "n3"), List.of("n4")), Map.of(), List.of("n4"),
+                Map.of("n0", "controller", "n4", "customer"));
+        return new Description(null, "n0 is your controller, and n1 is the first primary. n4 is a customer who keeps writing.", cards,
+                messages, places, Description.NONE.focus(), List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
@@ -89,14 +121,7 @@ public final class FailoverExercise implements Exercise {
                 if (run.leads.isEmpty()) continue;
                 trial.acted();
                 trial.saw("another primary");
-                if (run.lost.isEmpty()) continue;
-                Lead last = run.latest();
-                String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
-                String faults = run.outages.stream().map(outage -> outage.who() + " " + outage.what() + ". ").collect(joining());
-                throw broken("Acknowledged writes are lost.", faults + "The last primary is " + last.event().node() + ", promoted at "
-                        + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
-                        + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
-                        .in(run.trace, last.event());
+                losesNothing(run);
             }
         });
     }
@@ -138,15 +163,8 @@ public final class FailoverExercise implements Exercise {
         trials.ifNever("did your controller promote a server").each(trial -> {
             for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
-                var primaries = new TreeMap<>(Map.of(1, 1));
-                for (Lead lead : run.leads) {
-                    trial.acted();
-                    int first = primaries.computeIfAbsent(lead.epoch(), _ -> lead.server());
-                    if (first == lead.server()) continue;
-                    throw broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
-                            + " became the primary of epoch " + lead.epoch() + ", which already had n" + first + " as its primary.")
-                            .upTo(run.trace, lead.event());
-                }
+                if (!run.leads.isEmpty()) trial.acted();
+                onePerEpoch(run);
             }
         });
     }
@@ -172,7 +190,29 @@ public final class FailoverExercise implements Exercise {
         });
     }
 
-    private static void recovers(Service run) {
+    static void losesNothing(Service run) {
+        if (run.lost.isEmpty()) return;
+        Lead last = run.latest();
+        String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
+        String faults = run.outages.stream().map(outage -> outage.who() + " " + outage.what() + ". ").collect(joining());
+        throw broken("Acknowledged writes are lost.", faults + "The last primary is " + last.event().node() + ", promoted at "
+                + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
+                + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
+                .in(run.trace, last.event());
+    }
+
+    static void onePerEpoch(Service run) {
+        var primaries = new TreeMap<>(Map.of(1, 1));
+        for (Lead lead : run.leads) {
+            int first = primaries.computeIfAbsent(lead.epoch(), _ -> lead.server());
+            if (first == lead.server()) continue;
+            throw broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
+                    + " became the primary of epoch " + lead.epoch() + ", which already had n" + first + " as its primary.")
+                    .upTo(run.trace, lead.event());
+        }
+    }
+
+    static void recovers(Service run) {
         for (Outage outage : run.outages) replaced(run, outage);
         serves(run);
     }
@@ -196,7 +236,7 @@ public final class FailoverExercise implements Exercise {
                 + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + ".")).in(run.trace);
     }
 
-    private static void needed(Service run, Lead lead) {
+    static void needed(Service run, Lead lead) {
         Lead old = run.before(lead.event().time());
         int primary = old == null ? 1 : old.server();
         if (primary == lead.server() || lead.epoch() == (old == null ? 1 : old.epoch())) return;    // another property says so

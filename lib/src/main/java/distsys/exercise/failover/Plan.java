@@ -74,6 +74,12 @@ final class Plan {
                 outages.add(new Outage(1, at, healed, "was cut off from the controller, together with n" + ahead + ", from "
                         + Times.text(ms(at)) + " until " + Times.text(ms(healed))));
             }
+            case PLAIN_CRASH -> {
+                faults.add(new Fault.Crash(ms(at), null, 1));
+                outages.add(new Outage(1, at, at, "crashed at " + Times.text(ms(at))));
+            }
+            case N2_BEHIND -> leaveBehind(at, 2, 3);
+            case N3_BEHIND -> leaveBehind(at, 3, 2);
             case EDGE -> edge(draws.chance(0.5));
             case MUTE -> {
                 faults.add(new Fault.Cut(ms(0), null, List.of(1), List.of(CONTROLLER, 2, 3), false));
@@ -109,6 +115,13 @@ final class Plan {
     /** When the run ends, in milliseconds. */
     int end() {
         return outages.isEmpty() ? 2_000 : outages.getLast().deadline() + WRITES;
+    }
+
+    /** The backup that lacks writes answers first, and the other one only after the next look(). */
+    private void leaveBehind(int at, int behind, int ahead) {
+        faults.add(new Fault.Cut(ms(at), null, List.of(1), List.of(CONTROLLER, behind), false));
+        lag(at, at + ROUND, ahead, ms(60));
+        outages.add(new Outage(1, at, at, "was cut off from the controller and from n" + behind + " at " + Times.text(ms(at))));
     }
 
     /** Heartbeats leave, and look() is called, at multiples of 50 ms. A message takes 1 ms. */

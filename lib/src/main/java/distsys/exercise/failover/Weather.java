@@ -15,7 +15,10 @@ enum Weather {
     /** The first primary never sends a heartbeat. */ MUTE,
     /** The second primary is cut off as soon as it has been promoted. */ SUCCESSOR,
     /** The primary crashes, and the only other server with its last writes cannot be reached for more than a minute. */ LONG,
-    /** All servers fall silent again and again, until the epochs no longer fit a byte. */ MARATHON;
+    /** All servers fall silent again and again, until the epochs no longer fit a byte. */ MARATHON,
+    /** For stages: the primary crashes, and nothing else goes wrong. */ PLAIN_CRASH,
+    /** For stages: the primary carries on with only n3, whose answers to the controller are slow but never lost. */ N2_BEHIND,
+    /** The same with the backups swapped. */ N3_BEHIND;
 
     /** Only a run of this length has the weathers that last for minutes. */
     static final int LONGEST = 48;
