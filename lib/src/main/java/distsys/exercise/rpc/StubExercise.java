@@ -10,6 +10,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -30,6 +31,17 @@ import org.junit.jupiter.api.Order;
         explanation = "Each client has its own numbers. An answer is kept until its client reports that it has received it. After that, a "
                 + "single number per client is enough to recognize late copies.",
         visible = @Runs(seeds = 150, length = 8, nodes = 1), submission = @Runs(seeds = 1_000, length = 20, nodes = 1))
+@Stage(id = "filter", title = "Filter duplicates", in = StubStages.class, seeds = 1, checks = "retries",
+        task = "Write `handle`. Call `work.get()` once for each client and number, store the response in `answers`, and return it for "
+                + "every copy. A response can be `null`, and requests can overtake each other. Ignore `heard` for now.",
+        calls = "work.get(): carries out the request and returns its response")
+@Stage(id = "forget", title = "Forget responses", in = StubStages.class, seeds = 1, checks = "acknowledged",
+        task = "The client has received all its responses up to and including the number `heard`. Forget those right away. Write "
+                + "`remembered`, which counts the responses that you are storing for all clients together.",
+        calls = "map.headMap(n, true).clear(): removes all keys up to and including n from a TreeMap")
+@Stage(id = "late-copies", title = "Late copies", in = StubStages.class, seeds = 1, checks = "lateCopy",
+        task = "A copy can arrive after you have forgotten its response, and it carries an old `heard`. Recognize it with one number per "
+                + "client, in `forgotten`. Do no work for it, store nothing, and return `null`.")
 public final class StubExercise implements Exercise {
 
     private static final List<String> CLIENTS = List.of("Ann", "Bob", "Bob2");
