@@ -1,34 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 00 · Start here
 //
-// A **distributed system** is a program that runs on several machines, which can only send each other messages. Every bank, shop and chat
-// app is one. Its parts can each be correct, and the whole can still be wrong. **In the next ten minutes** you will see that happen, break
-// a running cluster with a click, and change the code of one of its machines. You should be able to read Java; you need nothing else.
+// **How can programs that are each correct lose an update when they work together?**
 //
-// *Sections 1 to 3 take ten minutes, and section 4 five more. That is all you need for the [crash course](01-crash-setup-and-cap.ipynb).
-// The whole lesson, with its exercises, takes about 60 minutes.*
-//
-// After this lesson you can
-//
-// - explain why two programs that each add ten to a counter can leave it at a surprisingly low number,
-// - read a diagram of a run, step through it, and rewind it,
-// - explain what a client knows when no answer arrives,
-// - write a client that never loses or repeats an update, and have it checked automatically.
-//
-// **How this page works.** The grey boxes are *cells*: Java code that runs right here. <!-- in a notebook -->Click in one and press
-// **Shift-Enter**: it runs, its result appears below it, and the next cell is selected. (A preview on a site such as GitHub only shows
-// saved results, answers included: nothing there runs, plays or responds to clicks.)<!-- on the page: Most already show their result.
-// Click in one to change it, then press **Run** or **Shift-Enter**. Your work is saved in this browser. --> Change whatever you like:
-// you cannot damage anything.
-//
-// ## 1 · A guess
-//
-// A *store* is a program that keeps one number, initially 0. Two other programs, the *clients* Ann and Bob, talk to it over a network. Each
-// client does this **ten times**: read the number, add one, write it back. Nothing crashes. No message is lost. When both have finished,
-// what is the **smallest** number the store can hold?
-//
-// Only your first guess counts. <!-- in a notebook -->The first cell gets the lesson ready. Run the second one too, and click your
-// answer.<!-- on the page: Click your answer. -->
+// A **distributed system** is a program that runs on several machines, which can only send each other messages. On this page you will run
+// one, break it with a click, and repair it<!-- in a notebook --> (press **Shift-Enter** to go on)<!-- on the page: -->.
 
 // %% tags=["setup"]
 import distsys.algo.counter.*;
@@ -37,16 +13,48 @@ import java.time.Duration;
 
 lesson("00-start-here", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: two clients take turns
+cluster(1, Store::new).with(2, () -> new Adder(1)).names("store", "Ann", "Bob").latency(constant(ms(1)))
+        .fault(new distsys.run.Fault.Join(ms(4), 2)).run().spaceTime().rows("Ann", "store", "Bob").withArguments().withoutFields().simple()
+        .title("Ann adds one, then Bob adds one: the store ends at 2").subtitle("each reads the number, and writes it back one higher")
+
+// %% [markdown]
+// The *store* is a program that keeps one number, initially 0. Ann and Bob are *clients*: programs that send it requests. In this
+// **space-time diagram**, time runs from left to right, each line is a machine, and each arrow is a message.
+//
+// **How this page works.** The grey boxes are *cells*: Java code that runs right here. <!-- in a notebook -->Click in one and press
+// **Shift-Enter**: it runs, its result appears below it, and the next cell is selected. (A preview on a site such as GitHub only shows
+// saved results, answers included: nothing there runs, plays or responds to clicks.)<!-- on the page: Most already show their result.
+// Click in one to change it, then press **Run** or **Shift-Enter**. Your work is saved in this browser. --> Change whatever you like:
+// you cannot damage anything.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercises 20–35 min |
+// | **Needs** | ordinary Java, and nothing else |
+// | **You can then** | explain a lost update; run, break and check a cluster; explain what a timeout tells a client; write a client that never loses or repeats an update |
+// | **Its model** | *network:* delays messages, and later loses and duplicates them · *processes:* do not crash, except where the text says so |
+//
+// ## 1 · A guess
+//
+// Now Ann and Bob work at the same time. Each does this **ten times**: read the number, add one, write it back. Nothing crashes. No message
+// is lost. When both have finished, what is the *smallest* number the store can hold?
+//
+// In every lesson, `predict` asks for a guess and `reveal` compares it with the result. <!-- in a notebook -->Run the cell and click your
+// answer.<!-- on the page: Click your answer. --> Only your first guess counts.
+
 // %%
 predict("Two clients add one, ten times each. The smallest possible number?",
         "", "20", "11", "10", "2")
 
 // %% [markdown]
-// Let's run the experiment a thousand times, with random message delays. Never mind the code for now; section 2 explains it.
+// Let's run the experiment a thousand times, with random message delays.
 //
 // <!-- reveal -->
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Drawing: where a thousand runs end. Sections 2 and 3 build the same experiment step by step
 var pairs = cluster(1, Store::new).with(2, Adder::new)
         .latency(exponential(ms(1), ms(10))).seeds(1, 1_000)
         .measure("number", run -> Store.in(run.nodes()).value());
@@ -54,9 +62,45 @@ int highest = (int) Arrays.stream(pairs.values("number")).max().orElse(0);
 Chart.tally("Where the counter ends", pairs.values("number"), 0, Math.max(20, highest))
         .x("final number").y("runs")
 
+// %% jupyter={"source_hidden": true}
+// Helpers: a client that takes one nap between reading and writing, and the worst possible run
+class Sleepy extends Node<Reply> {
+    int left, seen;
+    final int napAt;                        // naps when this many additions are left
+    final Duration nap;
+
+    Sleepy(int additions, int napAt, Duration nap) {
+        left = additions;
+        this.napAt = napAt;
+        this.nap = nap;
+    }
+
+    @Override protected void start() { send(members().getFirst(), new Read()); }
+
+    @Override protected void receive(NodeId from, Reply reply) {
+        switch (reply) {
+            case Value(int value) -> {
+                seen = value;
+                if (left == napAt) after(nap, new Alarm()); else write();
+            }
+            case Alarm() -> write();        // the nap is over
+            case Written() -> { left--; if (left > 0) send(from, new Read()); }
+            case CasDone _ -> {}
+        }
+    }
+
+    void write() { send(members().getFirst(), new Write(seen + 1)); }
+}
+Run<Node<?>> napping(Duration annsNap, Duration bobsNap) {
+    return cluster(1, Store::new).with(1, () -> new Sleepy(10, 10, annsNap)).with(1, () -> new Sleepy(10, 1, bobsNap))
+            .latency(constant(ms(1))).probe("number", micros(100), nodes -> Store.in(nodes).value()).run();
+}
+reveal("Two clients add one, ten times each. The smallest possible number?",
+        "" + Store.in(napping(ms(33), ms(40)).nodes()).value())
+
 // %% [markdown]
-// Twenty additions should give 20, but no run gets there. More than half end at 12 or 13, and the worst ends at 9. Yet each client, tested
-// alone, is correct. Where did the additions go?
+// Twenty additions should give 20, but no run gets there. More than half end at 12 or 13, and the worst of this sample ends at 9. Section 4
+// shows one that ends at 2. Yet each client, tested alone, is correct. Where did the additions go?
 //
 // <!-- end of reveal -->
 //
@@ -66,8 +110,9 @@ Chart.tally("Where the counter ends", pairs.values("number"), 0, Math.max(20, hi
 // a message arrives, handles it without interruption, and goes back to sleep. So a node is a class with some fields and two methods:
 // `start` runs once, and `receive` runs for each message.
 //
-// Here are the store and the client<!-- in a notebook -->; run the cell to define them<!-- on the page: -->. `send(to, message)` sends a
-// message, which is a Java record such as `Write(int value)`. The line `case Write(int value)` picks that kind of message and unpacks it.
+// Here are the store and the client<!-- in a notebook -->; run the cell to define them<!-- on the page: -->. A `NodeId` is a node's
+// address, and `members()` lists the cluster's addresses. `send(to, message)` sends a message and returns without waiting. Messages are
+// Java records such as `Write(int value)`, and `case Write(int value)` picks that kind and unpacks it. A `Node<Object>` accepts every kind.
 
 // %%
 record Add() {}                                    // a request for section 3
@@ -112,8 +157,11 @@ class CounterClient extends Node<Object> {
 // 3. Each adds one and sends `Write(1)`.
 // 4. The store sets the number to 1, twice, and confirms with `Written`.
 //
-// The cell builds a `cluster` of one store `with` two clients; `latency` is the delay of a message. Run it and press **Play**. Each card is
-// a node with its fields.
+// The cell builds a `cluster` of one store `with` two clients, and `names` them. **Latency** is the time that something takes: here, each
+// message takes a `constant` `ms(1)`, one millisecond. `run()` runs the cluster until nothing is left to do, whereas `run(seconds(2))`
+// would stop after two seconds. Afterwards, `node(0)` is the first node.
+//
+// `view()` animates the run under a `title`. Press **Play**. Each card is a node with its fields.
 
 // %%
 var race = cluster(1, CounterStore::new).with(2, () -> new CounterClient(1))
@@ -121,11 +169,36 @@ var race = cluster(1, CounterStore::new).with(2, () -> new CounterClient(1))
 race.view().title("The store ends at " + ((CounterStore) race.node(0)).number)
 
 // %% [markdown]
-// Bob's write was based on a number that was no longer current, so it wiped out Ann's addition. This is a **lost update**.
+// Bob's write was based on a number that was no longer current, so it wiped out Ann's addition. This is a **lost update**. It is a *race
+// condition*: a bug that depends on timing. Press **Code** in the picture to see which lines ran at each step.
 //
-// To see which lines did it, press **Code** in the picture. At each step, it highlights the lines that ran and shows the values that they
-// assigned. A failed check has the same button, and `race.debug()` opens the picture with the code already showing.
+// ### Exercise 0: a first graded cell
 //
+// How many messages does *one* addition take when there are no other clients? Count both requests and responses. `Store` and `Adder` are
+// the library's versions of our store and client, and `spaceTime()` draws a run's space-time diagram.
+
+// %%
+cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").run()
+        .spaceTime().title("Count the arrows")
+
+// %% [markdown]
+// Each exercise is a class with a gap in it, and `grade` checks that class. Before you write anything, <!-- in a notebook -->run the
+// class's cell and the check below it<!-- on the page: press **Run and check** --> to see it fail. Then put your code in place of the line
+// that throws an exception, and check again. If you are stuck, ask for a hint; hints cost no points.
+
+// %%
+class MyCount implements MessageCount {
+    public int perAddition() {
+        // BEGIN SOLUTION
+        return 4;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("00-first-cell", MyCount.class)
+
+// %% [markdown]
 // ## 3 · Break it, then change it
 //
 // **Break it.** In the picture above, step with **←** or **→** until a message is in flight. Click the message and choose **Lose it**. The
@@ -134,11 +207,14 @@ race.view().title("The store ends at " + ((CounterStore) race.node(0)).number)
 // <details><summary>What you should see</summary>
 //
 // It waits forever, with `left` still at 1: nothing tells a node that a message was lost. The same happens if you click the store and crash
-// it before it has confirmed. Section 6 gives the client a way out.
+// it before it has confirmed. Section 7 gives the client a way out.
 // </details>
 //
-// **Change it.** Run the cell below. It repeats the opening experiment with *your* nodes and 100 `seeds`, or sets of random delays. Updates
-// are lost in the gap between `Read` and `Write`, but the store also understands `Add`, which has no gap:
+// **Change it.** The cell below repeats the opening experiment with *your* nodes. Its delays are `exponential`: mostly short, but sometimes
+// long. All random choices in a run come from one number, its **seed**. `seeds(1, 100)` makes a hundred different runs, and `map` takes one
+// result from each.
+//
+// Updates are lost in the gap between `Read` and `Write`, but the store also understands `Add`, which has no gap:
 //
 // 1. In section 2, find the line marked `CHANGE THIS LINE`, and replace `new Read()` with `new Add()`.
 // 2. Run that cell. Then come back here, and run the experiment below again.
@@ -152,91 +228,38 @@ var yours = cluster(1, CounterStore::new).with(2, () -> new CounterClient(additi
 
 // %% [markdown]
 // With `Add`, every run ends at 20. The store handles one message at a time, so reading and writing have become one indivisible, or
-// **atomic**, step. You have now run, broken and repaired a distributed system. Every lesson works like this, thanks to two ideas:
+// **atomic**, step. You have now run, broken and repaired a distributed system.
 //
-// - **Virtual time.** The machines, their clocks and the network are simulated. Nothing really waits, so an hour passes in a moment.
-// - **Seed.** Every random delay is derived from one number, the *seed*. The same seed gives the same run on any computer, message for
-//   message. Whatever you find here, you can find again.
-//
-// The simulation leaves out the time that computing takes, and it has no faults unless you ask for them.
+// The machines and the network are simulated, in **virtual time**: nothing really waits, so an hour passes in a moment. The same seed gives
+// the same run on any computer, so whatever you find here, you can find again. The simulation leaves out the time that computing takes, and
+// it has no faults unless you ask for them.
 //
 // ## 4 · How low can it go?
 //
-// Back to your guess. Section 1 used `Store` and `Adder`, the library's versions of our two nodes, and its worst run ended at 9. But a
-// sample shows only what can happen, never what cannot.
-//
-// `Sleepy` is a client that takes one nap between reading and writing. Real programs do that, too: the garbage collector runs, or a laptop
-// lid closes. `after(nap, new Alarm())` sets a **timer**: when it expires, the node receives that `Alarm` as a message.
+// Back to reading and writing. Suppose that each client takes one nap between the two. Real programs do that, too: the garbage collector
+// runs, or a laptop lid closes. `napping` makes such a run, and `numberOverTime` draws it. Helpers like these are in collapsed cells. <!--
+// in a notebook -->Run them, but you<!-- on the page: You --> need not read them.
 
-// %%
-class Sleepy extends Node<Reply> {
-    int left, seen;
-    final int napAt;                        // naps when this many additions are left
-    final Duration nap;
-
-    Sleepy(int additions, int napAt, Duration nap) {
-        left = additions;
-        this.napAt = napAt;
-        this.nap = nap;
-    }
-
-    @Override protected void start() { send(members().getFirst(), new Read()); }
-
-    @Override protected void receive(NodeId from, Reply reply) {
-        switch (reply) {
-            case Value(int value) -> {
-                seen = value;
-                if (left == napAt) after(nap, new Alarm()); else write();
-            }
-            case Alarm() -> write();        // the nap is over
-            case Written() -> { left--; if (left > 0) send(from, new Read()); }
-            case CasDone _ -> {}
-        }
-    }
-
-    void write() { send(members().getFirst(), new Write(seen + 1)); }
+// %% jupyter={"source_hidden": true}
+// Helper: draws the number in the store over time
+Chart numberOverTime(Run<Node<?>> run) {
+    var number = run.series("number");
+    double[] times = Arrays.stream(number.times()).mapToDouble(ns -> ns / 1e6).toArray();
+    return Chart.of("The store ends at " + Store.in(run.nodes()).value())
+            .x("virtual time (ms)").y("number in the store").yFrom(0)
+            .line("number", times, number.values());
 }
 
-// %% [markdown]
-// Each client makes ten additions. Ann naps for 33 ms in her first round, with ten additions left; Bob naps for 40 ms in his last, with one
-// left. Every message takes exactly 1 ms, and nothing else goes wrong.
-
 // %%
-var naps = cluster(1, Store::new)
-        .with(1, () -> new Sleepy(10, 10, ms(33)))
-        .with(1, () -> new Sleepy(10, 1, ms(40))).latency(constant(ms(1)))
-        .probe("number", micros(100), nodes -> Store.in(nodes).value()).run();
-var number = naps.series("number");
-double[] times = Arrays.stream(number.times()).mapToDouble(ns -> ns / 1e6).toArray();
-Chart.of("The store ends at " + Store.in(naps.nodes()).value())
-        .x("virtual time (ms)").y("number in the store").yFrom(0)
-        .line("number", times, number.values())
-
-// %%
-reveal("Two clients add one, ten times each. The smallest possible number?",
-        "" + Store.in(naps.nodes()).value())
+var naps = napping(ms(33), ms(40));    // Ann in her first addition, Bob in his last
+numberOverTime(naps)
 
 // %% [markdown]
 // Ann read 0, slept while Bob counted to nine, and wrote 1. Bob read that 1 for his last addition and slept while Ann counted to ten.
 // Then he wrote 2. After twenty additions, the store holds 2.
 //
-// Here is the same story as a *space-time diagram*, shortened to two additions per client. Time runs from left to right; each line is a
-// node, and each arrow is a message. **Drag the slider, or click the picture and use the arrow keys**, to step through the run, forwards
-// and backwards. Below the picture you see the state of every node at that instant.
-
-// %%
-var small = cluster(1, Store::new)
-        .with(1, () -> new Sleepy(2, 2, ms(1)))
-        .with(1, () -> new Sleepy(2, 1, ms(4)))
-        .names("store", "Ann", "Bob").latency(constant(ms(1))).run();
-small.spaceTime().withArguments().simple().fields("value", "seen", "left")
-        .title("The store ends at " + Store.in(small.nodes()).value())
-
-// %% [markdown]
-// Ann's `Write(1)` arrives at 4 ms, when Bob has already made the number 1. Bob's `Write(2)` arrives at 11 ms, when Ann has made it 2.
-//
-// You can change a space-time diagram, too. In the next one each client adds just once. **Click a message and delay it:** the same program
-// runs again, and the picture shows what differs.
+// Timing can also save an update. `touch()` draws a diagram that you can change, and `check` sets a goal; `Store.in(run.nodes()).value()`
+// is the store's final number. **Click a message and delay it:** the same program runs again, and the picture shows what differs.
 
 // %%
 var once = cluster(1, Store::new).with(2, () -> new Adder(1))
@@ -252,9 +275,282 @@ once.touch().title("Can one slow message save both additions?")
 //
 // ## 5 · Checking every possible order
 //
-// Why 2, and not 1 or 0? Let's stop sampling and look at every possible order of events. An addition takes two steps at the store, a read
-// and a write. Each client's own steps happen in order, but the two clients' steps can be mixed in any way. Each mixture is called an
-// **interleaving**. With one addition each, there are six:
+// Could a run end at 1? Random runs show only what can happen, never what cannot. Each client's own reads and writes happen in order, but
+// the two clients' steps can be mixed in any way. Each mixture is called an **interleaving**. With one addition each, there are six, and
+// four of them lose an update. With ten each, there are 138 billion, and only eight end at 2. No wonder that our thousand runs missed them.
+//
+// **Model checking** examines every order. That is feasible because many orders lead to the same *state*: the same fields in the nodes, and
+// the same messages in flight. `explore` builds a cluster for our model checker, the *explorer*, and `always` makes a claim about every
+// state `s` that it can reach.
+
+// %%
+var every = explore(1, Store::new).with(2, Adder::new).names("store", "Ann", "Bob")
+        .always("never ends below 2",     // s.messages(): those in flight
+                s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() >= 2);
+every
+
+// %% [markdown]
+// The claim says: if no message is left in flight, the number is at least 2. *Exhaustive* means that the explorer has tried everything that
+// can happen, so the claim is proven for these two clients, provided that no message is lost. Replace `>= 2` with `>= 3`, and you get the
+// shortest run that breaks the claim.
+//
+// The number of states grows very quickly, so model checking works only for small clusters. Fortunately, most bugs show up in those.
+//
+// ## 6 · Exercise 1: lose nothing
+//
+// `Add` repaired the counter, but a store cannot have a special request for every calculation. A more general repair is
+// **compare-and-set**: "write this value, but only if the number is still the one that I saw". The store compares and writes in one atomic
+// step. A client that is refused tries again with the current number. Here is a recording of our solution.
+
+// %% tags=["recorded"]
+// Recorded: the store refuses an outdated write, and Bob tries again
+var refused = cluster(1, Store::new).with(2, () -> new Careful(1)).names("store", "Ann", "Bob").latency(constant(ms(10))).run();
+assert Store.in(refused.nodes()).value() == 2 && refused.sent("Cas") == 3;
+refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without(e -> e.type().equals("Alarm"))
+        .saying(text -> text.replaceAll("\\w+=", "")
+                    .replaceAll("Cas\\(\\d+, (\\d+), (\\d+)\\)", "if $1, set $2").replaceAll("CasDone\\(\\d+, true.*", "done")
+                    .replaceAll("CasDone\\(\\d+, false, (\\d+)\\)", "no, it is $1"))
+        .title("Bob is refused and tries again: the store ends at 2").subtitle("each client adds one with compare-and-set")
+
+// %% [markdown]
+// No write is based on an outdated number, so no update is lost. The price is repeated work when many clients compete. Databases offer this
+// as a *conditional write*.
+//
+// ### Your turn: lose nothing
+//
+// Write the client `Careful`, which adds to the store's number with compare-and-set. It receives messages of the type `Reply`.
+//
+// - The client sends `Cas(ticket, expected, value)`. The store sets the number to `value` *only if the number is still* `expected`. The
+//   *ticket* numbers a client's attempts: 1, 2, 3 and so on.
+// - The store responds with `CasDone(ticket, set, value)`. Here `set` says whether this attempt set the number, and `value` is the number
+//   after the request.
+// - `after(ms(100), new Alarm())` sets a **timer**: 100 ms later, the node receives that `Alarm` as a message. You will need it in stage 3.
+//
+// Longer exercises come in *stages*, each with a short task and a quick check. A check tests *properties*, statements that must be true in
+// every run, and shows you a run that breaks one. It calls the store n0, and the clients n1, n2 and so on.
+//
+// **Stage 1: responses.** The network is reliable for now. In the first gap, subtract a successful addition from `left`. Whether or not it
+// succeeded, call `attempt(value)` if there are more to make. Leave the second gap as it is.
+
+// %%
+class Careful extends Node<Reply> {
+    int left;                       // additions still to make
+    Cas attempt;                    // the request that waits for an answer
+
+    Careful(int additions) { left = additions; }
+
+    @Override protected void start() { attempt(0); }    // a guess: if it is wrong, the answer tells
+
+    /** A new attempt, with a new ticket: if the number still is `seen`, make it one more. */
+    void attempt(int seen) {
+        attempt = new Cas(attempt == null ? 1 : attempt.ticket() + 1, seen, seen + 1);
+        ask();
+    }
+
+    /** Sends the attempt to the store, and sets the alarm; an alarm already set is set anew. */
+    void ask() {
+        send(members().getFirst(), attempt);
+        after(ms(100), new Alarm());
+    }
+
+    @Override protected void receive(NodeId from, Reply reply) {
+        switch (reply) {
+            case CasDone(int ticket, boolean set, int value) -> {
+                // BEGIN SOLUTION
+                if (ticket != attempt.ticket() || left == 0) return;    // it came late, or twice
+                if (set) left--;
+                if (left > 0) attempt(value);
+                else cancel(new Alarm());
+                // END SOLUTION
+            }
+            case Alarm() -> {
+                // BEGIN SOLUTION
+                ask();          // the same ticket: right whether request or answer was lost
+                // END SOLUTION
+            }
+            case Value _, Written _ -> {}
+        }
+    }
+}
+
+// %%
+grade("00-lossless", Careful.class)
+
+// %% [markdown]
+// ## 7 · When no answer comes
+//
+// In section 3, a lost message left a client waiting forever. The way out is a **timeout**: set a timer along with the request, and stop
+// waiting when it expires. In this cluster, three callers ask an office, and each gives up after 40 ms. All four nodes run the same class.
+// `id().index()` is a node's own number, and the office is node 0, which never dials.
+//
+// `sealed interface Msg` lists the messages, and `cancel` turns off a timer. `log(…)` writes a line to the **trace**, the record of the run
+// from which all pictures are drawn.
+
+// %%
+class Caller extends Node<Caller.Msg> {
+    sealed interface Msg {}
+    record Dial() implements Msg {}           // a timer: time to ask
+    record Ask() implements Msg {}
+    record Answer() implements Msg {}
+    record GiveUp() implements Msg {}         // a timer: waited long enough
+
+    String status = "idle";
+    int answered = 0;
+
+    @Override protected void start() {        // the callers dial at 10, 40 and 70 ms
+        if (id().index() > 0) after(ms(30 * id().index() - 20), new Dial());
+    }
+
+    @Override protected void receive(NodeId from, Msg msg) {
+        switch (msg) {
+            case Dial() -> {
+                send(members().getFirst(), new Ask());
+                after(ms(40), new GiveUp());
+                status = "waiting";
+            }
+            case Ask() -> { answered++; send(from, new Answer()); }
+            case Answer() -> { cancel(new GiveUp()); status = "served"; }
+            case GiveUp() -> { status = "timed out"; log("no answer"); }
+        }
+    }
+}
+
+// %%
+var office = cluster(4, Caller::new).names("office", "Ann", "Bob", "Cem")
+        .latency(constant(ms(10)));
+office.run().spaceTime().title("Calls on a healthy network")
+
+// %% [markdown]
+// Now we cut the office's network cable **from 55 ms to 65 ms**. This is a **partition**: for ten milliseconds no message gets through
+// between the office and the others. A message is lost if the cable is down either when the message is sent or when it is due to arrive.
+// Ann dials at 10 ms, Bob at 40 ms, Cem at 70 ms: nobody dials while the cable is cut. Who times out?
+
+// %%
+predict("Which caller times out?", "", "nobody", "Ann", "Bob", "Cem")
+
+// %%
+var cut = office.partition(ms(55), ms(65), 0).run();      // from, until, who
+cut.spaceTime().withFields()                              // show the fields, too
+        .title("The same calls, with a partition")
+
+// %% jupyter={"source_hidden": true}
+// The answer: which caller timed out
+var timedOut = cut.spans("status").stream().filter(span -> span.is("timed out"));
+reveal("Which caller times out?",
+        timedOut.map(span -> span.node().name()).findFirst().orElse("nobody"))
+
+// %% [markdown]
+// **Step back to 50 ms** with the slider: Bob's request has arrived, the office's counter `answered` is 2, and the answer is on its way.
+// Ten milliseconds later that answer is lost. Bob gives up at 80 ms. What does he know? He cannot conclude that the office is down, or that
+// his request was lost. He knows only that *no answer came*: his request may or may not have taken effect. A timeout says "I do not know",
+// and much of this course is about coping with that uncertainty.
+//
+// A **crash** stops a node and erases its fields and timers, while the other nodes carry on. Such *partial failure* is what sets a
+// distributed system apart from a single program. Let's try it with a shorter way to write a caller. `client` adds a node that runs
+// ordinary sequential code. Its `call` sends a request and waits for the response, or throws `TimedOut`.
+
+// %%
+var crashed = cluster(1, CounterStore::new).names("store").client("Bob", bob -> {
+    try {
+        bob.call(bob.node(0), new Add(), ms(40));      // to whom, what, timeout
+    } catch (Client.TimedOut silence) {
+        bob.log("no answer");
+    }
+}).latency(constant(ms(10))).crash(0, ms(5)).run();    // node 0 crashes at 5 ms
+crashed.spaceTime().title("Bob calls a store that crashes")
+
+// %% [markdown]
+// This time the request had no effect, but Bob sees the same silence. That spoils the repair of section 3. If a client sends `Add` again
+// after a timeout, it may add twice; if it doesn't, it may not add at all.
+//
+// ### Stage 2: duplicates
+//
+// The ticket makes it safe to send a request again. When the store receives a client's latest ticket a second time, it changes nothing and
+// repeats its response. It ignores requests with older tickets.
+//
+// The client needs the same care, because messages can now arrive twice, and in any order. Ignore a response unless the client is still
+// waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions left.
+
+// %%
+grade("00-lossless", Careful.class)
+
+// %% [markdown]
+// ### Stage 3: lost messages
+//
+// Now the network also loses messages. The alarm goes off 100 ms after the latest request. In the second gap, send that request again, with
+// the *same* ticket. After the last addition, turn the alarm off with `cancel(new Alarm())`.
+//
+// **The requirement:** for any loss rate below 100% and any number of clients, every client makes each of its additions exactly once and
+// then stops sending and cancels its alarm. (Nothing is required if the store crashes: it keeps its number only in memory.)
+
+// %%
+grade("00-lossless", Careful.class)
+
+// %% [markdown]
+// Once the check passes, watch your client at work. `uniform` makes all delays in a range equally likely, `loss(0.2)` loses one message in
+// five, and `seed(27)` picks a run in which a *response* is lost. `withArguments()` shows what the messages carry. Find the request that is
+// sent twice but counted only once.
+
+// %%
+cluster(1, Store::new).with(2, () -> new Careful(2)).names("store", "Ann", "Bob")
+        .latency(uniform(ms(5), ms(30))).loss(0.2).seed(27).run()
+        .spaceTime().withArguments().title("Your clients on a lossy network")
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Correct parts can make a wrong whole.** Another node can act between your read and your write. Make them one atomic step.
+// 2. **Random tests miss rare orders.** A model checker tries them all, on a small cluster.
+// 3. **A timeout means "I do not know".** After a refusal, make a new attempt with a new ticket. After silence, repeat the old one.
+//
+// Test yourself:
+//
+// 1. Ann makes one addition and Bob two, by reading and writing. What is the smallest possible final number?
+// 2. A colleague makes each client wait a random time between additions. Does that fix the counter?
+// 3. After an alarm, why is it wrong to send a new ticket, even though the store compares the values?
+//
+// <details><summary>Answers</summary>
+//
+// 1. It is 1: Ann reads 0, Bob makes both his additions, and then Ann writes 1.
+// 2. No. Fewer additions are lost on average, but every bad interleaving can still occur.
+// 3. If only the response was lost, the first request has already changed the number. The new one is then refused, the client tries again
+//    with the new number, and the addition is made twice.
+// </details>
+//
+// Below the core of each lesson, you will find optional material. This one has [a guide to the course](#Using-the-course) and [the
+// reading](#Where-next).
+//
+// ## The next problem
+//
+// Your client could retry because our store recognized its tickets. What must a server remember to do that, for how long, and what if it
+// crashes? That is the question of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), the next stop on the *main route*. Take that
+// route unless you prefer the two-week [crash course](01-crash-setup-and-cap.ipynb), or your class follows [the full
+// semester](#Choosing-a-route).
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The worst run, message by message
+//
+// Here is the story of section 4, shortened to two additions per client. `Sleepy` is the napping client: it takes the number of additions,
+// how many are left when it naps, and the length of the nap. Drag the slider to step through the run, and watch the fields below the
+// picture.
+
+// %%
+var small = cluster(1, Store::new)
+        .with(1, () -> new Sleepy(2, 2, ms(1)))
+        .with(1, () -> new Sleepy(2, 1, ms(4)))
+        .names("store", "Ann", "Bob").latency(constant(ms(1))).run();
+small.spaceTime().withArguments().simple().fields("value", "seen", "left")
+        .title("The store ends at " + Store.in(small.nodes()).value())
+
+// %% [markdown]
+// Ann's `Write(1)` arrives at 4 ms, when Bob has already made the number 1. Bob's `Write(2)` arrives at 11 ms, when Ann has made it 2.
+//
+// ### Counting the orders
+//
+// An addition takes two steps at the store, a read and a write. With one addition each, there are six interleavings:
 //
 // | order | ends at |
 // |---|--:|
@@ -262,8 +558,7 @@ once.touch().title("Can one slow message save both additions?")
 // | both read, in either order; then both write, in either order (4 orders) | 1 |
 //
 // We can draw all the orders at once as a graph of states. A **state** is everything that determines what can happen next: the number in
-// the store, how far each client has got, and the value that a client has read but not yet used. Collapsed cells like the next one only
-// draw and count. <!-- in a notebook -->Run them, but you<!-- on the page: You --> need not read them.
+// the store, how far each client has got, and the value that a client has read but not yet used.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the states of two clients and a store, their graph, and the number of orders that lead to each final number
@@ -328,92 +623,12 @@ graph.title("All " + graph.size() + " states")
 endings(10)                                        // additions per client
 
 // %% [markdown]
-// Only eight of the 138 billion orders end at 2. If we drew orders uniformly at random, one run in seventeen billion would. **A test that
-// leaves the order to chance will miss such a case**, so this course examines every order where it can. That is called **model checking**.
-// The library's model checker, the *explorer*, takes real nodes, including yours, and tries every order in which their messages can arrive.
-
-// %%
-var every = explore(1, Store::new).with(2, Adder::new).names("store", "Ann", "Bob")
-        .always("never ends below 2",
-                s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() >= 2);
-every
-
-// %% [markdown]
-// The claim says: if no message is left in flight, the number is at least 2. *Exhaustive* means that the explorer has tried everything that
-// can happen, so the claim is proven for these two clients, provided that no message is lost. Replace `>= 2` with `>= 3`, and you get the
-// shortest run that breaks the claim.
+// Only eight of the 138 billion orders end at 2. If we drew orders uniformly at random, one run in seventeen billion would.
 //
-// The proof by hand is short. The last write of the run is the tenth write of one client, say Bob. He read the number for that write after
+// Why does none end below 2? The last write of the run is the tenth write of one client, say Bob. He read the number for that write after
 // his own ninth write, and once anything has been written, the number is at least 1. So he read at least 1 and wrote at least 2.
 //
-// ## 6 · When no answer comes
-//
-// In section 3, a lost message left a client waiting forever. The way out is a **timeout**: set a timer along with the request, and stop
-// waiting when it expires. In this cluster, three callers ask an office, and each gives up after 40 ms. All four nodes run the same class;
-// the office is node 0, which never dials. `sealed interface Msg` lists its messages, so the compiler rejects a `switch` that misses one.
-// `log(…)` writes a line to the **trace**, the record of the run from which all pictures are drawn.
-
-// %%
-class Caller extends Node<Caller.Msg> {
-    sealed interface Msg {}
-    record Dial() implements Msg {}           // a timer: time to ask
-    record Ask() implements Msg {}
-    record Answer() implements Msg {}
-    record GiveUp() implements Msg {}         // a timer: waited long enough
-
-    String status = "idle";
-    int answered = 0;
-
-    @Override protected void start() {        // the callers dial at 10, 40 and 70 ms
-        if (id().index() > 0) after(ms(30 * id().index() - 20), new Dial());
-    }
-
-    @Override protected void receive(NodeId from, Msg msg) {
-        switch (msg) {
-            case Dial() -> {
-                send(members().getFirst(), new Ask());
-                after(ms(40), new GiveUp());
-                status = "waiting";
-            }
-            case Ask() -> { answered++; send(from, new Answer()); }
-            case Answer() -> { cancel(new GiveUp()); status = "served"; }
-            case GiveUp() -> { status = "timed out"; log("no answer"); }
-        }
-    }
-}
-
-// %%
-var office = cluster(4, Caller::new).names("office", "Ann", "Bob", "Cem")
-        .latency(constant(ms(10)));
-office.run().spaceTime().title("Calls on a healthy network")
-
-// %% [markdown]
-// Now we cut the office's network cable **from 55 ms to 65 ms**. This is a *partition*: for ten milliseconds no message gets through
-// between the office and the others. A message is lost if the cable is down either when the message is sent or when it is due to arrive.
-// Ann dials at 10 ms, Bob at 40 ms, Cem at 70 ms: nobody dials while the cable is cut. Who times out?
-
-// %%
-predict("Which caller times out?", "", "nobody", "Ann", "Bob", "Cem")
-
-// %%
-var cut = office.partition(ms(55), ms(65), 0).run();      // from, until, who
-cut.spaceTime().withFields().title("The same calls, with a partition")
-
-// %%
-var timedOut = cut.spans("status").stream().filter(span -> span.is("timed out"));
-reveal("Which caller times out?",
-        timedOut.map(span -> span.node().name()).findFirst().orElse("nobody"))
-
-// %% [markdown]
-// **Step back to 50 ms** with the slider: Bob's request has arrived, the office's counter `answered` is 2, and the answer is on its way.
-// Ten milliseconds later that answer is lost. Bob gives up at 80 ms. What does he know? He cannot conclude that the office is down, or that
-// his request was lost. He knows only that *no answer came*: his request may or may not have taken effect. A timeout says "I do not know",
-// and much of this course is about coping with that uncertainty.
-//
-// This also spoils the repair of section 3. If a client sends `Add` again after a timeout, it may add twice; if it doesn't, it may not add
-// at all. Exercise 1 solves both problems.
-//
-// ## 7 · Why study this?
+// ### Why study this?
 //
 // > Developers _really_ need to know how to deal with concurrency, think in that space, and stop thinking about programs as serial lists of
 // > instructions.
@@ -444,34 +659,10 @@ double percentLost(int clients, int runs) {
 lossChart(8, 100)                                  // up to 8 clients; 100 runs each
 
 // %% [markdown]
-// Two clients lose over a third of their work, and eight over three quarters. A bug that depends on timing like this is a *race condition*.
+// Two clients lose over a third of their work, and eight over three quarters.
 //
-// ## 8 · Exercise 0: a first graded cell
+// ### How checks work
 //
-// How many messages does **one** addition by an `Adder` take when there are no other clients? Count both requests and responses.
-
-// %%
-cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").run()
-        .spaceTime().title("Count the arrows")
-
-// %% [markdown]
-// Each exercise is a class with a gap in it. Before you write anything, <!-- in a notebook -->run the class's cell and the check below
-// it<!-- on the page: press **Run and check** -->: seeing the check fail is part of the exercise. Then put your code in place of the line
-// that throws an exception, and check again.
-
-// %%
-class MyCount implements MessageCount {
-    public int perAddition() {
-        // BEGIN SOLUTION
-        return 4;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("00-first-cell", MyCount.class)
-
-// %% [markdown]
 // Checks work the same way in all lessons:
 //
 // - A check tests **properties**. Each property is stated in one sentence and is worth a certain number of points. If a property does not
@@ -487,88 +678,9 @@ grade("00-first-cell", MyCount.class)
 //   it when you think you are done. If you take this course with an instructor, this is the check that counts.
 // - Code that never finishes is stopped when it uses up its **step budget**. The budget limits loop iterations and calls, not seconds, so
 //   the code stops at the same place on every machine.
-//
-// ## 9 · Exercise 1: lose nothing
-//
-// Now fix the counter. The store understands one more request, **compare-and-set**:
-//
-// - The client sends `Cas(ticket, expected, value)`. The store sets the number to `value` *only if the number is still* `expected`.
-// - The store replies with `CasDone(ticket, set, value)`. Here `set` says whether the request with this ticket set the number, and `value`
-//   is the number after the request.
-//
-// This way, no client can make a write that is based on an out-of-date read: if the number has changed in the meantime, the store refuses,
-// and its response tells the client the current number.
-//
-// The network is now unreliable, too: it **loses** messages, duplicates them and delivers them in any order. Like Bob in section 6, a client
-// that gets no response cannot tell whether its request took effect. The **ticket** makes it safe to send the request again. (Other systems
-// call it a *request id* or an *idempotency key*.) A client numbers its tickets 1, 2, 3 and so on. When the store receives a client's
-// latest ticket again, it changes nothing and repeats its response. It ignores requests with older tickets.
-//
-// **The requirement:** for any loss rate below 100% and any number of clients, every client makes each of its additions exactly once and
-// then stops sending and cancels its alarm. (Nothing is required if the store crashes: it keeps its number only in memory.)
-//
-// You have two gaps to fill, in three stages:
-//
-// 1. **Responses.** In the first gap, count a successful addition, and call `attempt(value)` if there are more to make.
-// 2. **Duplicates.** Ignore a response that the client is no longer waiting for. The current ticket is `attempt.ticket()`.
-// 3. **Lost messages.** In the second gap, handle the alarm, which goes off 100 ms after the latest request. After the last addition, turn
-//    it off with `cancel(new Alarm())`.
-
-// %%
-class Careful extends Node<Reply> {
-    int left;                       // additions still to make
-    Cas attempt;                    // the request that waits for an answer
-
-    Careful(int additions) { left = additions; }
-
-    @Override protected void start() { attempt(0); }    // a guess: if it is wrong, the answer tells
-
-    /** A new attempt, with a new ticket: if the number still is `seen`, make it one more. */
-    void attempt(int seen) {
-        attempt = new Cas(attempt == null ? 1 : attempt.ticket() + 1, seen, seen + 1);
-        ask();
-    }
-
-    /** Sends the attempt to the store, and sets the alarm; an alarm already set is set anew. */
-    void ask() {
-        send(members().getFirst(), attempt);
-        after(ms(100), new Alarm());
-    }
-
-    @Override protected void receive(NodeId from, Reply reply) {
-        switch (reply) {
-            case CasDone(int ticket, boolean set, int value) -> {
-                // BEGIN SOLUTION
-                if (ticket != attempt.ticket() || left == 0) return;    // it came late, or twice
-                if (set) left--;
-                if (left > 0) attempt(value);
-                else cancel(new Alarm());
-                // END SOLUTION
-            }
-            case Alarm() -> {
-                // BEGIN SOLUTION
-                ask();          // the same ticket: right whether request or answer was lost
-                // END SOLUTION
-            }
-            case Value _, Written _ -> {}
-        }
-    }
-}
-
-// %%
-grade("00-lossless", Careful.class)
 
 // %% [markdown]
-// Once the check passes, watch your client at work. Two clients make two additions each, and each message has a one-in-five chance of being
-// lost. With this seed, a *response* is lost. Find the request that is sent twice with the same ticket but counted only once.
-
-// %%
-cluster(1, Store::new).with(2, () -> new Careful(2)).names("store", "Ann", "Bob")
-        .latency(uniform(ms(5), ms(30))).loss(0.2).seed(27).run()
-        .spaceTime().withArguments().title("Your clients on a lossy network")
-
-// %% [markdown]
-// ## 10 · In your own words
+// ### In your own words
 //
 // A program can check your code, but only a person can tell whether you can explain it.
 
@@ -595,7 +707,7 @@ cluster(1, Store::new).with(2, () -> new Careful(2)).names("store", "Ann", "Bob"
 // </details>
 
 // %% [markdown]
-// ## 11 · Using the course
+// ### Using the course
 //
 // <!-- in a notebook -->
 //
@@ -644,6 +756,20 @@ SelfTest.run()
 progress()
 
 // %% [markdown]
+// ### Choosing a route
+//
+// A route is a list of lessons in order, its *stops*. A stop is done when you have passed the exercises in its core, the part above "Going
+// further". This lesson opens all three routes.
+//
+// | route | id | what it covers |
+// |---|---|---|
+// | the main route | `main` | five units: the problem, file systems and MapReduce, gossip, consensus with Raft, and consistency |
+// | the crash course | `crash` | six hands-on sessions in two weeks |
+// | the full semester | `semester` | the five units with more lessons and papers, for a class |
+//
+// <!-- in a notebook -->In a terminal, `./course progress --route crash` switches to that route and shows your progress.<!-- on the page:
+// Choose your route on the front page. The list of lessons and the Next link then follow it. -->
+//
 // **Two weeks, six sessions.** The crash course has three two-hour sessions a week. By the end you will have built, broken, measured
 // and defended two components, and you will have a web page of your results to show for it. The sessions follow the challenges at
 // [fly.io/dist-sys](https://fly.io/dist-sys/).
@@ -654,43 +780,32 @@ progress()
 // | 2 | [02 · the workbench and an echo server](02-crash-workbench.ipynb) | 5 | [05 · broadcast, many nodes](05-crash-broadcast-multi.ipynb) |
 // | 3 | [03 · ids that no two machines give out](03-crash-unique-ids.ipynb) | 6 | [06 · broadcast when the network breaks](06-crash-broadcast-faults.ipynb) |
 //
-// After that, continue with [07 · all six challenges](07-gossip-glomers.ipynb), which adds counters, logs and transactions.
+// If you want more, continue with [07 · all six challenges](07-gossip-glomers.ipynb), which adds counters, logs and transactions.
 //
-// ## Questions
+// ### Questions
 //
-// Answer each question in a sentence or two before you unfold our answers. You can settle question 3 by experiment.
+// Answer each question in a sentence or two before you unfold our answers. You can settle question 2 by experiment.
 //
-// 1. With one addition each, four of six orders lose an update. If Ann makes one addition and Bob two, what is the smallest possible final
-//    number?
-// 2. In the graph of twelve states, which states are on no path to a lost update?
-// 3. In section 4, make Ann nap for 65 ms instead of 33. Does the store still end at 2?
-// 4. All thousand runs in section 1 ended at 9 or more. What does that tell you about the smallest possible number, and what does it not tell
-//    you?
-// 5. A colleague tries to fix the counter by making each client wait a random time between additions. What gets better, and what stays the
-//    same?
-// 6. In section 6, Bob timed out. Describe two runs that look the same to Bob even though the office did different things.
-// 7. In exercise 1, why is it wrong to send a new ticket with the same `expected` after an alarm, even though the store compares the
-//    values?
-// 8. The ticket protects against a request being applied twice. Which fault of the *store* does it not protect against?
+// 1. In the graph of twelve states, which states are on no path to a lost update?
+// 2. In section 4, make Ann nap for 65 ms instead of 33. Does the store still end at 2?
+// 3. All thousand runs in section 1 ended at 9 or more. What does that tell you about the smallest possible number, and what does it not
+//    tell you?
+// 4. In section 7, Bob timed out. Describe two runs that look the same to Bob even though the office did different things.
+// 5. The ticket protects against a request being applied twice. Which fault of the *store* does it not protect against?
 //
 // <details><summary>Answers</summary>
 //
-// 1. The smallest is 1: Ann reads 0, Bob makes both his additions, and then Ann writes 1.
-// 2. Five states: the two in which one client is done and the other ready, the two in which one is done and the other saw 1,
+// 1. Five states: the two in which one client is done and the other ready, the two in which one is done and the other saw 1,
 //    and the correct final state.
-// 3. No, it ends at 10. Ann does not wake until 67 ms, so Bob reads 9, not 1, for his last addition. He writes 10 at 79 ms, but Ann is in
+// 2. No, it ends at 10. Ann does not wake until 67 ms, so Bob reads 9, not 1, for his last addition. He writes 10 at 79 ms, but Ann is in
 //    the middle of her own ten additions, and her writes come last.
-// 4. It tells you that numbers below 9 are rare with these delays: with 95% confidence, they occur in fewer than 3 in 1,000 runs (the *rule
+// 3. It tells you that numbers below 9 are rare with these delays: with 95% confidence, they occur in fewer than 3 in 1,000 runs (the *rule
 //    of three*). It does not tell you whether they are possible.
-// 5. The clients get in each other's way less often, so on average fewer additions are lost. The smallest possible number remains 2,
-//    because the interleaving that leads to it can still occur.
-// 6. In one, his request is lost before it reaches the office; in the other, it arrives and is answered, but the answer is lost.
-// 7. If the lost message was the response, the first request may already have changed the number. The request with the new ticket is then
-//    refused, the client tries again with the new number, and the addition is made twice.
-// 8. A crash, after which the store has forgotten both its number and the tickets it has seen.
+// 4. In one, his request is lost before it reaches the office; in the other, it arrives and is answered, but the answer is lost.
+// 5. A crash, after which the store has forgotten both its number and the tickets it has seen.
 // </details>
 //
-// ## Jargon
+// ### Jargon
 //
 // | word | meaning |
 // |---|---|
@@ -711,16 +826,12 @@ progress()
 // | mutant | a wrong answer written on purpose, to test a check |
 // | submission check | a check of the same properties on a larger set of different seeds |
 //
-// ## Where next
+// ### Where next
 //
-// - [01 · set-up, and the CAP theorem](01-crash-setup-and-cap.ipynb): the first of six sessions, and the choice that a cut cable forces on
-//   you.
-// - [15 · time and clocks](../1-the-problem/15-time-and-clocks.ipynb): why a log can show an answer before its question, and the clocks
-//   that restore the order.
 // - Further reading: M. Herlihy, *Wait-free synchronization* (ACM TOPLAS 13(1), 1991), on what compare-and-set can do that reads and writes
 //   cannot; A. Birrell and B. Nelson, *Implementing remote procedure calls* (ACM TOCS 2(1), 1984), on calls, retries and "at most once"
 //   execution.
-// - Try this: make the clients of section 7 use `Careful`, and plot the messages per addition.
+// - Try this: make the clients of "Why study this?" use `Careful`, and plot the messages per addition.
 
 // %% tags=["check"]
 {
@@ -740,8 +851,7 @@ progress()
 // %% tags=["check"]
 {
     assert Store.in(naps.nodes()).value() == 2 && Store.in(small.nodes()).value() == 2;
-    var longer = cluster(1, Store::new).with(1, () -> new Sleepy(10, 10, ms(65))).with(1, () -> new Sleepy(10, 1, ms(40)));
-    assert Store.in(longer.latency(constant(ms(1))).run().nodes()).value() == 10;
+    assert Store.in(napping(ms(65), ms(40)).nodes()).value() == 10;
     assert Store.in(once.nodes()).value() == 1 && Store.in(once.delaying(4, ms(3)).nodes()).value() == 2;      // event 4: Bob sends Read
     assert graph.size() == 12 && endings(10).toString().contains("8 of 137,846,528,820 orders end at 2") : endings(10);
     assert every.isExhaustive() && every.holds("never ends below 2");
@@ -749,5 +859,6 @@ progress()
             .always("never ends below 3", s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() >= 3).hasViolation();
     assert cut.node(0).answered == 3 && cut.nodes().stream().map(n -> n.status).toList()
             .equals(List.of("idle", "served", "timed out", "served"));
+    assert crashed.delivered() == 0 && crashed.logBook().lines().getFirst().text().equals("no answer");
     assert percentLost(2, 100) > 100 / 3.0 && percentLost(8, 100) > 75;
 }

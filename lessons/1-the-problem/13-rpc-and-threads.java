@@ -1,19 +1,14 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 13 · RPC and threads
 //
-// Most services talk to each other through remote procedure calls, and serve many callers at a time with threads. Both make code look
-// simpler than it is, and both can do a piece of work twice. On this page you will see why, and how to prevent it.
+// **How can a client safely retry a request that may already have been carried out?**
 //
-// | | |
-// |---|---|
-// | **Time** | core 65 min: sections 1 to 6 with the exercise · further 15 min: section 7, the questions · the readings 40 min |
-// | **Needs** | lesson 00: how a cell runs, what a node and a seed are |
-// | **You can then** | explain what may have happened when a remote call fails; tell *at least once* from *at most once*; make a server carry out a request once even if it arrives three times; let threads share data without doing the same work twice |
-// | **Its model** | *network:* loses, delays and duplicates messages · *processes:* do not crash, except where a section says so |
+// Ann and Bob each click a *like* button once, hear nothing, and try again.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import distsys.algo.rpc.*;
+import distsys.run.Fault;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,48 +19,53 @@ import java.util.concurrent.SynchronousQueue;
 
 lesson("13-rpc-and-threads", "0.1")
 
-// %% [markdown]
-// ## 1 · One click, two likes
-//
-// A **remote procedure call** (RPC) is designed to look like any other call: `likes.add("cat")`. Underneath, a request goes out and a
-// response comes back. Here Bob clicks a *like* button once, and the network loses one message in ten. A client that gets no response
-// within 50 ms retries. Here is an unlucky run.
-//
-// Collapsed cells only draw and measure: run them, but you need not read them.
-
 // %% jupyter={"source_hidden": true}
-// Helpers: count the likes, pick a run, and draw it
+// Helpers and drawing: a server that counts likes, a lost request and a lost response
 class Counter extends Node<Object> {       // counts every request, and responds
     record Add() {}
     record Done() {}
     int likes;
 
     @Override protected void receive(NodeId from, Object request) {
-        log("likes = " + ++likes);
+        likes++;
+        log("+1 for " + from);
         send(from, new Done());
     }
 }
 int likesIn(Run<Node<?>> run) { return ((Counter) run.node(0)).likes; }
-Object worstOf(Sweep<Node<?>> runs) {
-    var worst = runs.map(run -> run).stream().max(Comparator.comparingInt(run -> run.lost() > 1 ? -1 : likesIn(run))).orElseThrow();
-    return worst.spaceTime().withoutFields().title("Bob clicks once, and the server counts " + likesIn(worst));
+var unlucky = cluster(1, Counter::new).names("server").latency(constant(ms(10)))
+        .client("Ann", ann -> ann.retry(2, ann.node(0), new Counter.Add(), ms(50)))
+        .client("Bob", bob -> { bob.pause(ms(20)); bob.retry(2, bob.node(0), new Counter.Add(), ms(50)); }).run();
+for (String type : List.of("Add", "Done")) {           // lose the first message of each type
+    unlucky = unlucky.losing(unlucky.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals(type)).findFirst().get().seq());
 }
+unlucky.spaceTime().rows("Ann", "server", "Bob").withoutFields().simple().without(e -> e.type().equals("Wake"))
+        .title("Two clicks, three likes").subtitle("Ann's request is lost, and so is the response to Bob")
+
+// %% [markdown]
+// Ann's request was lost, so her retry saves her like. Bob's request arrived and only the response was lost, so his retry counts again.
+// Both saw the same silence and did the same thing. If this were a payment, Bob would have paid twice.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 25–45 min · the readings 40 min |
+// | **Needs** | [00](../0-start-here/00-start-here.ipynb): nodes, clients and timeouts |
+// | **You can then** | explain how a remote call works and fails; tell *at least once* from *at most once*; write a duplicate filter; make a write survive a crash |
+// | **Its model** | *network:* loses, delays and duplicates messages · *processes:* crash and restart in section 5; disks do not fail |
+//
+// ## 1 · One click, two likes
+//
+// Our server, `Counter`, adds a like for each `Add` that it receives, and `likesIn(run)` reads its total. `retry` is a `call` that sends
+// its request again after each timeout. Can a click count twice even if nothing is lost? Click a message to delay or duplicate it.
 
 // %%
 Cluster<Node<?>> click(double loss) {      // up to 20 attempts, 50 ms apart
     return cluster(1, Counter::new).names("server").loss(loss)
         .client("Bob", bob -> bob.retry(20, bob.node(0), new Counter.Add(), ms(50)));
 }
-worstOf(click(0.1).seeds(1, 200))
-
-// %% [markdown]
-// The server counts the click, its response is lost, and Bob's retry counts again. To Bob, this looks like a single call that took a little
-// longer than usual. Can it happen even if nothing is lost? Click a message to delay or duplicate it.
-
-// %%
 var calm = click(0).latency(constant(ms(10))).run();
 calm.touch().title("Can one click count twice even if no message is lost?")
-        .measure("likes", run -> likesIn(run))
+        .measure("likes", run -> likesIn(run))     // show this number after each change
 
 // %% [markdown]
 // <details><summary>Answer</summary>
@@ -91,6 +91,7 @@ String nearestOption(int total, int clicks) {
 // %%
 var clicks = click(0.1).seeds(1, 1_000).map(run -> likesIn(run));
 int total = clicks.stream().mapToInt(likes -> likes).sum();
+// nearestOption picks the answer that is closest to what we measured.
 System.out.println("%,d clicks, %,d likes. ".formatted(clicks.size(), total)
         + reveal(question, nearestOption(total, clicks.size())));
 
@@ -102,8 +103,7 @@ System.out.println("%,d clicks, %,d likes. ".formatted(clicks.size(), total)
 
 // %% tags=["check"]
 {
-    var twice = click(0.1).seeds(1, 200).first(run -> run.lost() == 1 && likesIn(run) == 2);
-    assert twice.sent("Done") == 2 && twice.delivered() == 3 : twice.text();
+    assert likesIn(unlucky) == 3 && unlucky.lost() == 2 : unlucky.text();
     long request = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Add")).findFirst().get().seq();
     long response = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Done")).findFirst().get().seq();
     assert likesIn(calm) == 1 && likesIn(calm.duplicating(request, ms(5))) == 2 : "a duplicate";
@@ -114,13 +114,14 @@ System.out.println("%,d clicks, %,d likes. ".formatted(clicks.size(), total)
 // %% [markdown]
 // ## 2 · How it works
 //
-// A local call puts its arguments in memory and jumps to the procedure. Another machine can see neither that memory nor that jump: it can
-// only receive bytes. RPC hides the translation, so that the application programmer writes no networking code. It takes two go-betweens:
+// Most programmers never see these messages. They make a **remote procedure call** (RPC), which is designed to look like any other call:
+// `likes.add("cat")`. But another machine can only receive bytes, so it takes two go-betweens:
 //
 // - On the client, a **stub** has the same methods as the real service, but each method only sends a request and waits for the response.
 // - On the server, a **dispatcher**, or *server stub*, reads each request and calls the procedure that it names: the **handler**.
 //
-// Turning a call or its result into bytes is **marshalling**, or *serialization*. Turning the bytes back is **unmarshalling**.
+// Turning a call or its result into bytes is **marshalling**, or *serialization*. Turning the bytes back is **unmarshalling**. The server
+// gets a *copy* of each argument, because an address in the client's memory would mean nothing to it.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the four layers of one remote call
@@ -135,15 +136,427 @@ sketch("One remote call: only arrows 2 and 5 cross the network", "application", 
         .arrow("stub", "application", "returns 1", "The stub unmarshals the result and returns it, as if it had done the work itself.")
 
 // %% [markdown]
+// ### The stub and the dispatcher
+//
+// We leave marshalling to the simulator. Our stub gives each call a `number`, its **request id**, like the ticket in lesson 00.
+
+// %%
+record Request(int number, String procedure, String post) {}
+record Response(int number, int result) {}
+
+class LikesServer extends Node<Request> {
+    final Map<String, Integer> likes = new TreeMap<>();
+
+    @Override protected void receive(NodeId client, Request request) {
+        send(client, new Response(request.number(), handle(client, request)));
+    }
+    int handle(NodeId client, Request request) {
+        return switch (request.procedure()) {          // one handler per procedure
+            case "add" -> likes.merge(request.post(), 1, Integer::sum);
+            case "count" -> likes.getOrDefault(request.post(), 0);
+            default -> throw new IllegalArgumentException("unknown procedure");
+        };
+    }
+}
+
+// %% [markdown]
+// That is the dispatcher with its two handlers. The stub sends a request until it gets a response or runs out of attempts.
+
+// %%
+class LikesStub {
+    final Client network;
+    final int attempts;
+    int number;
+
+    LikesStub(Client network, int attempts) {
+        this.network = network;
+        this.attempts = attempts;
+    }
+    int add(String post) { return call("add", post); }
+    int count(String post) { return call("count", post); }
+
+    int call(String procedure, String post) {
+        number++;                          // every retry carries the same number
+        var request = new Request(number, procedure, post);
+        NodeId server = network.node(0);
+        for (int i = 0; i < attempts; i++) {
+            try {
+                var response = (Response) network.call(server, request, ms(50));
+                if (response.number() != number) continue;     // RULE 1: match the id
+                return response.result();
+            } catch (Client.TimedOut silence) { /* retry */ }
+        }
+        throw new Client.TimedOut("no response: the outcome is unknown");
+    }
+}
+
+// %% [markdown]
+// Why check the response's number? Let Bob like the cat and then count the dog's likes, on a network so slow that his stub retries.
+// `ruleSwitch(1, …)` runs an experiment without the line marked `RULE 1`, and with it. `check` judges both runs, and `show` chooses their
+// picture. Our helper `lastLog` returns the last line that was logged, and `calls` draws the run.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the last line of a run's log, and a diagram of its calls
+String lastLog(Run<?> run) {
+    var lines = run.logBook().sortedByTime().lines();
+    return lines.isEmpty() ? "nothing" : lines.getLast().text();
+}
+SpaceTime calls(Run<?> run) {
+    return run.spaceTime().withoutFields().simple().without(e -> e.type().equals("Wake"))
+            .saying(text -> text.replaceAll("\\w+=", "")
+                    .replace("\"", "").replaceAll("Request\\((\\d+), (\\w+), (\\w+)\\)", "#$1 $2 $3")
+                    .replaceAll("Response\\((\\d+), (\\d+)\\)", "#$1 = $2"))
+            .title("Bob ends up with “" + lastLog(run) + "”").subtitle("#1 and #2 are request ids");
+}
+
+// %%
+var matching = ruleSwitch(1, () -> cluster(1, LikesServer::new).names("server")
+        .client("Bob", bob -> {
+            var likes = new LikesStub(bob, 20);
+            likes.add("cat");                          // a remote call
+            bob.log("dog: " + likes.count("dog"));     // and another
+        }).latency(constant(ms(40))).run())
+    .check("the dog has no likes", run -> lastLog(run).equals("dog: 0"))
+    .show(run -> calls(run));
+matching
+
+// %% [markdown]
+// Without the rule, the second response about the cat is taken for the response about the dog. With it, Bob gets the right response, but
+// the cat still has two likes for one click.
+//
+// ## 3 · Three guarantees
+//
+// When the timeout elapses, the stub has seen only silence. Any of these may have happened:
+//
+// | what happened | was the call carried out? |
+// |---|---|
+// | the request was lost, or the server crashed before it ran the handler | no |
+// | the server ran the handler and then crashed, or the response was lost | yes |
+// | the network or the server is just slow | perhaps already, perhaps later |
+//
+// The client cannot tell these apart. If it gives up, the call may never be carried out; if it retries, the call may be carried out twice.
+// To avoid both, the client must retry and the server must remember what it has already done. We add these two measures one at a time.
+//
+// ### Retry: at least once
+//
+// A client that retries until it gets a response knows that the call was carried out **at least once**. (One that gives up after a few
+// attempts offers only *best effort*: after an error, the call may have run any number of times, including none.) That is enough for reads.
+// It seems enough for any call that is **idempotent**, which means that doing it twice is the same as doing it once. But consider:
+//
+// 1. The client calls `set("green")`. The request is delayed, so the stub retries, and the retry succeeds.
+// 2. The client calls `set("red")`, which succeeds too.
+// 3. The delayed request arrives. The light is green, although the client's last call made it red.
+//
+// So *at least once* is enough only if repeating a call does no harm **and** no late copy can undo a newer call.
+//
+// ### Filter duplicates: at most once
+//
+// A like does not pass that test. A **duplicate filter** on the server makes any request safe to repeat. Think of a shop that gets the same
+// order form twice: it checks the order number, and sends a copy of the receipt instead of a second parcel.
+//
+// - **Go by the request id,** which is new for each call and the same for each retry. The contents will not do, because Bob may really call
+//   `add("cat")` twice.
+// - **Add the client's name,** because two clients may both use id 1. Name and id together are the request's **idempotency key**.
+// - **Save each result, and resend it.** Ignoring a duplicate is not enough: the client is retrying because it lacks the result.
+
+// %%
+class FilteringServer extends LikesServer {
+    final Map<String, Integer> saved = new TreeMap<>();        // results, by key
+
+    @Override int handle(NodeId client, Request request) {
+        String key = client + " #" + request.number();
+        if (saved.containsKey(key)) return saved.get(key);     // RULE 2: never twice
+        int result = super.handle(client, request);
+        saved.put(key, result);
+        return result;
+    }
+}
+
+// %% [markdown]
+// The helper `outcomes` simulates 200 clicks with a given server and number of attempts. `chart` starts a chart; `subtitle`, `x` and `y`
+// label it, and `bars` adds a series.
+
+// %% jupyter={"source_hidden": true}
+// Helper: the percentages of clicks that count zero times, once, and more than once
+double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
+    var counts = cluster(1, server).loss(loss).client("Bob", bob -> {
+        try { new LikesStub(bob, attempts).add("cat"); } catch (Client.TimedOut unknown) { bob.log("gives up"); }
+    }).seeds(1, 200).map(run -> ((LikesServer) run.node(0)).likes.getOrDefault("cat", 0));
+    double[] percent = new double[3];
+    for (int count : counts) percent[Math.min(count, 2)] += 100.0 / counts.size();
+    return percent;
+}
+
+// %%
+double loss = 0.2;
+String[] times = {"never", "once", "twice or more"};
+chart("How often is one click counted?").x("times counted").y("clicks (%)")
+        .subtitle("200 clicks each; a message is lost with probability " + loss)
+        .bars("no retries", times, outcomes(LikesServer::new, 1, loss))
+        .bars("retries", times, outcomes(LikesServer::new, 20, loss))
+        .bars("retries and filter", times, outcomes(FilteringServer::new, 20, loss))
+
+// %% [markdown]
+// Without retries some clicks never count, and with retries some count twice. With the filter as well, each counts once. *Try it:* delete
+// rule 2, and the duplicates return.
+//
+// Why does it work? All copies of a request have the same key. The server handles one request at a time, so the first copy to arrive runs
+// the handler and saves the result before any other is looked at. Every later copy, including the late "green", finds the key and runs
+// nothing. So the handler runs **at most once**, and if the client gets a response, it has run exactly once.
+//
+// ### Your turn: asked twice, done once
+//
+// Write a duplicate filter for any service. `MyStub` is a server stub: it sits between the network and the code that does the work. (In its
+// code and in the grading report, a response is also called an *answer*.)
+//
+// `handle(client, number, heard, work)` is called whenever a request arrives. Each client numbers its requests 1, 2, 3, … Several may be in
+// flight at the same time, and they may overtake each other. `work.get()` carries out the request and returns the response, which can be
+// `null`.
+//
+// **Stage 1: filter duplicates.** Call `work.get()` only once per request, and return the same response for every copy. Store the responses
+// in `answers`. Ignore `heard`, `forgotten` and `remembered()` for now.
+
+// %%
+class MyStub implements Stub {
+    final Map<String, TreeMap<Integer, Object>> answers = new TreeMap<>();  // by client, by number
+    final Map<String, Integer> forgotten = new TreeMap<>();                 // by client: all up to this number
+
+    @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+        // BEGIN SOLUTION
+        var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
+        int upTo = forgotten.merge(client, heard, Math::max);
+        mine.headMap(upTo, true).clear();
+        if (number <= upTo) return null;
+        if (!mine.containsKey(number)) mine.put(number, work.get());
+        return mine.get(number);
+        // END SOLUTION
+    }
+
+    @Override public int remembered() {
+        // BEGIN SOLUTION
+        return answers.values().stream().mapToInt(all -> all.size()).sum();
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("13-once", MyStub.class)
+
+// %% [markdown]
+// ## 4 · When can the server forget?
+//
+// Your table grows with every request, until the server runs out of memory. It could drop responses after ten minutes, but then a retry
+// after eleven would be carried out again. Only the client knows when it will stop asking.
+//
+// So the client says so, in a number called `heard` that travels with each request. This is an **acknowledgement**: a confirmation that
+// something has been received or done. Here is a recording of our solution.
+
+// %% jupyter={"source_hidden": true}
+// Helper for the recordings: Ann sends numbered requests to a server stub; the first copy can be held up
+record Numbered(int number, int heard) {}
+class StubServer extends Node<Numbered> {
+    final transient Stub stub;
+    int done;
+
+    StubServer(Stub stub) { this.stub = stub; }
+
+    @Override protected void receive(NodeId client, Numbered request) {
+        int before = done;
+        Object result = stub.handle(client.name(), request.number(), request.heard(), () -> ++done);
+        log((done > before ? "runs #" : "skips #") + request.number() + ", table size " + stub.remembered());
+        if (result != null) send(client, new Counter.Done());
+    }
+    static Run<Node<?>> serve(Supplier<Stub> stub, int requests, Fault... faults) {
+        return cluster(1, () -> new StubServer(stub.get())).names("server").client("Ann", ann -> {
+            for (int n = 1; n <= requests; n++) ann.retry(20, ann.node(0), new Numbered(n, n - 1), ms(50));
+        }).latency(constant(ms(10))).fault(faults).run();
+    }
+    static SpaceTime draw(Run<?> run) {
+        return calls(run).saying(text -> text.replaceAll("\\w+=", "")
+                    .replaceAll("Numbered\\((\\d+), (\\d+)\\)", "#$1, heard $2"));
+    }
+}
+
+// %% tags=["recorded"]
+// Recorded: each request lets the server forget the response before it
+var tidy = StubServer.serve(MyStub::new, 3);
+assert lastLog(tidy).equals("runs #3, table size 1") : lastLog(tidy);
+StubServer.draw(tidy).title("Three requests, but the table never holds more than one response").subtitle("#1 to #3 are request ids")
+
+// %% [markdown]
+// ### Stage 2: forget
+//
+// When a client sent a request, it had received the responses to all its requests up to and including the number `heard`. Forget those
+// responses right away, and keep all others. On a `TreeMap`, `headMap(n, true).clear()` removes all keys up to `n`.
+//
+// Also write `remembered()`, which returns the number of responses that you are storing, for all clients together.
+
+// %%
+grade("13-once", MyStub.class)
+
+// %% [markdown]
+// Forgetting has opened a hole. Ann will never *send* request 1 again, but a copy may still be in flight. This is a recording of a stub
+// that passes stage 2.
+
+// %% tags=["recorded"]
+// Recorded: a late copy fools a stub that only forgets
+var fooled = StubServer.serve(() -> new MyStub() {
+    @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+        forgotten.clear();
+        return super.handle(client, number, heard, work);
+    }
+}, 2, new Fault.Late(ms(0), ms(1), "Numbered", ms(100)));
+assert ((StubServer) fooled.node(0)).done == 3 && lastLog(fooled).startsWith("runs #1") : lastLog(fooled);
+StubServer.draw(fooled).title("The server forgets request 1, and then runs its late copy")
+
+// %% [markdown]
+// ### Stage 3: late copies
+//
+// If you have no response stored for a request, it is either new or forgotten. One number per client is enough to tell which; keep it in
+// `forgotten`. For a late copy of a request whose response the client has acknowledged, do no work, store nothing, and return `null`.
+// Beware: a late copy carries the `heard` from the time when it was sent.
+
+// %%
+grade("13-once", MyStub.class)
+
+// %% [markdown]
+// ## 5 · The server crashes
+//
+// So far, the likes and the table are only in memory. Let's crash the server after it has acknowledged Bob's like. A third argument to
+// `crash` **restarts** the node at that time: it comes back as a new object, and `start` runs again.
+
+// %%
+Run<Node<?>> powerCut(Supplier<LikesServer> server) {
+    return cluster(1, server).names("server").client("Bob", bob -> {
+        var likes = new LikesStub(bob, 20);
+        bob.log("cat: " + likes.add("cat"));
+        bob.pause(ms(40));                             // wait for 40 ms
+        bob.log("cat: " + likes.count("cat"));
+    }).latency(constant(ms(10))).crash(0, ms(30), ms(50)).seed(2).run();
+}
+calls(powerCut(FilteringServer::new))
+
+// %% [markdown]
+// The like is gone, and no retry will bring it back, because Bob was told that it had counted. An acknowledged write should be **durable**:
+// still there after a crash.
+//
+// Each node has a `disk()`. Its `write(key, value)` stores a value, and `read(key, otherwise)` returns that value, or `otherwise` if there
+// is none. But writing is not enough. For speed, the operating system holds writes in memory, in its *page cache*, and moves them to the
+// disk later. **`sync()`**, known as `fsync` on Linux, waits until all earlier writes are really there.
+
+// %%
+class DurableServer extends FilteringServer {
+    record State(Map<String, Integer> likes, Map<String, Integer> saved) {}
+
+    @Override protected void start() {
+        State state = disk().read("state", new State(Map.of(), Map.of()));
+        likes.putAll(state.likes());
+        saved.putAll(state.saved());
+    }
+    @Override int handle(NodeId client, Request request) {
+        int result = super.handle(client, request);
+        disk().write("state", new State(new TreeMap<>(likes), new TreeMap<>(saved)));
+        disk().sync();                                 // RULE 3: sync, then respond
+        return result;
+    }
+}
+
+// %%
+var syncing = ruleSwitch(3, () -> powerCut(DurableServer::new))
+    .check("the like survives", run -> lastLog(run).equals("cat: 1"))
+    .show(run -> calls(run));
+syncing
+
+// %% [markdown]
+// Without the sync, a write may or may not survive; in our simulator, the seed decides. With it, whatever Bob has been told is on disk. A
+// real sync takes roughly 0.1 to 10 ms, so busy servers let several requests wait for the same one.
+//
+// Notice that the likes and the table go to disk in *one* atomic write. With two, a crash could keep only one of them. If it kept only the
+// likes, a retry would count again. If it kept only the table, a retry would be told of a like that no longer exists.
+//
+// ## 6 · What a remote call hides
+//
+// Here is all that it takes to make `likes.add("cat")` safe:
+//
+// 1. The client gives each call a new request id, and resends it with that id until the matching response arrives.
+// 2. The server drops a request that the client has already acknowledged. If it has a saved response, it sends that again.
+// 3. Otherwise it runs the handler, writes the new data and the response in one atomic step, syncs, and only then responds.
+// 4. The client acknowledges responses in later requests, and the server forgets them.
+//
+// | a call is carried out | if the client | and the server |
+// |---|---|---|
+// | **at least once** | retries until it gets a response | does whatever it is asked |
+// | **at most once** | may give up, and keeps the request id if it retries | filters duplicates, even after a crash |
+// | **exactly once** | retries with the same request id until it gets a response | filters duplicates, even after a crash, and eventually responds |
+//
+// So *exactly once* describes the effect: the message itself may arrive many times. If the server never comes back, no protocol can tell
+// the client what happened. And keys must never be reused, so a client that restarts and counts from 1 again needs a new name.
+//
+// Our server handles one request at a time. A real one usually gives each request a **thread**, a sequence of execution that shares the
+// program's memory, so that it can use several processors and keep working while one request waits for the disk. Two copies could then both
+// look in the table before either has saved a result: the race condition of lesson 00 again. So the server takes a **lock**, which only one
+// thread can hold at a time, to look up the key and mark it as *pending* in one atomic step. A duplicate that finds the mark waits.
+// [Threads](#Threads) has the details.
+//
+// A remote call thus only looks local. It takes thousands of times as long, and it may have been carried out even though it reported an
+// error. Find out what your library does about that. Go's RPC package gets *at most once* cheaply, by never retrying. Payment services such
+// as Stripe let the caller supply an idempotency key.
+//
+// ## What to remember
+//
+// 1. **A retry may repeat the work.** A client cannot tell a lost request from a lost response.
+// 2. **Exactly once takes both sides.** The client retries with the same key, and the server filters duplicates.
+// 3. **Sync before you acknowledge.** Save the filter's table together with the data.
+//
+// Test yourself, and then try [the readings](#The-readings):
+//
+// 1. Is "delete file 7" idempotent? What about "delete the oldest file"?
+// 2. A client crashes, restarts and numbers its requests from 1 again. What does `MyStub` do?
+// 3. `DurableServer` crashes after its sync, but before it responds. What happens to Bob's retry?
+// 4. Does `MyStub` guarantee *at most once* if its server can restart?
+//
+// <details><summary>Answers</summary>
+//
+// 1. The first is idempotent; the second is not.
+// 2. It mistakes the new requests for old ones and does not carry them out. Worse, it may return the response to an old request as if the
+//    new one had succeeded. So a client needs a new name each time it starts.
+// 3. The restarted server reads its table, finds the key, and returns the saved result. The like counts once.
+// 4. No. Its table is only in memory, so a retry after the crash is carried out again.
+// </details>
+//
+// ## The next problem
+//
+// Our client retries until the server responds. If the server is dead, the client should turn to another one; if it is only slow, both
+// servers might then do the work. What can we do if dead and slow look alike? That is the question of [lesson 14](14-failure-modes.ipynb).
+
+// %% tags=["check"]
+{
+    double[] once = outcomes(LikesServer::new, 1, loss), retried = outcomes(LikesServer::new, 20, loss);
+    assert once[0] > 10 && once[2] == 0 && retried[0] == 0 && retried[2] > 10 : Arrays.toString(once) + Arrays.toString(retried);
+    assert outcomes(FilteringServer::new, 20, loss)[1] == 100 : "the filter";
+    assert lastLog(powerCut(FilteringServer::new)).equals("cat: 0") : "a like in memory";
+    assert matching.text().matches("(?s).*“dog: 2”.*“dog: 0”.*") : matching.text();
+    assert syncing.text().matches("(?s).*up with “cat: 0”.*up with “cat: 1”.*") : syncing.text();
+    for (int effects = 0; effects < 2; effects++) {    // a crash just before the sync, and one just after it
+        var run = cluster(1, DurableServer::new).client("Bob", bob -> bob.log("cat: " + new LikesStub(bob, 20).add("cat")))
+                .crash(0, ms(0), ms(30), effects).run();
+        assert run.sent("Request") == 2 && lastLog(run).equals("cat: 1") : run.text();
+    }
+}
+
+// %% tags=["check"] without="RULE 2"
+assert outcomes(FilteringServer::new, 20, 0.2)[2] > 10 : "no duplicates";
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### The messages: marshalling
 //
-// Both sides must agree on a **wire format**. Ours has four bytes for the **request id**, a number that the stub gives each call. Then come
+// Both sides must agree on a **wire format**. Ours has four bytes for the request id, a number that the stub gives each call. Then come
 // the procedure's name and its argument, each as a two-byte length followed by the text in UTF-8. We write bytes in hexadecimal.
 
 // %%
-record Request(String bytes) {}
-record Response(int id, int result) {}     // we leave its marshalling to the simulator
-
 record Call(int id, String procedure, String argument) {
     String marshal() {
         var out = ByteBuffer.allocate(1024).putInt(id);
@@ -177,254 +590,10 @@ System.out.println("on the wire:  " + wire + "\nunmarshalled: " + Call.unmarshal
 // an address in the client's memory, so an RPC library sends the data that it points to. A function, a lock or an open file generally
 // cannot be passed at all.
 //
-// ### The stub and the dispatcher
+// Real stubs, with their marshalling, are usually generated from a description of the interface. A real client must also find its server,
+// which is called **binding**: it is given a host and port, or asks a name server. That server may be running a different version.
 //
-// The stub's only state is its last request id, and the server's is the likes. `network.call` sends one message and waits for the next one
-// from the server; it throws `TimedOut` if none comes.
-
-// %%
-interface Likes {                          // all that the application sees
-    int add(String post);
-    int count(String post);
-}
-class LikesStub implements Likes {
-    final Client network;
-    final int attempts;
-    int lastId;
-
-    LikesStub(Client network, int attempts) {
-        this.network = network;
-        this.attempts = attempts;
-    }
-    public int add(String post) { return call("add", post); }
-    public int count(String post) { return call("count", post); }
-
-    int call(String procedure, String argument) {
-        int id = ++lastId;                 // every retry carries the same id
-        var request = new Request(new Call(id, procedure, argument).marshal());
-        NodeId server = network.node(0);
-        for (int i = 0; i < attempts; i++) {
-            try {
-                var response = (Response) network.call(server, request, ms(50));
-                if (response.id() != id) continue;     // RULE 1: match the id
-                return response.result();
-            } catch (Client.TimedOut silence) { /* retry */ }
-        }
-        throw new Client.TimedOut("no response: the outcome is unknown");
-    }
-}
-class LikesServer extends Node<Request> {
-    final Map<String, Integer> likes = new TreeMap<>();
-
-    @Override protected void receive(NodeId client, Request request) {
-        Call call = Call.unmarshal(request.bytes());
-        send(client, new Response(call.id(), dispatch(client, call)));
-    }
-    int dispatch(NodeId client, Call call) {
-        return switch (call.procedure()) {             // one handler per procedure
-            case "add" -> likes.merge(call.argument(), 1, Integer::sum);
-            case "count" -> likes.getOrDefault(call.argument(), 0);
-            default -> throw new IllegalArgumentException("unknown procedure");
-        };
-    }
-}
-
-// %% [markdown]
-// Now Bob's program can use the service without mentioning a message. Press **Play** to see what his two calls send.
-
-// %%
-void bobsProgram(Client bob) {
-    Likes likes = new LikesStub(bob, 20);
-    bob.log("cat: " + likes.add("cat"));               // a remote call
-    bob.log("dog: " + likes.count("dog"));             // and another
-}
-var twoCalls = cluster(1, LikesServer::new).names("server")
-        .client("Bob", bob -> bobsProgram(bob)).latency(constant(ms(10))).run();
-twoCalls.view().rows("likes").label("Request", "{bytes}")
-        .label("Response", "id {id}, result {result}").title("Bob calls the stub")
-
-// %% [markdown]
-// Rule 1 pairs each response with its call: our stub discards a response with the wrong id, and retries. Without the rule, a late second
-// response to `add("cat")` would be taken for the result of `count("dog")`. *Try it:* raise the latency to 40 ms, so that the stub retries.
-// Then delete rule 1, and `count("dog")` returns the cat's likes.
-//
-// Our model leaves out three things. Real stubs are usually generated from a description of the interface. A real client must first find
-// its server, which is called **binding**: it is given a host and port, or asks a name server. And a real dispatcher usually runs each
-// request in its own thread, so its handlers must lock the data that they share (section 5).
-//
-// ## 3 · Three guarantees
-//
-// When the timeout elapses, the stub has seen only silence. Any of these may have happened:
-//
-// | what happened | was the call carried out? |
-// |---|---|
-// | the request was lost, or the server crashed before it ran the handler | no |
-// | the server ran the handler and then crashed, or the response was lost | yes |
-// | the network or the server is just slow | perhaps already, perhaps later |
-//
-// The client cannot tell these apart. If it gives up, the call may never be carried out; if it retries, the call may be carried out twice.
-// To avoid both, the client must retry and the server must remember what it has already done. We add these two measures one at a time.
-//
-// ### Retry: at least once
-//
-// A client that retries until it gets a response knows that the call was carried out **at least once**. (One that gives up after a few
-// attempts offers only *best effort*: after an error, the call may have run any number of times, including none.) That is enough for reads.
-// It seems enough for any call that is **idempotent**, which means that doing it twice is the same as doing it once. But consider:
-//
-// 1. The client calls `set("green")`. The request is delayed, so the stub retries, and the retry succeeds.
-// 2. The client calls `set("red")`, which succeeds too.
-// 3. The delayed request arrives. The light is green, although the client's last call made it red.
-//
-// So *at least once* is enough only if repeating a call does no harm **and** no late copy can undo a newer call.
-//
-// ### Filter duplicates: at most once
-//
-// A like does not pass that test, so the server must recognize a retry. Think of a shop that gets the same order form twice: it checks the
-// order number, and sends a copy of the receipt instead of a second parcel.
-//
-// - **Go by the request id,** which is new for each call and the same for each retry. The contents will not do, because Bob may really call
-//   `add("cat")` twice.
-// - **Add the client's name,** because two clients may both use id 1. Name and id together are the request's *key*.
-// - **Save each result, and resend it.** Ignoring a duplicate is not enough: the client is retrying because it lacks the result.
-
-// %%
-class FilteringServer extends LikesServer {
-    final Map<String, Integer> saved = new TreeMap<>();        // results, by key
-
-    @Override int dispatch(NodeId client, Call call) {
-        String key = client + " #" + call.id();
-        if (saved.containsKey(key)) return saved.get(key);     // RULE 2: never twice
-        int result = super.dispatch(client, call);
-        saved.put(key, result);
-        return result;
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: the percentages of clicks that count zero times, once, and more than once
-double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
-    var counts = cluster(1, server).loss(loss).client("Bob", bob -> {
-        try { new LikesStub(bob, attempts).add("cat"); } catch (Client.TimedOut unknown) { bob.log("gives up"); }
-    }).seeds(1, 200).map(run -> ((LikesServer) run.node(0)).likes.getOrDefault("cat", 0));
-    double[] percent = new double[3];
-    for (int count : counts) percent[Math.min(count, 2)] += 100.0 / counts.size();
-    return percent;
-}
-
-// %%
-double loss = 0.2;
-String[] times = {"never", "once", "twice or more"};
-chart("How often is one click counted?").x("times counted").y("clicks (%)")
-        .subtitle("200 clicks each; a message is lost with probability " + loss)
-        .bars("no retries", times, outcomes(LikesServer::new, 1, loss))
-        .bars("retries", times, outcomes(LikesServer::new, 20, loss))
-        .bars("retries and filter", times, outcomes(FilteringServer::new, 20, loss))
-
-// %% [markdown]
-// Without retries some clicks never count, and with retries some count twice. With the filter as well, each counts once. *Try it:* delete
-// rule 2, and the duplicates return.
-//
-// Why does it work? All copies of a request have the same key. The server handles one request at a time, so the first copy to arrive runs
-// the handler and saves the result before any other is looked at. Every later copy, including the late "green", finds the key and runs
-// nothing. So the handler runs **at most once**, and if the client gets a response, it has run exactly once.
-//
-// That argument rests on three assumptions, and a real server must secure each of them:
-//
-// - **One request at a time.** With threads, a duplicate can arrive while the first copy is still running and has no result yet. So the
-//   server marks the key as *pending* before it runs the handler, and a duplicate waits or is dropped.
-// - **Keys are never reused.** A client that restarts and counts from 1 again needs a new name, such as a large random number.
-// - **The table is never lost.** If the likes survive a crash and the table does not, a retry counts again. So the table must go to disk in
-//   the same indivisible write as the data, and to any standby server that may take over.
-//
-// | a call is carried out | if the client | and the server |
-// |---|---|---|
-// | **at least once** | retries until it gets a response | does whatever it is asked |
-// | **at most once** | may give up, and keeps the request id if it retries | filters duplicates, even after a crash |
-// | **exactly once** | retries with the same request id until it gets a response | filters duplicates, even after a crash, and eventually responds |
-//
-// There is also a cheap way to get *at most once*, which Go's RPC package uses: never retry. It sends each request once over a TCP
-// connection, which removes the network's own duplicates. If the connection breaks, the caller gets an error and does not know whether the
-// call was carried out.
-//
-// One problem remains: the table grows forever. The server may forget a result only when the client will never ask for it again, and only
-// the client knows that. If each client makes one call at a time, request 8 itself shows that it has finished with request 7. If it makes
-// several, it must say which responses it has received. That is the exercise, in which you write a server stub.
-
-// %% tags=["check"]
-List<String> slowCalls() {
-    return cluster(1, LikesServer::new).client("Bob", bob -> bobsProgram(bob)).latency(constant(ms(40))).run()
-            .logBook().sortedByTime().lines().stream().map(line -> line.text()).toList();
-}
-{
-    assert wire.equals("00 00 00 01 00 03 61 64 64 00 03 63 61 74") && Call.unmarshal(wire).equals(new Call(1, "add", "cat")) : wire;
-    assert twoCalls.sent() == 4 && !twoCalls.failed() : twoCalls.text();
-    assert slowCalls().equals(List.of("cat: 1", "dog: 0")) : slowCalls();
-    double[] once = outcomes(LikesServer::new, 1, loss), retried = outcomes(LikesServer::new, 20, loss);
-    assert once[0] > 10 && once[2] == 0 && retried[0] == 0 && retried[2] > 10 : Arrays.toString(once) + Arrays.toString(retried);
-    assert outcomes(FilteringServer::new, 20, loss)[1] == 100 : "the filter";
-}
-
-// %% tags=["check"] without="RULE 1"
-assert slowCalls().equals(List.of("cat: 1", "dog: 2")) : slowCalls();
-
-// %% tags=["check"] without="RULE 2"
-assert outcomes(FilteringServer::new, 20, 0.2)[2] > 10 : "no duplicates";
-
-// %% [markdown]
-// ## 4 · Your turn: asked twice, done once (30 min)
-//
-// `MyStub` sits between the network and the code that does the work, and filters out duplicate requests. (In the code and in the grading
-// report, a response is called an *answer*.)
-//
-// - `handle(client, number, heard, work)`: called when a request arrives. `work.get()` carries out the request and returns the response,
-//   which can be `null`. Call `work.get()` only once per request, however many identical copies arrive, and return the same response for
-//   every copy.
-// - Each client numbers its requests 1, 2, 3, … Several requests may be in flight at the same time, and they may overtake each other.
-// - `heard`: when the client sent this request, it had received the responses to all its requests up to this number. The client will never
-//   need those responses again, so forget them right away. But late copies of those requests may still arrive. For such a copy, do nothing
-//   and return `null`.
-// - `remembered()`: returns the number of responses that you are currently storing.
-//
-// **Before you write any code:** request 7 arrives from a client called Ann, and you have no response stored for it. Name two possible
-// reasons.
-
-// %%
-class MyStub implements Stub {
-    final Map<String, TreeMap<Integer, Object>> answers = new TreeMap<>();  // by client, by number
-    final Map<String, Integer> forgotten = new TreeMap<>();                 // by client: all up to this number
-
-    @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
-        // BEGIN SOLUTION
-        var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
-        int upTo = forgotten.merge(client, heard, Math::max);
-        mine.headMap(upTo, true).clear();
-        if (number <= upTo) return null;
-        if (!mine.containsKey(number)) mine.put(number, work.get());
-        return mine.get(number);
-        // END SOLUTION
-    }
-
-    @Override public int remembered() {
-        // BEGIN SOLUTION
-        return answers.values().stream().mapToInt(all -> all.size()).sum();
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("13-once", MyStub.class)
-
-// %% [markdown]
-// <details><summary>Our answers</summary>
-//
-// Either the request is new, and you must carry it out, or it has already been carried out and its response has been forgotten. In the
-// second case, its number is no greater than the largest `heard` that you have seen from Ann.
-// </details>
-//
-// The table in `MyStub` is lost when the server crashes, and a retry after the crash is carried out a second time. So if the server can
-// crash, `MyStub` does not even guarantee *at most once*. Lesson 60 stores the table together with the data, which gives *exactly once*.
-//
-// ## 5 · Threads
+// ### Threads
 //
 // A stub blocks until its response arrives, and the program should do something useful in the meantime. A **thread** is one sequence of
 // execution within a program. Each thread has its own stack and its own position in the code, but all threads share the program's memory.
@@ -439,7 +608,7 @@ grade("13-once", MyStub.class)
 // That gives I/O concurrency without the cost of threads. But one loop uses only one core, and each task must be cut into handlers that
 // keep its progress in fields.
 //
-// ### Races and locks
+// #### Races and locks
 //
 // MIT's distributed systems course demonstrates threads with a web **crawler**, which fetches a page and then follows each link on it. It
 // should fetch many pages at a time, fetch each page only once although links form cycles, and know when it has finished. So the threads
@@ -547,7 +716,7 @@ System.out.println("fetched: " + crawler.fetched.stream().sorted().toList());
 // The crawler fetches each address once, in whatever order the threads run: four pages and the broken link `/cmd/`. It starts ten threads,
 // one for each link. These are *virtual* threads, which are so cheap that a program can have a million of them.
 //
-// ### Waiting and deadlock
+// #### Waiting and deadlock
 //
 // Threads also need **coordination**: a way to wait for each other without using the processor. Here each call waits for its children, as
 // Go's `WaitGroup` would, so the first call returns only when the whole crawl is over.
@@ -556,14 +725,7 @@ System.out.println("fetched: " + crawler.fetched.stream().sorted().toList());
 // another holds B and wants A. Taking locks in one fixed order prevents this. The cycle can also pass through RPCs, so avoid holding a lock
 // during a remote call.
 //
-// ## 6 · What a remote call hides
-//
-// The nodes in this course deliberately send messages instead of making remote calls. A remote call hides three things: it takes many
-// thousands of times as long as a local one, it may have been carried out even though it reported an error, and the other side may be
-// running a different version. When you choose an RPC library, find out how long it waits for a response, whether it retries on its own,
-// and how the server recognizes a request that it has already carried out.
-//
-// ## 7 · Channels instead of locks (further)
+// ### Channels instead of locks
 //
 // The other way to avoid a race is not to share the data. A **channel** passes values from one thread to another. The receiver waits until
 // there is a value; with an unbuffered channel, which is Go's default and Java's `SynchronousQueue`, the sender also waits for the
@@ -601,6 +763,7 @@ try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
 
 // %% tags=["check"]
 {
+    assert wire.equals("00 00 00 01 00 03 61 64 64 00 03 63 61 74") && Call.unmarshal(wire).equals(new Call(1, "add", "cat")) : wire;
     assert twoThreads(new Memory.Read()).hasViolation() && twoThreads(new Memory.TestAndSet()).holds("fetched once") : "the race";
     var addresses = List.of("/", "/cmd/", "/pkg/", "/pkg/fmt/", "/pkg/os/");
     assert crawler.fetched.stream().sorted().toList().equals(addresses) : crawler.fetched;
@@ -611,7 +774,7 @@ try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
 }
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - MIT 6.824, [*Lecture 2: Infrastructure: RPC and threads*](https://pdos.csail.mit.edu/6.824/notes/l-rpc.txt), with the
 //   [crawler](https://pdos.csail.mit.edu/6.824/notes/crawler.go) and a [key-value server](https://pdos.csail.mit.edu/6.824/notes/kv.go) in
@@ -640,42 +803,40 @@ try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### More questions
 //
-// 1. Is "delete file 7" idempotent? What about "delete the oldest file"?
-// 2. A client crashes, restarts and numbers its requests from 1 again. What does `MyStub` do?
-// 3. Which is worse for a bank: *at least once*, or *at most once* without retries?
-// 4. Why can't a server simply keep all responses for ten minutes?
-// 5. A call fails after 2 s. Name three things that may have happened.
-// 6. Two threads each add 1 to a number a thousand times, without a lock. What can the result be?
-// 7. Why does `crawl` use a single `add`, and not `contains` followed by `add`?
-// 8. Your library retries on its own, up to three times. What must be true of every call you make with it?
+// 1. Which is worse for a bank: *at least once*, or *at most once* without retries?
+// 2. Why can't a server simply keep all responses for ten minutes?
+// 3. A call fails after 2 s. Name three things that may have happened.
+// 4. Two threads each add 1 to a number a thousand times, without a lock. What can the result be?
+// 5. Why does `crawl` use a single `add`, and not `contains` followed by `add`?
+// 6. Your library retries on its own, up to three times. What must be true of every call you make with it?
 //
 // <details><summary>Short answers</summary>
 //
-// 1. The first is idempotent; the second is not.
-// 2. It mistakes the new requests for old ones and does not carry them out. Worse, it may return the response to an old request as if the
-//    new one had succeeded. So a client needs a new name each time it starts.
-// 3. Both are bad: the first can make a payment twice, and the second can leave you unsure whether it was made at all.
-// 4. It can, but then a copy that arrives after eleven minutes is carried out again.
-// 5. The request was lost; or it was carried out and the response was lost; or it is still on its way and will be carried out later.
-// 6. Anything from 2 to 2,000. A thread that pauses between its read and its write wipes out all that the other adds in the meantime.
-// 7. Another thread could add the same page between the two calls.
-// 8. Either repeating the call does no harm, or the server recognizes repeated requests.
+// 1. Both are bad: the first can make a payment twice, and the second can leave you unsure whether it was made at all.
+// 2. It can, but then a copy that arrives after eleven minutes is carried out again.
+// 3. The request was lost; or it was carried out and the response was lost; or it is still on its way and will be carried out later.
+// 4. Anything from 2 to 2,000. A thread that pauses between its read and its write wipes out all that the other adds in the meantime.
+// 5. Another thread could add the same page between the two calls.
+// 6. Either repeating the call does no harm, or the server recognizes repeated requests.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | remote procedure call (RPC) | a request to another machine, written like an ordinary local call |
 // | stub | code that stands in for the other side of a remote call: it turns calls into messages, or messages into calls |
 // | marshalling | turning values into bytes that can be sent; also called serialization |
+// | idempotent | doing it twice is the same as doing it once |
+// | durable | still there after a crash |
+// | sync | makes everything written so far durable (on Linux: `fsync`); before it, a crash may lose it |
 // | thread | one sequence of execution within a program; it has its own stack and shares memory with the other threads |
 // | race | a race condition: two threads or nodes act at the same time, and the result depends on which is first |
 //
-// ## Further
+// ### Further
 //
 // - In section 1, set Bob's timeout to 5 ms instead of 50. How many likes are there if no message is lost?
-// - Use `MyStub` in `FilteringServer`. What must the wire format and the client's stub gain?
+// - Use `MyStub` in `FilteringServer`. What must `Request` and the client's stub gain?
 // - [gRPC's page on retries](https://grpc.io/docs/guides/retry/): which calls does gRPC retry on its own?
