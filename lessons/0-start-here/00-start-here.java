@@ -308,8 +308,8 @@ var refused = cluster(1, Store::new).with(2, () -> new Careful(1)).names("store"
 assert Store.in(refused.nodes()).value() == 2 && refused.sent("Cas") == 3;
 refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without(e -> e.type().equals("Alarm"))
         .saying(text -> text.replaceAll("\\w+=", "")
-                    .replaceAll("Cas\\(\\d+, (\\d+), (\\d+)\\)", "if $1, set $2").replaceAll("CasDone\\(\\d+, true.*", "done")
-                    .replaceAll("CasDone\\(\\d+, false, (\\d+)\\)", "no, it is $1"))
+                .replaceAll("Cas\\(\\d+, (\\d+), (\\d+)\\)", "if $1, set $2").replaceAll("CasDone\\(\\d+, true.*", "done")
+                .replaceAll("CasDone\\(\\d+, false, (\\d+)\\)", "no, it is $1"))
         .title("Bob is refused and tries again: the store ends at 2").subtitle("each client adds one with compare-and-set")
 
 // %% [markdown]

@@ -373,7 +373,7 @@ class StubServer extends Node<Numbered> {
     }
     static SpaceTime draw(Run<?> run) {
         return calls(run).saying(text -> text.replaceAll("\\w+=", "")
-                    .replaceAll("Numbered\\((\\d+), (\\d+)\\)", "#$1, heard $2"));
+                .replaceAll("Numbered\\((\\d+), (\\d+)\\)", "#$1, heard $2"));
     }
 }
 

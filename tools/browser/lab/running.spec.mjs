@@ -13,7 +13,7 @@ const SMALL = notebookOf([
   'chart("A line").x("x").y("y").line("line", new double[] {1, 2}, new double[] {0, 3})',
 ]);
 /** Lesson 00 up to its first cluster view: a guess, its folded answer, and a chart. */
-const OPENING_CELLS = 10;
+const OPENING_CELLS = 13;
 
 const isCode = (cell) => cell.cell_type === 'code';
 const withoutOutputs = (cells) => cells.map((cell) => isCode(cell) ? { ...cell, outputs: [], execution_count: null } : cell);

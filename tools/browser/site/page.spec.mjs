@@ -18,8 +18,8 @@ test('a guess opens its result, is locked, and is still there after a reload', a
   await expectKernel(page, 'off');
   const guess = page.locator('.guess').first(), results = [page.getByText('The answer: 2.'), page.locator('.ds-chart img').first()];
   for (const result of results) await expect(result).toBeHidden();
-  await expect(page.locator('.result > summary').nth(1)).toHaveText(`Answer to: ${QUESTION}`);
-  await expect(page.getByText('Here is the same story as a'), 'the teaching after the answer').toBeVisible();
+  await expect(page.locator('.result > summary').first()).toHaveText(`Answer to: ${QUESTION}`);
+  await expect(page.getByText('The program on one machine is a'), 'the teaching after the answer').toBeVisible();
   await guess.getByLabel('11').click();
   await expect(guess).toContainText('Your guess is locked: 11.');
   await expect(guess.getByLabel('20')).toBeDisabled();

@@ -73,7 +73,7 @@ test('the first lesson runs from a link, downloads at most 6 MB, and then works 
 
   await test.step('the link below a cell of the page runs the notebook up to that cell', async () => {
     const html = published(`notebooks/${LESSON.replace('.ipynb', '.html')}`).toString();
-    await page.goto(site + /id="cell-4".*?class="run-cell" href="..\/..\/([^"]*)"/s.exec(html)[1].replace('&amp;', '&'));
+    await page.goto(site + /id="cell-6".*?class="run-cell" href="..\/..\/([^"]*)"/s.exec(html)[1].replace('&amp;', '&'));
     await expect(inActiveCell(page, '.ds-chart img').first()).toBeVisible();
     await expectFinished(page);
   });
