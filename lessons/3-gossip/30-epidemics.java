@@ -1,15 +1,7 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 30 · Epidemics
 //
-// How does every node of a large Cassandra or Consul cluster learn that a new one has joined, when no node is in charge of telling them?
-// They gossip: each keeps talking to a few others, chosen at random. News then spreads like an infection, and is as hard to stop.
-//
-// | | |
-// |---|---|
-// | **Time** | core 85 min: sections 1 to 6 and the exercise · further 35 min: sections 7 to 10, the questions · the readings 60 min |
-// | **Needs** | [06 · broadcast with faults](../0-start-here/06-crash-broadcast-faults.ipynb) or lesson 12: why messages must be sent again; what Raft guarantees, from [44](../4-consensus/44-raft-election.ipynb) (in short: a majority of its servers agree on one log) |
-// | **You can then** | estimate how long a rumour takes to reach n nodes; choose when nodes should stop spreading it, and how to reach the nodes it missed; explain, with numbers, when gossip is better than a central store or consensus |
-// | **Its model** | network: delays and loses messages, and is partitioned · processes: crash · timing: a round is a second, and messages take far less |
+// **How can news reach every node when no node is in charge of spreading it?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -21,161 +13,153 @@ import distsys.run.Fault;
 
 lesson("30-epidemics", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Helpers: Caller, a site that only pushes or only pulls; the opening picture
+class Caller extends Node<String> {
+    final boolean pulls;
+    boolean knows = id().index() == 0, knew;                 // knew: at the start of this round
+
+    Caller(boolean pulls) { this.pulls = pulls; }
+
+    @Override protected void start() { after(ms(500), "round"); }
+
+    @Override protected void receive(NodeId from, String msg) {
+        if (msg.equals("news")) knows = true;
+        if (msg.equals("ask") && knew) send(from, "news");
+        if (!msg.equals("round")) return;
+        knew = knows;
+        if (pulls != knew) send(anyPeer(), pulls ? "ask" : "news");
+        after(seconds(1), "round");
+    }
+}
+cluster(1_000, () -> new Caller(false)).withoutFields().run(seconds(24)).population("{knows?has heard:has not heard}")
+        .title("News spreads from one node among 1,000").subtitle("once a second, each node that has heard it tells a random node")
+
 // %% [markdown]
+// Each dot is a node, and at first only one of them has the news. Press **Play**: it spreads like an infection. The curve counts the
+// nodes that have not heard it, on a scale that keeps the last few visible.
+//
+// GFS and MapReduce relied on a master that tells every node what to do. Here there is none. The nodes **gossip**: again and again, each
+// talks to a partner chosen at random. This is how the nodes of the Cassandra database learn that a new one has joined.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 30–50 min · the readings 60 min |
+// | **Needs** | [15](../1-the-problem/15-time-and-clocks.ipynb): Lamport clocks; [14](../1-the-problem/14-failure-modes.ipynb): quorums |
+// | **You can then** | make replicas converge without a master; estimate how long that takes; delete safely; decide when gossip fits |
+// | **Its model** | network: delays and loses messages, and is partitioned · processes: crash · timing: messages take far less than a second |
+//
 // ## 1 · No node is in charge, yet every node hears the news
 //
-// There are a thousand nodes, and one of them has news. Once a second, each node that knows the news passes it on to *one* other node,
-// chosen at random. That is the whole program. Now let the network lose a third of all messages, and let a hundred nodes be down.
+// Why shouldn't the first node simply tell all the others? That is called **direct mail**. Let's try both methods on a network that loses
+// a third of all messages, while a hundred of the thousand nodes are down.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: steps(ys) numbers a chart's values; lastDown(n, count) crashes nodes; reach(mail, gossip) draws both runs
+double[] steps(double[] ys) { return IntStream.range(0, ys.length).asDoubleStream().toArray(); }
+List<Fault.Crash> lastDown(int n, int count) {
+    return IntStream.range(Math.max(1, n - count), n).mapToObj(i -> new Fault.Crash(ms(1), null, i)).toList();
+}
+Shown reach(Run<?> mail, Run<?> gossip) {
+    String state = "{knows?has heard:has not heard}";
+    return mail.population(state, seconds(1)).beside(gossip.population(state, seconds(1)), "Direct mail", "Gossip")
+            .title("Which nodes hear the news?");
+}
 
 // %%
 class Gossiping extends Node<String> {
-    boolean knows = id().index() == 0;
+    boolean knows = id().index() == 0;           // node number 0 has the news
 
     @Override protected void start() { after(seconds(1), "next round"); }
 
     @Override protected void receive(NodeId from, String msg) {
         if (msg.equals("news")) { knows = true; return; }
-        if (knows) send(anyPeer(), "news");
+        if (knows) send(anyPeer(), "news");      // one other node, at random
         after(seconds(1), "next round");
     }
 }
-
-// %% jupyter={"source_hidden": true}
-// Helpers, which you need not read: steps(ys) numbers a chart's values; lastDown(n, count) crashes nodes; growth(run) draws the spread
-double[] steps(double[] ys) { return IntStream.range(0, ys.length).asDoubleStream().toArray(); }
-List<Fault.Crash> lastDown(int n, int count) {
-    return IntStream.range(Math.max(1, n - count), n).mapToObj(i -> new Fault.Crash(ms(1), null, i)).toList();
+class Mailing extends Gossiping {
+    @Override protected void start() {           // peers(): all the other nodes
+        if (knows) peers().forEach(peer -> send(peer, "news"));
+    }
 }
-Shown growth(Run<?> run) {
-    double[] know = run.series("know").values();
-    int running = run.nodes().size() - run.faults().size();
-    return run.population("{knows?has heard:has not heard}")
-            .title("The news spreads from one node to %,.0f of the %,d that are running".formatted(know[know.length - 1], running))
-            .subtitle("%.0f%% of the messages never arrived".formatted(100.0 * run.lost() / Math.max(1, run.sent())));
+Run<Gossiping> badDay(Supplier<Gossiping> node) {
+    return cluster(1_000, node).loss(0.333)
+            .faults(lastDown(1_000, 100))        // crashes the last 100 nodes
+            .run(seconds(32));
 }
-
-// %%
-int population = 1_000;
-var lossy = cluster(population, Gossiping::new)
-        .loss(0.333).faults(lastDown(population, 100))
-        .probe("know", seconds(1), all -> all.stream().filter(n -> n.knows).count())
-        .run(seconds(32));
-growth(lossy)
+reach(badDay(Mailing::new), badDay(Gossiping::new))     // draws both runs
 
 // %% [markdown]
-// Press **Play** to watch the news spread. The curve counts the nodes that have not heard it, on a scale that keeps the last few visible.
+// Direct mail is fast, but it misses a third of the running nodes for good. The sender could collect acknowledgements and retry, but it
+// would do all the work alone, and the news would stop if it crashed. Passing the news along a tree would share the work, but would need
+// a new tree after each crash.
 //
-// Every running node hears the news within half a minute, although more than a third of the messages were lost or went to a crashed node.
-// Passing news along a fixed tree would take acknowledgements, retries, and a new tree after each crash. Here no node even notices a
-// failure. No single message matters, because a node that misses one will soon be sent another.
+// With gossip, every running node hears the news within half a minute, and no node even notices a failure. No single message matters,
+// because a node that misses one will soon be sent another.
 //
-// Call each second a **round**. Without failures, the news takes 18 rounds on average to reach all of a thousand nodes. How many rounds
-// does it take to reach *ten* thousand? Section 3 has the answer.
-
-// %%
-var tenfold = "Ten times as many nodes: how many rounds instead of 18?";
-predict(tenfold, "", "180", "36", "24", "18")
-
-// %% [markdown]
 // ## 2 · How it works
 //
-// ### The problem
+// Real news changes. In the 1980s, Xerox kept its directory of names and addresses on several hundred servers, called *sites*. Each held
+// a replica, and any of them could accept a write. Alan Demers and his colleagues studied how gossip could keep such replicas equal.
 //
-// In the 1980s, Xerox kept its directory of names and addresses, the *Clearinghouse*, on several hundred servers around the world. Each
-// server, which the paper calls a **site**, held a copy of the data. An update could enter at any site, and had to reach all the others.
+// Once per **round**, here a second, each site calls a random partner, and the two repair their differences. This is **anti-entropy**, so
+// called because it removes the disorder between replicas. In **push**, the caller hands over its news. In **pull**, it fetches the
+// partner's. **Push-pull** does both in one call.
 //
-// The obvious method is **direct mail**: the site that takes an update sends it to every other site. That is fast, but a message can be
-// lost, the sender may not know all the sites, and it does all the work alone. Xerox's servers also compared their copies every night,
-// and mailed any missing update to all sites again. With 300 sites, that could make 90,000 messages in a night, and it swamped the network.
+// But if one site says *tea* and the other *milk*, which is the news? To tell, we give each value a **version**: a number, and the site
+// that wrote it. A write gets the number of the value that it replaces, plus one. The higher number is newer, and the site breaks a tie,
+// as with the Lamport clocks of [lesson 15](../1-the-problem/15-time-and-clocks.ipynb). The library's `Item.Version` is such a pair.
 //
-// Alan Demers and his colleagues saw that the comparisons alone would spread an update, just as chance meetings spread a disease. Their
-// paper of 1987 studies two kinds of **gossip**, in which sites talk in random pairs:
-//
-// | method | what a site does in each round | strength | weakness |
-// |---|---|---|---|
-// | **anti-entropy** | compares *all* its data with a random partner's, and both keep what is newer | reaches every site | costly comparisons |
-// | **rumour mongering** | tells a random partner its *recent* updates, until they seem well known | cheap | can miss sites |
-//
-// Xerox ran anti-entropy, so called because it removes the disorder between copies. Rumours were proposed to replace direct mail.
-//
-// ### State and messages
-//
-// For each key, a site stores a value and a **timestamp**: the time of the write, and the number of the site that took it. Of two
-// timestamps the later is greater, and the site's number breaks a tie. The value with the greater timestamp always replaces the other.
-// This rule is called **last writer wins**.
-//
-// When one site calls another, an update can travel in either direction. In **push**, the caller hands over what is newer on its side.
-// In **pull**, it fetches what is newer on the partner's side. **Push-pull** does both in one call.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: one update reaches B by push and C by pull
-sketch("One update reaches B by push, and C by pull", "client", "A B C")
-        .subtitle("every site has its own copy; at first, all hold milk with timestamp 3").role("A B C", "site")
-        .arrow("client", "A", "Write(tea)", "A client writes at any site. A stores tea, with its clock's time: 8.")
-        .arrow("A", "client", "WriteOk", "A acknowledges without asking any other site.")
-        .arrow("A", "B", "Call(tea, 8)", "In its next round, A happens to call B. As 8 is greater than 3, B takes tea: a push.")
-        .arrow("C", "B", "Call(milk, 3)", "C happens to call B too. As 3 is less than 8, B keeps tea.")
-        .arrow("B", "C", "Reply(tea, 8)", "B sends its newer value back, and C takes it: a pull.")
-
-// %% [markdown]
-// ### The protocol in Java
-//
-// Here is push-pull anti-entropy for a database with a single key. Once a second, the timer `Round` makes a site call a random partner.
-// Every value that arrives, from a client or a site, goes through `merge`, which keeps the newer one. (`group()` lists the sites.)
+// Here is push-pull for a database with a single key. Every value that arrives goes through `merge`.
 
 // %%
 class Site extends Node<Object> {
-    record Stamp(long ms, int site) {
-        boolean isAfter(Stamp other) {
-            if (ms == other.ms) return site > other.site;  // RULE 1: break ties
-            return ms > other.ms;
-        }
-    }
     record Round() {}
     record Write(String value) {}
-    record WriteOk() {}
-    record Call(String value, Stamp stamp) {}
-    record Reply(String value, Stamp stamp) {}
+    record Call(String value, Item.Version version) {}
+    record Reply(String value, Item.Version version) {}
 
     String value = "none";
-    Stamp stamp = new Stamp(-1, -1);                       // older than any write
-    final transient List<NodeId> partners = new ArrayList<>(group());
+    Item.Version version = new Item.Version(0, NodeId.of(0));   // number 0, by n0
+    final List<NodeId> partners = new ArrayList<>(group());  // all sites
 
-    @Override protected void start() {
+    @Override protected void start() {             // begin at a random moment
         partners.remove(id());
         after(random().delay(ms(0), seconds(1)), new Round());
     }
     @Override protected void receive(NodeId from, Object msg) {
         switch (msg) {
             case Write(String written) -> {
-                merge(written, new Stamp(now().toMillis(), id().index()));
-                send(from, new WriteOk());
+                merge(written, new Item.Version(version.number() + 1, id()));
+                send(from, "ok");                  // without asking any other site
             }
             case Round() -> {
-                send(random().pick(partners), new Call(value, stamp));
+                send(random().pick(partners), new Call(value, version));   // push
                 after(seconds(1), new Round());
             }
-            case Call(String theirs, Stamp when) -> {
-                merge(theirs, when);                                          // push
-                if (stamp.isAfter(when)) send(from, new Reply(value, stamp)); // pull
+            case Call(String theirs, var v) -> {
+                merge(theirs, v);
+                if (version.compareTo(v) > 0)
+                    send(from, new Reply(value, version));                 // pull
             }
-            case Reply(String theirs, Stamp when) -> merge(theirs, when);
+            case Reply(String theirs, var v) -> merge(theirs, v);
             default -> {}
         }
     }
-    void merge(String theirs, Stamp when) {
-        if (!when.isAfter(stamp)) return;                  // RULE 2: the newer wins
+    void merge(String theirs, Item.Version v) {
+        if (v.compareTo(version) <= 0) return;     // RULE 1: the newer wins
         value = theirs;
-        stamp = when;
+        version = v;
     }
 }
 
 // %% [markdown]
-// Press **Play** to watch *tea* spread among four sites. A `Call` that carries tea is a push, and a `Reply` is a pull. Calls from sites
-// that have no value yet are drawn as dots, and only in the animation.
+// First see what happens if a site believes whatever it heard last. A client writes *milk*, and five seconds later replaces it with
+// *tea*. We run this without rule 1 and with it.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: write(client, second, site, value) writes at that time; ending(run) is a title; exchanges(run) draws the pushes and pulls
+// Helpers: write(client, second, site, value) writes at that time; ending(run) is a title; held(run) draws each site's value over time
 void write(Client client, int second, int site, String value) {
     if (client.now().compareTo(seconds(second)) < 0) client.pause(seconds(second).minus(client.now()));
     client.tell(client.node(site), new Site.Write(value));
@@ -187,46 +171,128 @@ String ending(Run<?> run) {
     var values = valuesIn(run);
     return values.size() == 1 ? "At the end, every site holds “" + values.getFirst() + "”" : "At the end, the sites disagree: " + values;
 }
-ClusterView exchanges(Run<?> run) {
-    return run.view().colour("value").rows().timers("Round").routine("Call none", "WriteOk").title(ending(run))
-            .label("Call none", "Call").label("Call", "push {value}").label("Reply", "pull {value}").label("Write", "write {value}")
-            .note("Write", "The client writes {value} at one site.").note("Call none", "A site with no value calls a random partner.")
-            .note("Call", "A site offers {value} to a random partner.").note("Reply", "A site that called gets {value} in the reply.");
-}
+Shown held(Run<?> run) { return run.timeline("value").title(ending(run)); }
 
 // %%
-var normal = cluster(4, Site::new).seed(8)
-        .client("client", c -> write(c, 0, 0, "tea")).run(seconds(2));
-exchanges(normal)
+Run<?> twoWrites(int seed) {
+    return cluster(4, Site::new).seed(seed).client("client", c -> {
+        write(c, 0, 0, "milk");                    // at 0 s, at site n0
+        write(c, 5, 1, "tea");                     // at 5 s, at site n1
+    }).run(seconds(10));
+}
+ruleSwitch(1, () -> held(twoWrites(1)))            // held: each site's value
 
 // %% [markdown]
+// Each row shows one site's value over time. Without the rule, old values spread just as well as new ones, and here the initial *none*
+// wipes out both writes. With it, *tea* takes over. Keeping the value with the greatest version is called **last writer wins**.
+//
 // ### Why all copies become equal
 //
-// The newest value can never be overwritten, and its holders never stop offering it. So it can only gain ground. To make that precise,
-// suppose that the writes stop. One of the stored timestamps is the greatest; call a site *infected* if it holds that one.
+// Suppose that the writes stop. One of the stored versions is the greatest. As in the study of epidemics, call a site **infected** if it
+// holds that version, and **susceptible** if it does not.
 //
-// 1. **An infected site stays infected.** Only a greater timestamp could replace its value (rule 2), and there is none.
-// 2. **A call from an infected site infects its partner.** Any two different timestamps are ordered (rule 1), so the partner's is smaller.
+// 1. **An infected site stays infected.** Only a greater version could replace its value, and there is none.
+// 2. **A call from an infected site infects its partner.** Ties are broken, so any other version is smaller.
 // 3. **Such a call eventually happens.** While some site is not infected, each round brings a chance that an infected site picks it and the
 //    message arrives. Even if that chance is only 1%, the chance of failing t times in a row is 0.99ᵗ, which shrinks towards zero.
 //
-// So the infected sites never become fewer, and keep becoming more until none is left out. Once writes stop, all copies become identical
-// with probability 1. This is **eventual consistency**. Lost, late and duplicate messages can only delay it, because `merge` takes a
-// maximum, and a maximum depends neither on order nor on repetition. No site has to remember who has been told what.
+// So once writes stop, all replicas become identical with probability 1. This is **eventual consistency**. Lost, late and duplicate
+// messages can only delay it, because `merge` takes a maximum, and a maximum depends neither on order nor on repetition.
 //
-// The guarantee sets no deadline, and no site ever learns that an update has reached all the others. Until it has, a read may return a
-// **stale**, or outdated, value.
+// The guarantee sets no deadline, and no site ever learns that an update has reached all the others. Until it has, a read may return an
+// outdated value. We also assume that every site knows all the others, that partitions heal, and that no site lies. Our sites have no
+// disk, so an update dies if all its holders crash.
 //
-// **What our model leaves out.** Every site knows all the others, a partition eventually heals, and no site lies. Our sites have no disk,
-// so an update dies if all its holders crash. And clocks must roughly agree: otherwise the copies still become equal, but a write at a
-// site with a slow clock can lose to an earlier one. `Site` also drops a second write in one millisecond. The exercise needs no clocks.
+// ### Your turn: the copy that repairs itself
 //
-// ## 3 · How fast? Push, pull, or both
+// You will build anti-entropy for many keys, in three stages. `Gossiper` already has the timer, and answers reads. Its messages are the
+// library's `Sync` records. The map `items` holds an `Item` for each key: `new Item(value, number, id())` is a value with a version
+// number, written by this node.
 //
-// To count rounds among many sites, we can leave out the messages and keep one bit per site: infected or not. In each round, every site
-// calls one of the others, and all calls see the state at the start of the round.
+// **Stage 1: the newer wins.** Write two of the four methods.
+//
+// - `write`: a client sets a key. Store an item whose number is one above the old item's `number()`, or 1 for a new key. Do so even if
+//   the value is unchanged here, because other nodes may hold a different one.
+// - `take`: another node has sent you the items `theirs`. Keep those that are newer than yours. `a.isNewerThan(b)` compares two items,
+//   and is true if `b` is `null`. Ignore `wanted` for now.
 
 // %%
+class Gossiper extends Node<Sync> {
+    final TreeMap<String, Item> items = new TreeMap<>();
+
+    @Override protected void start() { after(seconds(1), new Round()); }
+
+    @Override protected void receive(NodeId from, Sync msg) {
+        switch (msg) {
+            case Round() -> { call(); after(seconds(1), new Round()); }
+            case Write(String key, Object value) -> {
+                write(key, value);
+                send(from, new Answer(read(key)));
+            }
+            case Read(String key) -> send(from, new Answer(read(key)));
+            case Digest(var theirs) -> compare(from, theirs);      // stage 2
+            case Items(var theirs, var wanted) -> take(from, theirs, wanted);
+            case Answer _ -> { }
+        }
+    }
+
+    Object read(String key) {
+        return items.containsKey(key) ? items.get(key).value() : null;
+    }
+
+    void call() {
+        // BEGIN SOLUTION
+        var versions = new TreeMap<String, Item.Version>();
+        items.forEach((key, item) -> versions.put(key, item.version()));
+        send(anyPeer(), new Digest(versions));
+        // END SOLUTION
+    }
+
+    void write(String key, Object value) {
+        // BEGIN SOLUTION
+        Item old = items.get(key);
+        items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
+        // END SOLUTION
+    }
+
+    void compare(NodeId from, SortedMap<String, Item.Version> theirs) {
+        // BEGIN SOLUTION
+        var newer = new TreeMap<String, Item>();
+        var wanted = new ArrayList<>(theirs.keySet());
+        items.forEach((key, item) -> {
+            int order = theirs.containsKey(key) ? item.version().compareTo(theirs.get(key)) : 1;
+            if (order > 0) newer.put(key, item);
+            if (order >= 0) wanted.remove(key);
+        });
+        if (!newer.isEmpty() || !wanted.isEmpty()) send(from, new Items(newer, List.copyOf(wanted)));
+        // END SOLUTION
+    }
+
+    void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+        // BEGIN SOLUTION
+        theirs.forEach((key, item) -> { if (item.isNewerThan(items.get(key))) items.put(key, item); });
+        var sent = new TreeMap<>(items);
+        sent.keySet().retainAll(wanted);
+        if (!sent.isEmpty()) send(from, new Items(sent, List.of()));
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("30-anti-entropy", Gossiper.class)
+
+// %% [markdown]
+// ## 3 · How fast? Push, pull, or both
+//
+// "Eventually" could be a long time. With push alone and no failures, news takes 18 rounds on average to reach all of a thousand sites.
+// How many does it take to reach *ten* thousand?
+
+// %%
+var tenfold = "Ten times as many nodes: how many rounds instead of 18?";
+predict(tenfold, "", "180", "36", "24", "18")
+
+// %% jupyter={"source_hidden": true}
+// Helper: spread(how, n, seed) counts rounds without simulating messages; all calls see the state at the start of their round
 double[] spread(Exchange how, int n, int seed) {     // infected sites, by round
     var dice = Keyed.stream(seed, n, 0);             // random numbers
     var infected = BitSet.valueOf(new byte[] {1});   // at first, only site 0
@@ -263,39 +329,27 @@ Chart roundsChart(double... sizes) {
 }
 
 // %%
-knob("sites", List.of(100, 300, 1_000, 3_000, 10_000), n -> curves(n)).at(1_000)
+roundsChart(10, 100, 1_000, 10_000)      // measures clusters of these sizes
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction: the option closest to the measured mean
+double tenThousand = rounds(Exchange.PUSH, 10_000);
+reveal(tenfold, "" + Stream.of(180, 36, 24, 18).min(Comparator.comparingDouble(option -> Math.abs(option - tenThousand))).get())
 
 // %% [markdown]
-// Each curve has two phases: it climbs, then levels off. On this logarithmic axis, a straight climb means growth by a steady factor.
-// A site that lacks the update is called **susceptible**, as in the study of epidemics.
+// Ten times as many sites take only five or six more rounds with push.
 //
-// **At the beginning, the infected sites double.** Nearly every site is susceptible, so hardly any call is wasted. Each infected site calls
-// one site (push), or is called by one on average (pull). So 1 becomes 2, 4, 8, and ten doublings make about 1,000. In general it takes
-// about log₂ n rounds to reach a good part of n sites. With push-pull, the number triples in each round.
-// Pull can be slow to start, as it is here with 1,000 sites, because in some rounds no site happens to call the first one.
+// <!-- end of reveal -->
+//
+// **At the beginning, the infected sites double.** Nearly every site is susceptible, so hardly any call is wasted. Each infected site
+// calls one site (push), or is called by one on average (pull). So 1 becomes 2, 4, 8, and about log₂ n rounds reach a good part of n
+// sites.
 //
 // **At the end, pull beats push.** Imagine you are the last site without the update. If you ask, any partner can give it to you. If you
 // wait to be told, about a thousand calls go to random sites, and quite often none comes to you.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Caller, a site that only pushes or only pulls; race(n, seed) draws a run of each kind
-class Caller extends Node<String> {
-    final boolean pulls;
-    boolean knows = id().index() == 0, knew;                 // knew: at the start of this round
-
-    Caller(boolean pulls) { this.pulls = pulls; }
-
-    @Override protected void start() { after(ms(500), "round"); }
-
-    @Override protected void receive(NodeId from, String msg) {
-        if (msg.equals("news")) knows = true;
-        if (msg.equals("ask") && knew) send(from, "news");
-        if (!msg.equals("round")) return;
-        knew = knows;
-        if (pulls != knew) send(anyPeer(), pulls ? "ask" : "news");
-        after(seconds(1), "round");
-    }
-}
+// Helper: race(n, seed) draws a run with push beside one with pull
 Shown race(int n, int seed) {
     var runs = Stream.of(false, true).map(pulls -> cluster(n, () -> new Caller(pulls)).seed(seed).withoutFields().events(100 * n)
             .probe("left", seconds(1), all -> all.stream().filter(site -> !site.knows).count()).run(seconds(28))).toList();
@@ -310,7 +364,7 @@ Shown race(int n, int seed) {
 }
 
 // %%
-var pushAndPull = race(1_000, 1);                    // sites, seed
+var pushAndPull = race(1_000, 1);        // one run of each: 1,000 sites, seed 1
 pushAndPull
 
 // %% [markdown]
@@ -320,6 +374,235 @@ pushAndPull
 //   **p becomes p²**.
 // - With **push**, each of the nearly n infected sites misses it with probability 1 − 1/n, so all miss it with about (1 − 1/n)ⁿ. For any
 //   large n that is close to 0.37, or 1/e, where e = 2.718… is the base of the natural logarithm, ln. So **p only becomes p/e**.
+//
+// With 100 of 1,000 sites left, pull therefore needs about two more rounds, and push about five. In general, push spends ln n rounds on
+// the last sites, which makes about **log₂ n + ln n rounds** in all. Push-pull is the fastest, because it gains from both directions.
+//
+// Each site makes one call per round, and receives one on average, however large the cluster is. This is why gossip scales. More calls
+// per round, a higher *fanout*, would trade load for speed. The price is redundancy: push sends on the order of n log n messages, where
+// direct mail sends n − 1.
+//
+// ## 4 · Deleting takes a death certificate
+//
+// Suppose that a site deletes a key by simply removing it. It now looks exactly like a site that has never heard of the key, so its next
+// partner sends the old value back. **Gossip cannot spread the absence of something.**
+//
+// A deletion must therefore be a write: a **death certificate**, or *tombstone*, with a version of its own. It spreads like any update
+// and replaces older values. But certificates take up space, so we would like to discard them after some time. Below, the key is deleted
+// at 5 s and the certificates are discarded at 10 s, while n0 is cut off until 14 s.
+
+// %%
+class Expiring extends Site {
+    final int discardAt;                       // seconds; now() reads the clock
+
+    Expiring(int discardAt) { this.discardAt = discardAt; }
+
+    @Override protected void receive(NodeId from, Object msg) {
+        super.receive(from, msg);
+        if (value.equals("deleted") && now().toSeconds() >= discardAt) {
+            value = "none";                    // discard the certificate
+            version = new Item.Version(0, NodeId.of(0));
+        }
+    }
+}
+Run<?> deletion(int discardAt) {
+    return cluster(4, () -> new Expiring(discardAt))
+            .client("client", c -> {
+                write(c, 0, 0, "tea");        // second, site, value
+                write(c, 5, 1, "deleted");
+            }).partition(seconds(4), seconds(14), 0).run(seconds(20));
+}
+var deleted = deletion(10);                    // try 18, and 5 for no certificate
+held(deleted)
+
+// %% [markdown]
+// When n0 returns, nothing contradicts its old value, and the key is **resurrected** everywhere. So a certificate must be kept for longer
+// than any site can stay out of touch. Cassandra keeps its tombstones for ten days by default.
+//
+// ## 5 · From one key to many
+//
+// Two replicas are nearly always nearly equal, so sending all the values in every call would be wasteful. The caller sends a **digest**
+// instead: each key with only its version. This gives us the finished protocol:
+//
+// 1. A site stores each write or deletion under a new version, and acknowledges it immediately.
+// 2. In every round, each site sends its digest to a random partner.
+// 3. The partner replies with its items that are newer or missing from the digest. It also lists the keys that it *wants*: those that it
+//    lacks, or holds in an older version. If there is no difference, it stays silent.
+// 4. The caller keeps the newer items, and sends the wanted ones.
+// 5. The partner keeps those that are still newer than its own.
+//
+// Here is a recording of our solution to the exercise. A has the newer x, B has the newer y, and they agree on z.
+
+// %% tags=["recorded"]
+// Recorded: one exchange between two Gossipers
+class Stocked extends Gossiper {
+    @Override protected void start() {
+        boolean isCaller = id().index() == 0;
+        NodeId writer = members().getFirst();
+        items.put("x", isCaller ? new Item("tea", 4, writer) : new Item("milk", 2, writer));
+        items.put("y", isCaller ? new Item("bun", 1, writer) : new Item("cake", 3, writer));
+        items.put("z", new Item("jam", 5, writer));
+        if (isCaller) super.start();
+    }
+}
+Shown oneExchange() {
+    var run = cluster(2, Stocked::new).names("A", "B").latency(constant(ms(100))).run(ms(1_500));
+    assert run.sent() == 3 && run.node(0).items.equals(run.node(1).items) : run.sent();
+    return run.view().title("Three messages repair both replicas").subtitle("v4 means version number 4; the value of z is never sent")
+            .row("x", "{items.x.value} v{items.x.number}").row("y", "{items.y.value} v{items.y.number}")
+            .row("z", "{items.z.value} v{items.z.number}")
+            .label("Digest", "x v4, y v1, z v5").label("Items cake", "y = cake; want x").label("Items tea", "x = tea")
+            .note("Digest", "A sends a Digest: its versions, without the values.")
+            .note("Items cake", "B has x v2 and y v3. It replies with Items: its y, and a request for x.")
+            .note("Items tea", "A keeps y, and sends x in a second Items message.");
+}
+oneExchange()
+
+// %% [markdown]
+// A digest still lists every key. Large databases first compare a hash of all their data, and then hashes of ever smaller parts,
+// following only those that differ. Such a hierarchy of hashes is a [Merkle tree](#Comparing-large-databases-cheaply).
+//
+// ### Stage 2: pull
+//
+// Make your nodes fetch each other's news. A client deletes a key by writing `null`. The item with that value is the death certificate:
+// store it even for an unknown key, keep it forever, and spread it like any other.
+//
+// - `call`: send `new Digest(versions)` to `anyPeer()`. Here `versions` is a new `TreeMap` from each of your keys to its
+//   `item.version()`. Send it even if it is empty.
+// - `compare`: you have received the digest `theirs`. Collect your items that are newer or missing from it in a new `TreeMap`; versions
+//   have `compareTo`. If there are any, reply with `new Items(newer, List.of())`.
+
+// %%
+grade("30-anti-entropy", Gossiper.class)
+
+// %% [markdown]
+// ### Stage 3: push-pull
+//
+// So far, only the caller learns anything. Make one call repair both nodes.
+//
+// - `compare`: also list the keys that you lack or that are newer in the digest, and reply with `new Items(newer, wanted)`.
+// - `take`: send back the items that `wanted` names, and ask for nothing in return.
+//
+// Never send `Items` with both parts empty, or two nodes may answer each other forever.
+
+// %%
+grade("30-anti-entropy", Gossiper.class)
+
+// %% [markdown]
+// ## 6 · When to use gossip
+//
+// **Anti-entropy never falls silent.** The cheaper kind of gossip is **rumour mongering**. A site pushes only its recent updates, and
+// stops spreading one after k calls in a row to sites that knew it already. The site is then *removed* from that epidemic. But a rumour
+// can die out too early. The fraction of sites that it misses is its **residue**: about 18% for k = 1, and 4% for k = 2, as we [measure
+// later](#What-a-smaller-residue-costs). So the two are combined: rumours spread updates cheaply, and occasional anti-entropy reaches the
+// rest.
+//
+// **Convergence can lose a write.** A site needs no other machine to accept a write, so it keeps working in a partition. What is such a
+// write worth? Two clients change the value on opposite sides of one.
+
+// %%
+Run<?> conflict(int n) {
+    return cluster(n, Site::new).latency(constant(ms(5)))
+            .client("west", c -> write(c, 2, 0, "tea"))
+            .client("east", c -> write(c, 2, n - 1, "coffee"))
+            .partition(seconds(1), seconds(8), 0, 1, n)     // n0, n1 and west
+            .run(seconds(14));
+}
+var torn = conflict(4);
+held(torn)
+
+// %% [markdown]
+// Both writes are acknowledged, and for six seconds the two sides disagree. Both have version number 1, so *coffee* wins only because n3
+// comes after n0. The client in the west is never told that *tea* was lost.
+//
+// - **Choose gossip** when there are many nodes, each must be able to carry on alone, and a value that is a few seconds old does no harm.
+//   Typical examples are lists of live nodes, load figures and settings.
+// - **Choose one central store** when it can serve all its readers, and they can wait while it is unreachable. It is simpler and its
+//   answers are fresher, but its load grows with the number of nodes.
+// - **Ask a majority first** when two nodes must never both believe that they have won, as with locks and payments. Any two majorities
+//   overlap ([lesson 14](../1-the-problem/14-failure-modes.ipynb)), so at most one side of a partition can go ahead. The next unit builds
+//   on this.
+//
+// ## What to remember
+//
+// 1. **Random calls replace the master.** News reaches n nodes in about log n rounds, at one call per node per round, despite losses and
+//    crashes.
+// 2. **Versions make replicas converge.** Every node keeps the newest, so a deletion needs a version too.
+// 3. **Eventual consistency is a weak promise.** Reads can be outdated, and one of two concurrent writes is silently lost.
+//
+// Test yourself, and then go on to [the readings](#The-readings).
+//
+// 1. One site in a hundred still lacks an update. What fraction lacks it after one more round of push? Of pull?
+// 2. What would happen to *tea* and *coffee* if versions were only numbers, with no site to break the tie?
+// 3. Death certificates are kept for ten days. A site has been offline for a month. What should you do before you reconnect it?
+// 4. Why does a system that spreads rumours still need anti-entropy?
+//
+// <details><summary>Our answers</summary>
+//
+// 1. About 0.37% with push, and 0.01% with pull.
+// 2. Neither would be newer, so no site would give way, and the replicas would never converge.
+// 3. Erase its data and let it fetch a fresh copy. Otherwise it resurrects the keys whose certificates are gone.
+// 4. Every site that spreads a rumour may stop before the last sites have heard it. Anti-entropy never stops.
+// </details>
+//
+// ## The next problem
+//
+// Every round began by picking a partner from a list of all nodes. But machines crash, and new ones are added. With no master to maintain
+// that list, how does each node know who is still there?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Push and pull, call by call
+//
+// Xerox's directory was called the *Clearinghouse*. At first it used direct mail. Its servers also compared their copies every night, and
+// mailed any missing update to all sites again. With 300 sites, that could make 90,000 messages in a night, and it swamped the network.
+// Demers and his colleagues saw that the comparisons alone would spread an update.
+//
+// Their paper of 1987 uses the time of a write as its version, and calls it a **timestamp**. Clocks must then roughly agree: otherwise
+// the copies still become equal, but a write at a site with a slow clock can lose to an earlier one.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: one update reaches B by push and C by pull
+sketch("One update reaches B by push, and C by pull", "client", "A B C")
+        .subtitle("every site has its own copy; at first, all hold milk with timestamp 3").role("A B C", "site")
+        .arrow("client", "A", "Write(tea)", "A client writes at any site. A stores tea, with its clock's time: 8.")
+        .arrow("A", "client", "WriteOk", "A acknowledges without asking any other site.")
+        .arrow("A", "B", "Call(tea, 8)", "In its next round, A happens to call B. As 8 is greater than 3, B takes tea: a push.")
+        .arrow("C", "B", "Call(milk, 3)", "C happens to call B too. As 3 is less than 8, B keeps tea.")
+        .arrow("B", "C", "Reply(tea, 8)", "B sends its newer value back, and C takes it: a pull.")
+
+// %% [markdown]
+// Press **Play** to watch *tea* spread among four sites. A `Call` that carries tea is a push, and a `Reply` is a pull. Calls from sites
+// that have no value yet are drawn as dots, and only in the animation.
+
+// %% jupyter={"source_hidden": true}
+// Helper: exchanges(run) draws the pushes and pulls
+ClusterView exchanges(Run<?> run) {
+    return run.view().colour("value").rows().timers("Round").routine("Call none").title(ending(run))
+            .label("Call none", "Call").label("Call", "push {value}").label("Reply", "pull {value}").label("Write", "write {value}")
+            .note("Write", "The client writes {value} at one site.").note("Call none", "A site with no value calls a random partner.")
+            .note("Call", "A site offers {value} to a random partner.").note("Reply", "A site that called gets {value} in the reply.");
+}
+
+// %%
+var normal = cluster(4, Site::new).seed(8)
+        .client("client", c -> write(c, 0, 0, "tea")).run(seconds(2));
+exchanges(normal)
+
+// %% [markdown]
+// Among many sites, the spread has two phases: each curve below climbs, then levels off. On this logarithmic axis, a straight climb means
+// growth by a steady factor.
+
+// %%
+knob("sites", List.of(100, 300, 1_000, 3_000, 10_000), n -> curves(n)).at(1_000)
+
+// %% [markdown]
+// With push-pull, the number of infected sites triples in each early round.
+// Pull can be slow to start, as it is here with 1,000 sites, because in some rounds no site happens to call the first one.
+//
+// The end looks like this:
 //
 // | susceptible sites, of 1,000 | now | after 1 round | 2 | 3 | 4 | 5 |
 // |---|---|---|---|---|---|---|
@@ -332,19 +615,8 @@ pushAndPull
 // is left takes ln n rounds. The two phases together take **log₂ n + ln n rounds**, plus a small constant, as Boris Pittel proved in 1987.
 // For 1,000 sites, that is 10 + 7, and we measure about one more.
 
-// %%
-roundsChart(10, 100, 1_000, 10_000)                  // numbers of sites
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction: the option closest to the measured mean
-double tenThousand = rounds(Exchange.PUSH, 10_000);
-reveal(tenfold, "" + Stream.of(180, 36, 24, 18).min(Comparator.comparingDouble(option -> Math.abs(option - tenThousand))).get())
-
 // %% [markdown]
-// Ten times as many sites take only five or six more rounds with push. Meanwhile each site still makes one call per round, and receives
-// one on average, however large the cluster is. This is why gossip scales.
-//
-// ## 4 · Rumour mongering: when should a site stop?
+// ### Rumour mongering: when should a site stop?
 //
 // Anti-entropy compares whole databases, forever, so a large system cannot afford to run it often. Sending only the recent updates, or
 // *hot rumours*, is cheap enough to do in every round. But when is a rumour no longer hot? No site can see how far it has spread.
@@ -391,7 +663,7 @@ class Monger extends Node<Object> {
             }
             case Feedback(boolean wasNews) -> {
                 wasted = wasNews ? 0 : wasted + 1;
-                if (wasted >= k) state = State.REMOVED;    // RULE 3: lose interest
+                if (wasted >= k) state = State.REMOVED;    // RULE 2: lose interest
             }
             default -> {}
         }
@@ -407,12 +679,12 @@ few.timeline("state").title("The rumour has reached "
 
 // %% [markdown]
 // Each row is a site. Once none is infective, the epidemic is over, and a site that is still susceptible will never hear the update.
-// *Try it:* other seeds, and k = 2. Without rule 3, every site hears the update, but the calls never end.
+// *Try it:* other seeds, and k = 2. Without rule 2, every site hears the update, but the calls never end.
 //
 // Three numbers describe a rumour. The **residue** s is the fraction of sites that never hear it. The **traffic** m is the number of
 // updates sent, per site. The **delay** is the time until the last site that does hear it has heard it.
 //
-// ### What a smaller residue costs
+// #### What a smaller residue costs
 //
 // Calls go to random sites, so some sites are told many times and others never. Altogether, n · m updates are sent. As in section 3, a
 // given site escapes n of them with probability 1/e. To remain susceptible, it must do that m times over. So
@@ -449,9 +721,9 @@ residueChart(byK)
 // %% [markdown]
 // From left to right, k rises from 1 to 5. With k = 1, a rumour costs 1.7 updates per site, plus their replies, and misses 18% of the
 // sites. With k = 5, it costs 6.7 and misses fewer than 0.2%. The delay is about 17 rounds for every k, so a larger k buys coverage and
-// not speed. Section 10 has other rules for stopping.
+// not speed. There are also [other rules for stopping](#Other-ways-to-stop-a-rumour).
 //
-// ### Anti-entropy as the backstop
+// #### Anti-entropy as the backstop
 //
 // To get both low cost and the guarantee, **spread updates as rumours, and run anti-entropy now and then to reach the residue**. Here
 // each site also pulls from a random partner every 20 rounds. The partner answers even if it has lost interest.
@@ -505,46 +777,12 @@ backstop(rumourOnly, withRepair)
 // The rumour alone leaves about a sixth of the sites behind. Each time the sites pull, that fraction is roughly squared, as in section 3,
 // so three pulls are enough here. A site that gets an update in this way could also make it a hot rumour again. Unlike mailing it to every
 // site, that is cheap: if most sites know the update already, the rumour dies out after a few calls.
-//
-// ## 5 · Deleting takes a death certificate
-//
-// Suppose that a site deletes a key by simply removing it. It now looks exactly like a site that has never heard of the key, so its next
-// partner sends the old value back. **Gossip cannot spread the absence of something.**
-//
-// A deletion must therefore be a write: a **death certificate**, or *tombstone*, with a timestamp of its own. It spreads like any update
-// and replaces older values. But certificates take up space, so we would like to discard them after some time. Below, n0 is cut off while
-// the key is deleted.
-
-// %%
-class Expiring extends Site {
-    final int keepFor;                         // seconds
-
-    Expiring(int keepFor) { this.keepFor = keepFor; }
-
-    @Override protected void receive(NodeId from, Object msg) {
-        super.receive(from, msg);
-        if (value.equals("deleted") && now().toMillis() > stamp.ms() + keepFor * 1000) {
-            value = "none";                    // discard the certificate
-            stamp = new Stamp(-1, -1);
-        }
-    }
-}
-Run<?> deletion(int keepFor) {
-    return cluster(4, () -> new Expiring(keepFor))
-            .client("client", c -> {
-                write(c, 0, 0, "tea");        // second, site, value
-                write(c, 5, 1, "deleted");
-            }).partition(seconds(4), seconds(14), 0).run(seconds(20));
-}
-var deleted = deletion(5);                     // try 15
-deleted.timeline("value").title(ending(deleted))
 
 // %% [markdown]
-// The other sites learn of the deletion, and discard their certificates at 10 s. When n0 returns, nothing contradicts its old value, and
-// the key is **resurrected** everywhere. So a certificate must be kept for longer than any site can stay out of touch. That is a trade
-// between storage and the risk of resurrection. Section 10 shows how the paper improves it.
+// ### Gossip, one store, or consensus?
 //
-// ## 6 · Gossip, one store, or consensus?
+// Come back to this comparison after [lesson 45](../4-consensus/45-raft-log.ipynb). It uses Raft, a consensus algorithm in which a
+// majority of servers agree on one log of writes.
 //
 // *When is a gossip-based solution better than a centralized database or a distributed consensus algorithm?* We give all three the same
 // job: n nodes must keep up with a configuration value.
@@ -618,124 +856,12 @@ for (int n : List.of(10, 1_000)) System.out.println(priceList(n));
 // needs three of its five servers, which it has 94% of the time. In a partition, either store serves at most one side. A gossiping site
 // needs no other machine to read or write, so it serves as long as it runs.
 //
-// **Agreement.** What is such a write worth? Two admins change the value at the same instant, on opposite sides of a partition.
-
-// %%
-Run<?> conflict(int n) {
-    return cluster(n, Site::new).latency(constant(ms(5)))
-            .client("west", c -> write(c, 2, 0, "tea"))
-            .client("east", c -> write(c, 2, n - 1, "coffee"))
-            .partition(seconds(1), seconds(8), 0, 1, n)     // n0, n1 and west
-            .run(seconds(14));
-}
-var torn = conflict(4);
-torn.timeline("value").title(ending(torn))
+// **Agreement.** In section 6, gossip acknowledged two conflicting writes and lost one. With Raft, a client on a side without a majority
+// would have got no acknowledgement. So choose consensus for locks, leader election and payments. Keep its group of servers small,
+// because every write involves a majority of them.
 
 // %% [markdown]
-// Both writes are acknowledged, and for six seconds the two sides disagree. Then *coffee* wins, only because its site has the higher
-// number. The admin in the west is never told that *tea* was lost. With Raft, an admin on a side without a majority would have got no
-// acknowledgement.
-//
-// **Now you.** Delete rule 1 or rule 2 from `Site`, guess the outcome, and run that cell and this experiment again.
-//
-// <details><summary>What goes wrong without each rule</summary>
-//
-// 1. Neither timestamp is after the other, so no site gives way, and the copies never become equal.
-// 2. Every call overwrites the partner's value, so an old value can wipe out a new one. With some seeds, both writes vanish.
-// </details>
-//
-// **So when is gossip better?**
-//
-// - **Choose gossip** when there are many nodes, each must be able to carry on alone, and a value that is a few seconds old does no harm.
-//   Typical examples are membership lists, load figures and feature flags.
-// - **Choose one store** when it can serve all its readers, and they can wait while it is unreachable. It is the simplest to build.
-// - **Choose consensus** when two nodes must never both believe that they have won, as with locks, leader election and payments. Keep
-//   its group of servers small, because every write involves a majority of them.
-//
-// ### From one key to many
-//
-// With many keys, a call should not carry all the values. The caller sends a **digest** instead: each key with only its timestamp, or
-// *version*. If the digest says "x: 4, y: 1" and the partner has "x: 2, y: 3", the partner sends its y and asks for x. A third message
-// delivers x. You will now build this.
-//
-// ## Your turn: the copy that repairs itself (25 min)
-//
-// Write push-pull anti-entropy with digests. The class already has a timer that fires once a second, the code that answers clients’ reads,
-// and the map `items`. An `Item` has three fields: its `value`, a version `number`, and `by`, the node that wrote it. `item.version()`
-// combines the last two into a version that can be compared with others. A deleted key has the value `null`: such an item is a **death
-// certificate**, elsewhere called a tombstone.
-//
-// - `call`: send a `Digest` of your versions to another node, chosen at random.
-// - `write`: a client sets a key, or deletes it with the value `null`. The new version must be newer than the one you have, even though any
-//   clock may be wrong. Every write counts, even one that does not change the value at your node, because other nodes may have a different
-//   value.
-// - `compare`: another node has sent you its versions. Answer with an `Items` message that holds the items that are newer on your side. In
-//   its `wanted` field, list the keys that are newer on the other side. If both are empty, send nothing.
-// - `take`: another node has sent you `Items`. Keep those that are newer than your own, and send back the items that the other node asked
-//   for.
-
-// %%
-class Gossiper extends Node<Sync> {
-    final TreeMap<String, Item> items = new TreeMap<>();
-
-    @Override protected void start() { after(seconds(1), new Round()); }
-
-    @Override protected void receive(NodeId from, Sync msg) {
-        switch (msg) {
-            case Round() -> { call(); after(seconds(1), new Round()); }
-            case Write(String key, Object value) -> { write(key, value); send(from, new Answer(read(key))); }
-            case Read(String key) -> send(from, new Answer(read(key)));
-            case Digest(var theirs) -> compare(from, theirs);
-            case Items(var theirs, var wanted) -> take(from, theirs, wanted);
-            case Answer _ -> { }
-        }
-    }
-
-    Object read(String key) { return items.containsKey(key) ? items.get(key).value() : null; }
-
-    void call() {
-        // BEGIN SOLUTION
-        var versions = new TreeMap<String, Item.Version>();
-        items.forEach((key, item) -> versions.put(key, item.version()));
-        send(anyPeer(), new Digest(versions));
-        // END SOLUTION
-    }
-
-    void write(String key, Object value) {
-        // BEGIN SOLUTION
-        Item old = items.get(key);
-        items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
-        // END SOLUTION
-    }
-
-    void compare(NodeId from, SortedMap<String, Item.Version> theirs) {
-        // BEGIN SOLUTION
-        var newer = new TreeMap<String, Item>();
-        var wanted = new ArrayList<>(theirs.keySet());
-        items.forEach((key, item) -> {
-            int order = theirs.containsKey(key) ? item.version().compareTo(theirs.get(key)) : 1;
-            if (order > 0) newer.put(key, item);
-            if (order >= 0) wanted.remove(key);
-        });
-        if (!newer.isEmpty() || !wanted.isEmpty()) send(from, new Items(newer, List.copyOf(wanted)));
-        // END SOLUTION
-    }
-
-    void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
-        // BEGIN SOLUTION
-        theirs.forEach((key, item) -> { if (item.isNewerThan(items.get(key))) items.put(key, item); });
-        var sent = new TreeMap<>(items);
-        sent.keySet().retainAll(wanted);
-        if (!sent.isEmpty()) send(from, new Items(sent, List.of()));
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("30-anti-entropy", Gossiper.class)
-
-// %% [markdown]
-// ## 7 · Comparing large databases cheaply (further)
+// ### Comparing large databases cheaply
 //
 // Two copies are nearly always nearly equal, yet even a digest lists every key. The paper suggests three ways to send less:
 //
@@ -779,9 +905,9 @@ costChart(1, 10, 100, 1_000)                   // items that differ
 // The tree's cost follows the size of the *difference*, and the others' follows the size of the database. If everything differs, the
 // hashes are wasted and the tree costs most. The digest saves little here, because our values are tiny.
 //
-// ## 8 · Whom to call (further)
+// ### Whom to call
 //
-// ### Two clusters that never meet
+// #### Two clusters that never meet
 //
 // We assumed that every site knows all the others. In practice, that list is itself spread by gossip. Here A and B are told about each
 // other, and so are C and D. Once a second, each node sends the names that it knows to one of them.
@@ -818,7 +944,7 @@ meet("BADC")                                   // the contacts of A, B, C and D
 // No message was lost and no error was reported, yet neither pair will ever hear of the other. Step 3 of our argument fails: the chance of
 // a call between them is zero. The remedy is to start every node with the names of the same two or three *seed nodes*.
 //
-// ### Prefer nearby partners
+// #### Prefer nearby partners
 //
 // Choosing uniformly ignores the network. Put 40 sites in Europe and 360 in America, with one cable between them. Nine in ten European
 // calls cross it, and one in ten American calls: 36 + 36 = 72 calls per round, although one would be enough to carry an update across.
@@ -831,7 +957,7 @@ meet("BADC")                                   // the contacts of A, B, C and D
 // average link's traffic by a factor of four. The delay rose only from 8 rounds to 13. Rumours suffer more than anti-entropy, because
 // they can die out in one neighbourhood before any site has made a long call.
 //
-// ## 9 · Gossip does more than copy data (further)
+// ### Gossip does more than copy data
 //
 // **Detecting failures.** Each node keeps raising its own *heartbeat counter*, and gossips the highest counter that it has seen for every
 // node. If a node's counter has not risen for much longer than gossip takes to spread, the others suspect that it has crashed. News of it
@@ -880,9 +1006,9 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // agree that there are five.
 // </details>
 //
-// ## 10 · Refinements from the paper (further)
+// ### Refinements from the paper
 //
-// ### Other ways to stop a rumour
+// #### Other ways to stop a rumour
 //
 // `Monger` pushes, gets feedback, and counts its wasted calls. Each choice has an alternative (s is the residue, m the traffic):
 //
@@ -895,7 +1021,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 //   themselves, so the residue falls far below e<sup>−m</sup>. But sites keep asking when there is no news, whereas push falls silent.
 //   Pull therefore suits a database with frequent updates.
 //
-// ### Dormant death certificates
+// #### Dormant death certificates
 //
 // After the usual time, most sites discard a death certificate, but a few randomly chosen ones keep it for much longer without spreading
 // it. If the old value ever reaches one of them, this **dormant** certificate wakes up and spreads again. If only 4 of 400 sites keep it,
@@ -906,7 +1032,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // **activation timestamp** decides when it expires.
 
 // %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - A. Demers and eight others, *Epidemic Algorithms for Replicated Database Maintenance*, PODC 1987.
 //   [At ACM](https://doi.org/10.1145/41840.41841). Read sections 1 and 2 for this lesson; its section 3 covers spatial distributions.
@@ -922,7 +1048,8 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 //
 // <details><summary>Our four boxes, and five points yours should cover. Fill in yours first.</summary>
 //
-// **Claim.** Random exchanges between pairs of nodes bring an update to every copy of a database, with no node in charge and about the same load for each. The same scheme detects dead nodes and computes sums.
+// **Claim.** Random exchanges between pairs of nodes bring an update to every copy of a database, with no node in charge and about the
+// same load for each. The same scheme detects dead nodes and computes sums.
 //
 // **Assumption.** Messages may be lost, and nodes may be unavailable, but each node can call a peer chosen at random from all the others,
 // or from a large enough subset. A copy may be stale for a while.
@@ -930,7 +1057,8 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // **Evidence.** Equations from epidemiology, simulations with 1,000 sites, and experience with Xerox's network, whose name servers ran
 // anti-entropy.
 //
-// **What would break it.** Partners that are not chosen at random, groups that never call each other, a rumour that is dropped too soon with nothing to back it up, and deletions that leave no trace.
+// **What would break it.** Partners that are not chosen at random, groups that never call each other, a rumour that is dropped too soon
+// with nothing to back it up, and deletions that leave no trace.
 //
 // **Score yourself**, one point for each of these:
 //
@@ -942,7 +1070,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. With push, 1,000 nodes need 18 rounds. About how many do a million nodes need?
 // 2. Once most nodes know a rumour, why is pull faster than push?
@@ -950,9 +1078,10 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 //    ten times smaller?
 // 4. Two copies have a million items, and ten differ. Would you compare them by sending everything, a digest, or a Merkle tree's hashes?
 // 5. A message that is lost in section 1 is never sent again. Why not, and why does it not matter?
-// 6. A, B, C and D are started as in section 8, but D is told about A instead of C. How many clusters are there after a minute?
+// 6. A, B, C and D are started as in "Whom to call", but D is told about A instead of C.
+//    How many clusters are there after a minute?
 // 7. A node deletes a key by removing it. What does it receive from the next node it calls?
-// 8. Which of the three systems in section 6 would you use to decide which node may write to a disk?
+// 8. Would you use gossip, one store or consensus to decide which node may write to a disk?
 //
 // <details><summary>Short answers</summary>
 //
@@ -966,7 +1095,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // 8. Consensus: with gossip, two nodes may both believe that they are allowed to write.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -977,7 +1106,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // | death certificate | an item that says that a key was deleted, and is newer than the value it had |
 // | push-sum | gossip by which all nodes learn an average or a sum: each keeps giving away half of its sum and half of its weight |
 //
-// ## Further
+// ### Further
 //
 // - D. Kempe, A. Dobra, J. Gehrke, *Gossip-Based Computation of Aggregate Information*, FOCS 2003. This paper introduces push-sum and
 //   explains how fast its error shrinks.
@@ -989,8 +1118,12 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // %% tags=["check"]
 {
     double[] alone = rumourOnly.series("lack").values(), backed = withRepair.series("lack").values();
-    double[] know = lossy.series("know").values();
-    assert know[28] == 900 && lossy.lost() > lossy.sent() / 3 : Arrays.toString(know);
+    var lossy = badDay(Gossiping::new);
+    assert lossy.nodes().stream().filter(n -> n != null && n.knows).count() == 900 : "gossip reaches all that run";
+    assert Math.abs(badDay(Mailing::new).nodes().stream().filter(n -> n != null && n.knows).count() - 600) < 40 : "mail misses a third";
+    assert valuesIn(twoWrites(1)).equals(List.of("tea")) : "the newer wins";
+    assert valuesIn(deletion(5)).equals(List.of("tea")) : "removing is not enough";
+    assert torn.trace().ofKind(Kind.SEND).stream().filter(e -> e.to().index() >= 4).count() == 2 : "two acknowledgements";
     assert valuesIn(normal).equals(List.of("tea")) && normal.sent("Reply") > 0 : valuesIn(normal);
     double thousand = rounds(Exchange.PUSH, 1_000);
     assert Math.abs(thousand - 18) < 1 && Math.abs(tenThousand - 24) < 1 : thousand + " and " + tenThousand;
@@ -1017,14 +1150,14 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
     assert Rumour.residue(chain) > 0.8 : Rumour.residue(chain);
     assert Math.abs(alone[89] - 167) < 30 && backed[65] == 0 : alone[89] + " and " + Arrays.toString(backed);
 
-    assert valuesIn(deleted).equals(List.of("tea")) && valuesIn(deletion(15)).equals(List.of("deleted")) : valuesIn(deleted);
+    assert valuesIn(deleted).equals(List.of("tea")) && valuesIn(deletion(18)).equals(List.of("none")) : valuesIn(deleted);
     assert deleted.spans("value").stream().filter(s -> s.get("value").contains("deleted"))
             .map(Span::node).distinct().count() == 3 : "spread";
     double[] gossip = price(0, 1_000), store = price(1, 1_000), raft = price(5, 1_000);
     assert gossip[0] > 3 && gossip[1] < 5 : Arrays.toString(gossip);
     assert store[0] < 0.6 && raft[0] < 0.6 && store[1] > 1_900 && raft[1] > 1_900 : Arrays.toString(store) + Arrays.toString(raft);
     assert Math.round(100 * (Math.pow(0.8, 5) + 5 * Math.pow(0.8, 4) * 0.2 + 10 * Math.pow(0.8, 3) * 0.04)) == 94 : "three of five";
-    assert valuesIn(torn).equals(List.of("coffee")) && torn.sent("WriteOk") == 2 : valuesIn(torn);
+    assert valuesIn(torn).equals(List.of("coffee")) : valuesIn(torn);
 
     assert kilobytes(Reconciliation.MERKLE, 1) < 2 && kilobytes(Reconciliation.DIGEST, 1) > 30 : "one difference";
     assert kilobytes(Reconciliation.MERKLE, 1_000) > kilobytes(Reconciliation.DIGEST, 1_000)
@@ -1037,7 +1170,7 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
             && counts(trio.losing(first)).equals(List.of("5.0", "5.0", "5.0")) : counts(trio);
 }
 
-// %% tags=["check"] without="RULE 3"
+// %% tags=["check"] without="RULE 2"
 {
     var endless = cluster(50, () -> new Monger(1)).run(seconds(30)).nodes();
     assert endless.stream().allMatch(s -> s.state == Monger.State.INFECTIVE) : "all hear it, and none stops";
@@ -1045,12 +1178,5 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 
 // %% tags=["check"] without="RULE 1"
 {
-    assert valuesIn(conflict(4)).equals(List.of("coffee", "tea")) : valuesIn(conflict(4));
-}
-
-// %% tags=["check"] without="RULE 2"
-{
-    var twoWrites = cluster(4, Site::new).latency(constant(ms(5))).client("west", c -> write(c, 2, 0, "tea"))
-            .client("east", c -> write(c, 2, 3, "coffee")).partition(seconds(1), seconds(8), 0, 1, 4).until(seconds(14));
-    assert twoWrites.seeds(1, 20).map(run -> valuesIn(run)).contains(List.of("none")) : "both writes vanish";
+    assert valuesIn(twoWrites(1)).equals(List.of("none")) : valuesIn(twoWrites(1));
 }

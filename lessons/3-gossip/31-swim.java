@@ -1,15 +1,7 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 31 · SWIM
 //
-// Before a cluster can share out work or replace a lost copy of its data, it must know which of its nodes are alive. SWIM finds out with no
-// central server and about two messages per node per second, however large the cluster is. Consul and Nomad are built on it.
-//
-// | | |
-// |---|---|
-// | **Time** | core 85 min: sections 1 to 5 and the exercise · further 20 min: section 6, the questions · the paper 45 min |
-// | **Needs** | [14 · failure modes](../1-the-problem/14-failure-modes.ipynb): why you cannot tell a crashed node from a silent one |
-// | **You can then** | maintain a list of live nodes at a cost per node that does not depend on the size of the cluster; explain why a suspected node needs an incarnation number to defend itself |
-// | **Its model** | network: delays and loses messages · processes: crash and come back without memory, pause · timing: most answers come within a fifth of a second |
+// **How can every node know which of the others are alive, without asking them all?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -19,14 +11,38 @@ import distsys.run.explore.State;
 
 lesson("31-swim", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: one probe, whose direct ping is lost
+sketch("A ping is lost, and a helper finds another path", "prober", "helper", "target")
+        .subtitle("all three are ordinary nodes, which run the same program")
+        .holds("prober", "is the target alive?").holds("helper", "chosen at random").holds("target", "alive")
+        .lostArrow("prober", "target", "ping", "The prober pings the target.")
+        .arrow("prober", "helper", "ping-req", "No ack within 200 ms: it asks a helper to try.")
+        .arrow("helper", "target", "ping", "The helper pings the target.")
+        .arrow("target", "helper", "ack", "The target acknowledges.")
+        .arrow("helper", "prober", "ack", "The helper relays the ack: the target is alive.")
+
 // %% [markdown]
+// One node, the *prober*, asks another *are you there?* That message is a **ping**, and the reply is an **ack**. Here the ping is lost,
+// so before it concludes anything, the prober asks a third node to try, with a *ping-req*.
+//
+// This exchange is the heart of SWIM (Das, Gupta and Motivala, 2002), with which HashiCorp's Consul and Nomad keep track of their
+// machines. We will start with the ping alone, and add a rule each time it gets a healthy node declared dead.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 15–30 min · the paper 45 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): failure detectors; [30](30-epidemics.ipynb): gossip |
+// | **You can then** | maintain a list of live nodes at a constant cost per node; explain indirect probes, suspicion and incarnation numbers |
+// | **Its model** | network: delays and loses messages · processes: crash and come back without memory, pause · timing: most answers come within a fifth of a second |
+//
 // ## 1 · Who is still there?
 //
-// A **membership protocol** keeps on each node a list of the nodes that are alive, the **members**. The obvious method is **heartbeats**:
+// A **membership protocol** keeps on each node a list of the nodes that are alive, the **members**. The obvious method is heartbeats:
 // every second, every node tells every other node *I am here*. That makes n · (n − 1) messages a second: 90 for ten nodes, and about 100
 // million for 10,000. Sending them less often delays detection, and sending them all to one monitor makes that monitor a bottleneck.
 //
-// In SWIM each node sends **one** ping (*are you there?*) a second, to a single other node. In a cluster of 10, a crash is noticed after
+// In SWIM each node sends **one** ping a second, to a single other node. In a cluster of 10, a crash is noticed after
 // about two seconds. How long does it take in a cluster of 10,000?
 
 // %%
@@ -64,16 +80,20 @@ double detectionTime(int n) {
     return meanDelay(cluster(n, () -> new Watch(Options.PAPER))
             .faults(seed -> IntStream.range(0, perRun).mapToObj(node -> randomCrash(node, seed)).toList()), 100 / perRun);
 }
+Chart detectionChart(double[] sizes, double[] times) {
+    return Chart.of("Time until the first node notices a crash").logX().yFrom(0).yTo(4)
+            .x("nodes").y("mean time to first detection (s)").line("one ping per node per second", sizes, times);
+}
 String closestOption(double s) { return s < 4 ? "about 2 s" : s < 13 ? "about 8 s" : s < 300 ? "about 20 s" : "more than an hour"; }
 
 // %%
 double[] sizes = {10, 100, 1_000, 10_000};
+// detectionTime(n) simulates about 100 crashes in clusters of n nodes
 double[] times = Arrays.stream(sizes).map(n -> detectionTime((int) n)).toArray();
-Chart.of("Time until the first node notices a crash").logX().yFrom(0).yTo(4)
-        .x("nodes").y("mean time to first detection (s)")
-        .line("one ping per node per second", sizes, times)
+detectionChart(sizes, times)                    // draws the means
 
-// %%
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction: the option closest to the measured mean
 reveal(big, closestOption(times[times.length - 1]))
 
 // %% [markdown]
@@ -85,123 +105,38 @@ reveal(big, closestOption(times[times.length - 1]))
 // spread over 9,999 possible targets, hit each target once a second on average. So it takes about a second for the crashed node to be
 // pinged, and another for the sender to give up.
 //
-// ## 2 · How it works
+// All-to-all heartbeats are expensive because they make *every* node discover each crash for itself. SWIM separates two jobs. The failure
+// detector makes sure that *some* node notices the crash. **Dissemination** then tells the others.
 //
-// All-to-all heartbeats are expensive because they make *every* node discover each crash for itself. SWIM (Das, Gupta and Motivala, 2002)
-// separates two jobs. A **failure detector** makes sure that *some* node notices the crash. **Dissemination** then tells the others.
+// ## 2 · The failure detector in Java
 //
-// Here is the whole idea. Once a second, each node checks on one other node. If it gets no answer, it asks a few others to try. If they get
-// none either, it starts a rumour that the node may be dead. A node that hears this rumour about itself denies it. If no denial comes in
-// time, the node is removed from every list.
+// Each node divides its time into **protocol periods**, here one second long. In each period it **probes** one member, the *target*. It
+// takes the members in turn, or **round-robin**, and shuffles its list after each pass. If the period ends without an ack, the probe has
+// failed. For now, that means death, and no other node is told.
 //
-// ### Detecting a failure: the probe
-//
-// Each node divides its time into **protocol periods**, here one second long. Clocks need not be synchronized. In each period it
-// **probes** one member, the *target*. A missing reply proves little, because the message may have been lost or the path may be congested.
-// So a probe has a second stage, in which other members, the *helpers*, try to reach the target:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: one probe, whose direct ping is lost
-sketch("A ping is lost, and a helper finds another path", "prober", "helper", "target")
-        .subtitle("only one helper is shown; all the boxes are ordinary members")
-        .holds("prober", "is the target alive?").holds("helper", "chosen at random").holds("target", "alive")
-        .lostArrow("prober", "target", "ping", "The prober pings the target.")
-        .arrow("prober", "helper", "ping-req", "No ack within 200 ms: it asks a helper to try.")
-        .arrow("helper", "target", "ping", "The helper pings the target.")
-        .arrow("target", "helper", "ack", "The target acknowledges.")
-        .arrow("helper", "prober", "ack", "The helper relays the ack: the target is alive.")
-
-// %% [markdown]
-// 1. The prober sends a **ping**. If the target's **ack** (acknowledgement) arrives, the probe is over.
-// 2. If none has arrived after a timeout longer than a round trip, here 200 ms, the prober sends a **ping-req** (ping request) to k random
-//    members, typically three. This is an **indirect probe**.
-// 3. Each helper pings the target.
-// 4. The target sends its ack to the helper.
-// 5. The helper relays the ack to the prober. One ack is enough.
-//
-// If the period ends without any ack, direct or relayed, the probe has failed. The period must therefore be at least three round trips
-// long: one for the direct attempt and two for the indirect one.
-//
-// Why not simply ping k more times? Those pings would all take the same path, and share its trouble. The helpers' pings take other paths.
-//
-// ### From a failed probe to every node's list
-//
-// Each node's list holds a status for each member: *alive*, *suspect* or *dead*. A change to one entry is an **update**.
-//
-// 6. After a failed probe, the prober marks the target as a **suspect**. A suspect is still a member and is still probed.
-// 7. The update travels inside the pings, ping-reqs and acks that are being sent anyway. This is **piggybacking**. Each node that learns
-//    of the update passes it on in the same way, so it spreads like an infection.
-// 8. If the suspect is alive, it normally hears of the suspicion and **refutes** it, by spreading an update that says *alive*.
-// 9. If no refutation arrives within the *suspicion timeout*, a node declares the suspect dead, stops probing it and spreads that update.
-//
-// A newcomer joins by contacting any known member, and joins and voluntary departures spread as updates too. At any moment, two nodes may
-// hold different lists: membership is only **weakly consistent**. Keeping all lists in step would need agreement on every change, which is
-// costly in a large group. Hence the name: **S**calable **W**eakly-consistent **I**nfection-style process group **M**embership.
-//
-// ### What SWIM guarantees
-//
-// A failure detector is judged by four things: load, speed, completeness and accuracy.
-//
-// **Load is constant.** In each period a node sends one ping and, on average, answers one. That is two messages for any n. A probe that
-// goes to its second stage adds at most 4k messages: a ping-req, a ping and two acks per helper.
-//
-// **First detection takes constant time on average.** Let one of ten nodes crash, and let the other nine pick targets at random. Each
-// misses the crashed node with probability 8/9, so all nine miss it with probability (8/9)⁹ = 0.35. With 10,000 nodes that figure is hardly
-// larger: it never exceeds 1/e = 0.37, where e = 2.718…
-//
-// So in each period, some node probes the crashed one with probability at least 0.63. On average that takes at most 1/0.63 ≈ 1.6 periods.
-// (Section 1 measured 2, because its nodes do not all ping at the same instant. The appendix compares the two.)
-//
-// **Every live node eventually detects every crash.** This is **strong completeness**. With random targets there would be no deadline,
-// because a node could be overlooked again and again. So targets are chosen **round-robin**: a node probes all members in its list in turn,
-// then shuffles the list, so that different nodes do not probe in the same order. A newcomer is inserted at a random position.
-//
-// At worst a member is first in one round and last in the next. With m other members, two probes of it are therefore at most 2m − 1 periods
-// apart: 17 in a cluster of ten. A crashed node sends no ack and no refutation, so each live node comes to suspect it and then declares it
-// dead, even if no other node tells it.
-//
-// **Accuracy is not guaranteed.** A **false positive** is a healthy node that is judged to have failed. If messages can be lost or
-// arbitrarily late, a healthy node can look exactly like a crashed one, so no detector can be both complete and always accurate. SWIM
-// chooses completeness, and makes false positives rare with indirect probes (section 3) and suspicion (section 4).
-//
-// **Our model.** Nodes crash but do not lie. All start with the full list, so the classes below have no joining or leaving. The formulas
-// assume that messages are lost independently of each other, which is not true of an overloaded node.
-//
-// ## 3 · The failure detector in Java
-//
-// Here are steps 1 to 5. `after` sets a timer, which is a message to oneself. Pings and acks carry the prober's id, so that a helper knows
-// where to relay the ack. They also carry a **sequence number**, so that a late ack from an earlier period cannot vouch for the present
-// target. For now, a failed probe means death, and no other node is told.
+// Pings and acks name the prober. They also carry a sequence number, so that a late ack from an earlier period cannot vouch for the
+// present target.
 
 // %%
-class Prober extends Node<Object> {
+class Pinger extends Node<Object> {
     record Ping(int seq, NodeId prober) {}
     record Ack(int seq, NodeId prober) {}
-    record PingReq(int seq, NodeId target) {}
     record Period() {}
-    record AckTimeout() {}
 
-    final int k;                                // helpers per indirect probe
     int seq;                                    // the number of this period
     NodeId target;                              // null once an ack has arrived
     List<NodeId> round = new ArrayList<>();     // still to probe in this round
     Set<NodeId> dead = new TreeSet<>();
 
-    Prober(int k) { this.k = k; }
-
-    @Override protected void start() {
+    @Override protected void start() {          // begin at a random moment
         after(ms(random().nextInt(1000)), new Period());
     }
-
     @Override protected void receive(NodeId from, Object msg) {
         switch (msg) {
             case Period _ -> nextProbe();
             case Ping ping -> post(from, new Ack(ping.seq(), ping.prober()));
-            case AckTimeout _ when target != null -> probeIndirectly();      // RULE 1
-            case PingReq req -> post(req.target(), new Ping(req.seq(), from));
-            case Ack ack when !ack.prober().equals(id()) -> post(ack.prober(), ack);
             case Ack ack when ack.seq() == seq -> target = null;
-            default -> {}                       // a late ack, or a needless timeout
+            default -> {}
         }
     }
     void nextProbe() {
@@ -210,55 +145,346 @@ class Prober extends Node<Object> {
         round.removeAll(dead);
         if (round.isEmpty()) round = shuffledMembers();
         target = round.isEmpty() ? null : round.removeLast();
-        if (target == null) return;             // all the others are dead
-        post(target, new Ping(++seq, id()));
-        after(ms(200), new AckTimeout());
+        if (target != null) post(target, new Ping(++seq, id()));
+    }
+    List<NodeId> shuffledMembers() {            // the live peers, in random order
+        var others = new ArrayList<>(random().shuffled(peers()));
+        others.removeAll(dead);
+        return others;
+    }
+    void probeFailed(NodeId who) { dead.add(who); }
+    void post(NodeId to, Object msg) { send(to, msg); }
+}
+
+// %% [markdown]
+// Take three healthy nodes, and break only the link between n0 and n2.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: three nodes with no link between n0 and n2, a picture of n0's first probe of n2, and the number of "dead" entries in all lists
+Run<Pinger> brokenLink(Supplier<Pinger> node) {
+    return cluster(3, node).fault(new Fault.Cut(ms(0), null, List.of(0), List.of(2), false))
+            .seed(1).latency(constant(ms(20))).run(seconds(4));
+}
+Shown firstLostProbe(Run<Pinger> run) {
+    long from = run.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Ping"))
+            .filter(e -> e.from().index() == 0 && e.to().index() == 2).mapToLong(Event::time).findFirst().orElse(0);
+    boolean isDead = run.node(0).dead.contains(NodeId.of(2));
+    var picture = run.spaceTime().between(from, from + ms(isDead ? 1_010 : 300).toNanos()).byStep().withoutFields();
+    picture = isDead ? picture.violation(e -> e.kind() == Kind.FIRE && e.time() == from + 1e9, "no ack: n2 is declared dead")
+            : picture.without(e -> e.isMessage() && !e.payload().contains("prober=n0") && !e.payload().contains("target=n2"));
+    return picture.title("n0 probes n2, and considers it " + (isDead ? "dead" : "alive"))
+            .subtitle("the band blocks only messages between n0 and n2" + (isDead ? "" : "; the other probes are not shown"));
+}
+int deadEntries(Run<? extends Pinger> run) {
+    return run.nodes().stream().filter(Objects::nonNull).mapToInt(node -> node.dead.size()).sum();
+}
+
+// %%
+firstLostProbe(brokenLink(Pinger::new))     // runs that, and draws one probe
+
+// %% [markdown]
+// n0 declares n2 dead, although n1 can still talk to both. This is a *false positive*: a healthy node is judged to have failed.
+//
+// Pinging again would not help, because those pings would take the same path. So if no ack has come after 200 ms, the prober sends a
+// **ping-req** (ping request) to k random members, typically three. Each of these *helpers* pings the target and relays its ack. This is
+// an **indirect probe**.
+
+// %%
+class Prober extends Pinger {
+    record PingReq(int seq, NodeId target) {}
+    record AckTimeout() {}
+
+    final int k;                                // helpers per indirect probe
+
+    Prober(int k) { this.k = k; }
+
+    @Override void nextProbe() {
+        super.nextProbe();
+        if (target != null) after(ms(200), new AckTimeout());
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        switch (msg) {
+            case AckTimeout _ when target != null -> probeIndirectly();
+            case PingReq req -> post(req.target(), new Ping(req.seq(), from));
+            case Ack ack when !ack.prober().equals(id()) ->
+                    post(ack.prober(), ack);    // a helper relays the ack
+            default -> super.receive(from, msg);
+        }
     }
     void probeIndirectly() {
         shuffledMembers().stream().filter(member -> !member.equals(target)).limit(k)
                 .forEach(helper -> post(helper, new PingReq(seq, target)));
     }
-    List<NodeId> shuffledMembers() {
-        var others = new ArrayList<>(random().shuffled(peers()));
-        others.removeAll(dead);
-        return others;
-    }
-    void probeFailed(NodeId who) { dead.add(who); }         // section 4 replaces
-    void post(NodeId to, Object msg) { send(to, msg); }     // these two methods
 }
+firstLostProbe(brokenLink(() -> new Prober(1)))
 
 // %% [markdown]
-// Let's break the link between n0 and n2, and follow n0's first probe across it.
+// The ping is lost as before, but n2's ack comes back through n1. To leave time for this, a period must be at least three round trips
+// long: one for the direct attempt and two for the indirect one.
+//
+// Helpers also protect against random loss. Let one message in ten be lost. The direct attempt needs two messages, so it fails with
+// probability 1 − 0.9² = 0.19. A helper's attempt needs four, and fails with probability 1 − 0.9⁴ = 0.344. The probe fails only if all
+// attempts do: with three helpers, 0.19 · 0.344³ = 0.77%.
+//
+// Now you are the network. Click messages to lose them.
+
+// %%
+var helped = cluster(3, () -> new Prober(1)).seed(1).run(ms(2_500));
+helped.touch().fields("dead")              // shows each node's set of dead nodes
+        .check("no false positive", run -> deadEntries(run) == 0)  // all empty?
+        .title("How many messages must be lost to cause a false positive?")
+
+// %% [markdown]
+// <details><summary>Answer, for one helper</summary>
+//
+// Two, such as a node's first ping and the ping-req that follows it. No single loss is enough.
+// </details>
+//
+// ## 3 · Telling the others
+//
+// Each node's list holds a *belief* about each member, such as *alive* or *dead*. A changed belief is an **update**, and must reach the
+// other nodes. Gossip ([lesson 30](30-epidemics.ipynb)) does that with messages to random partners, and our nodes already send such
+// messages. So updates travel inside the pings, ping-reqs and acks. This is **piggybacking**, and it costs no extra messages.
+//
+// From here on we use the library's `Swim`, which probes like `Prober` and piggybacks its updates. Here n0 crashes at 1 s.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: three nodes with no link between n0 and n2, a picture of n0's first probe of n2, and the number of "dead" entries in all lists
-Cluster<Prober> threeWithBrokenLink(Supplier<Prober> node) {
-    return cluster(3, node).fault(new Fault.Cut(ms(0), null, List.of(0), List.of(2), false));
-}
-Shown firstLostProbe(Run<Prober> run) {
-    long from = run.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Ping"))
-            .filter(e -> e.from().index() == 0 && e.to().index() == 2).mapToLong(Event::time).findFirst().orElse(0);
-    return run.spaceTime().between(from, from + ms(300).toNanos()).byStep().withoutFields()
-            .without(e -> e.isMessage() && !e.payload().contains("prober=n0") && !e.payload().contains("target=n2"))
-            .title("n0 probes n2").subtitle("the other nodes' probes are not shown");
-}
-int deadEntries(Run<? extends Prober> run) {
-    return run.nodes().stream().filter(Objects::nonNull).mapToInt(node -> node.dead.size()).sum();
+// Helper: whoKnows(cluster, time) runs the cluster, and draws which nodes have heard about n0
+Shown whoKnows(Cluster<Swim> nodes, Duration time) {
+    return nodes.withoutFields().run(time).population("{beliefs.n0?has heard of the crash} | thinks n0 is alive")
+            .title("News of a crash spreads inside pings and acks");
 }
 
 // %%
-Run<Prober> brokenLink(int helpers) {
-    return threeWithBrokenLink(() -> new Prober(helpers)).seed(1)
-            .latency(constant(ms(20))).run(seconds(4));
-}
-System.out.println("n0 considers dead: " + brokenLink(1).node(0).dead);
-firstLostProbe(brokenLink(1))
+// Runs for 12 s, and draws each node as a dot
+whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 
 // %% [markdown]
-// Time runs from left to right; the band blocks only messages between n0 and n2. The ping is lost, the `PingReq` goes to n1, and n2's ack
-// comes back through n1. To watch all the probes, end the cell with `brokenLink(1).view()`. *Try it:* delete the line marked `RULE 1` and
-// run both cells again. n0 now declares n2 dead.
+// As in any epidemic, the time to reach n nodes grows with log n. So a node can stop repeating an update after a small multiple of log n
+// messages: ours stop after 9 in a cluster of ten, and after 30 in one of 10,000. A message holds at most six updates. If more are
+// waiting, those that have been sent least often go first.
 //
+// ## 4 · Suspicion and incarnation numbers
+//
+// Now one node's mistake becomes every node's mistake. A rate of 0.77% sounds small, but ten nodes make 600 probes a minute, so four or
+// five of them fail. And a node that pauses, as in a long garbage collection, answers no helper either. Below, n3 freezes from 2 s to 5
+// s.
+
+// %%
+Cluster<Swim> frozen(int size, Supplier<Swim> node) {
+    return cluster(size, node).seed(1)
+            .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
+}
+// Swim's settings: a failed probe means death, and the dead stay dead
+var hasty = Options.PAPER.withSuspicion(0).withFinalDeath(true);
+var expelled = frozen(4, () -> new Swim(hasty)).run(seconds(12));
+expelled.beliefs().title("If a failed probe means death")          // draws the lists
+
+// %% [markdown]
+// Each row at the top shows what the other nodes believe about that node over time. The grid shows every node's list at the time on the
+// slider. n3 wakes up and protests (the diamond), but too late. A pause of three seconds has cost n3 its membership, and a storage system
+// would now start copying all its data to other nodes.
+//
+// So a failed probe should only make the target a **suspect**. A suspect is still a member, and is still probed. The suspicion spreads as
+// an update, and if the suspect hears it, it **refutes** it by spreading *alive*. Only if no refutation arrives within the *suspicion
+// timeout* is the suspect declared dead.
+//
+// ### Your turn: whom to believe
+//
+// You will write the three rules that decide what a node believes, as a `BeliefRule`. The check runs them inside `Swim`, which sends the
+// messages and sets the timers.
+//
+// `new Belief(status, incarnation, by)` is what one node believes about another. From best to worst, its `status()` is `Status.ALIVE`,
+// `SUSPECT`, `DEAD` or `LEFT` (the node said goodbye). `by()` is the node that made the claim. `incarnation()` is a version number, which
+// you only need to copy for now.
+//
+// **Stage 1: suspect.** Make the news of a real crash spread.
+//
+// - `accuse`: you are the node `me`, and your probe of a node has failed. `known` is what you believed about it. Return a suspicion by
+//   you, with the same incarnation number.
+// - `overrides`: you believe `known` about a node, and receive the update `heard` about it. Return whether `heard` should replace
+//   `known`. It should if its status is strictly worse, which `status().compareTo(…)` tells you.
+
+// %%
+class MyBelief implements BeliefRule {
+    public Belief accuse(Belief known, NodeId me) {
+        // BEGIN SOLUTION
+        return new Belief(Status.SUSPECT, known.incarnation(), me);
+        // END SOLUTION
+    }
+
+    public boolean overrides(Belief heard, Belief known) {
+        // BEGIN SOLUTION
+        if (heard.incarnation() != known.incarnation()) return heard.incarnation() > known.incarnation();
+        return heard.status().compareTo(known.status()) > 0;
+        // END SOLUTION
+    }
+
+    public int answer(Belief heard, int mine) {
+        // BEGIN SOLUTION
+        boolean isDoubted = heard.status() != Status.ALIVE && heard.incarnation() >= mine;
+        return isDoubted ? heard.incarnation() + 1 : mine;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("31-belief", MyBelief.class)
+
+// %% [markdown]
+// ## 5 · Which update is newer?
+//
+// If bad news always wins, no refutation is ever believed. The obvious repair is to believe whatever we heard last. Let's try that on the
+// same pause, with ten nodes. `at` sets the slider.
+
+// %%
+class LastHeard extends Swim {
+    @Override protected boolean overrides(Belief heard, Belief known) {
+        return heard.status() != known.status();
+    }
+}
+var confused = frozen(10, LastHeard::new).run(seconds(26));
+confused.beliefs().at(seconds(12)).title("If the update that arrives last wins")
+
+// %% [markdown]
+// n3 wakes up and refutes the suspicion (the diamond). But copies of the suspicion are still going round, and each one undoes the
+// refutation. For another ten seconds the nodes keep changing their minds, because they cannot tell an old suspicion from a new one.
+//
+// As in lesson 30, updates need versions. Each member has an **incarnation number**, initially 0, and every update about the member
+// carries one. **Only the member itself may raise its number**, and it does so when it hears that it is suspected in its current
+// incarnation. A higher number therefore proves that the member has answered the suspicion.
+//
+// So a higher incarnation overrides a lower one, and within one incarnation the worse status wins.
+// For example, n0's list says *n3: alive, 0*. Five updates about n3 arrive:
+//
+// | update | n0's list afterwards | why |
+// |---|---|---|
+// | suspect, 0 | suspect, 0 | at equal numbers, suspicion wins; n0 starts a suspicion timer |
+// | alive, 0 | suspect, 0 | this may date from before the suspicion, so it proves nothing |
+// | alive, 1 | alive, 1 | n3's refutation has a higher number |
+// | suspect, 0 | alive, 1 | a late copy of the refuted suspicion is ignored |
+// | suspect, 1 | suspect, 1 | a new suspicion, which n3 must refute with incarnation 2 |
+//
+// The rule ranks updates in one line: alive 0 < suspect 0 < alive 1 < suspect 1, and so on. A node keeps the highest that it has seen, so
+// the order of arrival no longer matters. `Swim` follows this rule. Here is the pause once more, and this time n2 also really crashes, at
+// 10 s.
+
+// %%
+var refuted = frozen(10, Swim::new).crash(2, seconds(10)).run(seconds(26));
+refuted.beliefs().title("With incarnation numbers: a pause and a crash")
+
+// %% [markdown]
+// At first the pause and the crash look alike: both nodes are suspected. But n3 refutes the suspicion in incarnation 1, and that settles
+// it. n2 cannot, and is declared dead after the suspicion timeout, here 9 s.
+//
+// A longer timeout makes a false death rarer, and a real one slower to be declared. It should grow with log n, because the suspicion
+// needs time to reach the suspect, and the refutation needs time to come back.
+//
+// ### Stage 2: refute
+//
+// - `overrides`: let the higher incarnation win, and compare the statuses only if the incarnations are equal.
+// - `answer`: you are in incarnation `mine`, and receive the update `heard` *about yourself*. Return your incarnation from now on; if you
+//   raise it, `Swim` spreads *alive* with the new number. Raise it if you are suspected in your current incarnation. Neither `ALIVE` nor
+//   news about an earlier incarnation needs refuting.
+
+// %%
+grade("31-belief", MyBelief.class)
+
+// %% [markdown]
+// ## 6 · Coming back from the dead
+//
+// In the SWIM paper, *dead* (which it calls *Confirm*) overrides every incarnation, so a node that restarts must join under a new
+// identity. Consul and our `Swim` are more forgiving: a higher incarnation beats even a death. When a supposedly dead node sends a ping,
+// the ack tells it of its death, and it can refute that.
+//
+// There is a catch. After its pause, n3 is in incarnation 1. Now it crashes, is declared *dead, 1*, and restarts at 22 s with no memory,
+// in incarnation 0. If it just added one, it would announce *alive, 1*, which loses to *dead, 1*. It has to go above the number that it
+// *hears*.
+
+// %%
+var back = frozen(4, Swim::new).crash(3, seconds(10), seconds(22)).run(seconds(28));
+back.beliefs().title("A pause, a crash and a restart")
+
+// %% [markdown]
+// At the second diamond, n3 jumps to incarnation 2, and the others take it back.
+//
+// ### Stage 3: rejoin
+//
+// A restarted node begins in incarnation 0, whatever the others have heard about it. Extend `answer` to refute every status except
+// `ALIVE`, unless its incarnation is below `mine`. Return a number with which your *alive* will override `heard`. In `overrides`, a
+// higher incarnation must beat even `DEAD` and `LEFT`.
+
+// %%
+grade("31-belief", MyBelief.class)
+
+// %% [markdown]
+// ## 7 · How it works
+//
+// Here is the whole protocol, which every member runs:
+//
+// 1. In each period, ping the next member of your shuffled list.
+// 2. If no ack comes in time, send a ping-req to k helpers, which ping the target and relay its ack.
+// 3. If the period ends without any ack, suspect the target, in the latest incarnation that you know.
+// 4. Piggyback recent updates on every message. Accept and pass on those that override your belief.
+// 5. If you hear that you are suspected, refute it with a higher incarnation.
+// 6. If a suspicion outlasts its timeout, declare the suspect dead, spread that, and stop probing it.
+//
+// A newcomer joins by contacting any member. Joins and voluntary departures spread as updates too.
+//
+// ### What SWIM guarantees
+//
+// A failure detector is judged by four things: load, speed, completeness and accuracy.
+//
+// **Load is constant.** In each period a node sends one ping and, on average, answers one. That is two messages for any n. A probe that
+// needs helpers adds at most 4k messages: a ping-req, a ping and two acks per helper.
+//
+// **First detection takes constant time on average.** As with push gossip, all of a period's pings miss a given node with probability at
+// most 1/e = 0.37. So on average it takes at most 1/0.63 ≈ 1.6 periods until some node probes a crashed one. (Section 1 measured 2,
+// because its nodes do not all ping at the same instant.)
+//
+// **Every live node eventually detects every crash.** This is *strong completeness*. A crashed node sends no ack and no refutation, so
+// any node that probes it will declare it dead. Random targets could overlook it again and again, but round-robin sets a deadline. At
+// worst a member is first in one pass and last in the next, so with m other members, two probes of it are at most 2m − 1 periods apart.
+//
+// **Accuracy, the absence of false positives, is not guaranteed.** A slow node can look exactly like a crashed one ([lesson
+// 14](../1-the-problem/14-failure-modes.ipynb)), so SWIM can only make mistakes rare. Our figures also assume that nodes do not lie, and
+// that messages are lost independently. An overloaded node handles *all* its acks late, and accuses one healthy member after another.
+//
+// Finally, two nodes may hold different lists at any moment: membership is only **weakly consistent**. Hence the name: *Scalable
+// Weakly-consistent Infection-style process group Membership*.
+//
+// ## What to remember
+//
+// 1. **Separate noticing from telling.** One probe per period finds a crash, and piggybacked gossip spreads the news, at a constant load
+//    per node.
+// 2. **Silence is weak evidence.** Helpers get around a bad path, and suspicion gives a slow node time to answer.
+// 3. **Only the accused raises its incarnation number.** That orders all updates, and gives a live node the last word.
+//
+// Test yourself, and then go on to [the paper](#The-paper).
+//
+// 1. A node hears *suspect, 2*, then *alive, 3*, then *suspect, 2* about n5. What does it believe? What if they arrive in another order?
+// 2. Why does SWIM need suspicion as well as helpers?
+// 3. A cluster grows from 100 nodes to 10,000. What happens to each node's load, the time to first detection, and the time until all
+//    know?
+// 4. The live member with the lowest id is to act as the primary of a database. What happens in a long partition?
+//
+// <details><summary>Our answers</summary>
+//
+// 1. *Alive, 3*, in any order: it has the highest incarnation.
+// 2. Helpers only offer other paths. A paused node answers on none of them.
+// 3. The first two stay the same. The time for the news to spread grows with log n, so it roughly doubles.
+// 4. Each side declares the other dead and picks its own primary, so there are two. SWIM's lists are not an agreement.
+// </details>
+//
+// ## The next problem
+//
+// SWIM can afford to be wrong, because a rumour can be retracted. A payment cannot: once one bank has paid out, it is too late for the
+// other to say no. How can several machines make a change together, so that either all of them make it or none does?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### How much do helpers help?
 //
 // Let each message be lost with probability p = 0.1. The direct attempt needs two messages, so it fails with probability 1 − 0.9² = 0.19.
@@ -287,25 +513,12 @@ Chart falsePositiveChart(double loss, int... helpers) {
 // %%
 falsePositiveChart(0.1, 0, 1, 2, 3)        // the loss rate, then values of k
 
-// %% [markdown]
-// Now you are the network. Click messages to lose them.
-
-// %%
-var helped = cluster(3, () -> new Prober(1)).seed(1).run(ms(2_500));
-helped.touch().fields("dead").check("no false positive", run -> deadEntries(run) == 0)
-        .title("How many messages must be lost to cause a false positive?")
-
-// %% [markdown]
-// <details><summary>Answer, for one helper</summary>
-//
-// Two, such as a node's first ping and the ping-req that follows it. No single loss is enough.
-// </details>
-
 // %% tags=["check"]
 {
     assert Arrays.stream(times).allMatch(t -> t > 1.7 && t < 2.3) : Arrays.toString(times);
     assert Math.abs(Math.pow(8 / 9.0, 9) - 0.35) < 0.005 && Math.abs(Formulas.falseAlarm(0.1, 3) - 0.0077) < 0.00005 : "arithmetic";
-    assert deadEntries(brokenLink(1)) == 0 && brokenLink(1).sent("PingReq") > 0 : "the helper bridges the broken link";
+    var bridged = brokenLink(() -> new Prober(1));
+    assert deadEntries(bridged) == 0 && bridged.sent("PingReq") > 0 : "the helper bridges the broken link";
     assert deadEntries(cluster(10, () -> new Prober(0)).seed(1).loss(0.1).withoutFields().run(seconds(300))) == 90 : "all are dead";
     double none = falsePositives(0.1, 0), three = falsePositives(0.1, 3);
     assert Math.abs(none - 19) < 1.5 && Math.abs(three - 0.77) < 0.3 : none + " " + three;
@@ -324,15 +537,10 @@ helped.touch().fields("dead").check("no false positive", run -> deadEntries(run)
 }
 
 // %% [markdown]
-// ## 4 · Suspicion and incarnation numbers
+// ### The paper's protocol in Java
 //
-// A rate of 0.77% sounds small, but ten nodes make 600 probes a minute, so four or five of them fail. And a node that pauses for a few
-// seconds, as in a long garbage collection, answers no helper either. That is why a node that does not answer only becomes a *suspect*,
-// and gets time to refute the suspicion. The price is that a real crash takes one suspicion timeout longer to be declared.
-//
-// Refutation raises a new problem. Updates arrive late, twice and out of order. If a node hears both *n3 is suspect* and *n3 is alive*,
-// which is newer? To tell, each member has an **incarnation number**, initially 0, and every update about the member carries one. Think of
-// it as the version number of the member's claim to be alive.
+// Let's add suspicion and piggybacking to `Prober`, this time with the paper's rule that a death is final. A refutation travels like
+// this:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a suspicion travels to the suspect, and its refutation travels back
@@ -345,8 +553,7 @@ sketch("A suspect refutes the suspicion with a higher number", "n0", "n1", "n3")
         .arrow("n1", "n0", "alive, 1", "This spreads too. The higher number wins, so n0 drops its suspicion.")
 
 // %% [markdown]
-// **Only the member itself may raise its number**, and it does so when it hears that it is suspected in its current incarnation. A higher
-// number therefore proves that the member has answered the suspicion. These are the paper's rules for which update **overrides** which:
+// These are the paper's rules for which update overrides which:
 //
 // | a node hears | and accepts it if its list says | because |
 // |---|---|---|
@@ -354,21 +561,11 @@ sketch("A suspect refutes the suspicion with a higher number", "n0", "n1", "n3")
 // | suspect, i | alive, j ≤ i; or suspect, j < i | the member has not yet answered this suspicion |
 // | dead (the paper's *Confirm*) | alive or suspect, with any number | the time to refute is over, and a death is final |
 //
-// For example, n0's list says *n3: alive, 0*. Five updates about n3 arrive:
+// The rules rank all updates in one line: alive 0 < suspect 0 < alive 1 < suspect 1 < … < dead.
 //
-// | update | n0's list afterwards | why |
-// |---|---|---|
-// | suspect, 0 | suspect, 0 | at equal numbers, suspicion wins; n0 starts a suspicion timer |
-// | alive, 0 | suspect, 0 | this may date from before the suspicion, so it proves nothing |
-// | alive, 1 | alive, 1 | n3's refutation has a higher number |
-// | suspect, 0 | alive, 1 | a late copy of the refuted suspicion is ignored |
-// | suspect, 1 | suspect, 1 | a new suspicion, which n3 must refute with incarnation 2 |
-//
-// The rules rank all updates in one line: alive 0 < suspect 0 < alive 1 < suspect 1 < … < dead. A node keeps the highest that it has seen.
-// So nodes that have seen the same updates hold the same status, in whatever order the updates came.
-//
-// `Member` adds steps 6 to 9 to `Prober`. Start with `learn`, through which every update passes, and `rank`, which is the ranking above.
-// `post` does the piggybacking: it wraps each message in a `Packet` with up to six updates. Section 5 explains `limit`.
+// `Member` adds steps 3 to 6 of section 7 to `Prober`. Start with `learn`, through which every update passes, and `rank`, which is the
+// ranking above. `post` does the piggybacking: it wraps each message in a `Packet` with up to six updates. The next section explains
+// `limit`.
 
 // %%
 class Member extends Prober {
@@ -401,9 +598,9 @@ class Member extends Prober {
     }
     void learn(Update heard) {
         NodeId who = heard.who();
-        if (rank(heard) <= rank(entry(who))) return;   // RULE 2: ignore old news
+        if (rank(heard) <= rank(entry(who))) return;   // RULE 1: ignore old news
         if (who.equals(id()) && heard.status() == Status.SUSPECT) {
-            incarnation++;                             // RULE 3: a new incarnation
+            incarnation++;                             // RULE 2: a new incarnation
             heard = new Update(who, Status.ALIVE, incarnation);
         }
         list.put(who, heard);
@@ -440,15 +637,13 @@ var pause = freeze().crash(2, seconds(10)).run(seconds(22));
 pause.beliefs("list").title("At the end, n0 considers dead: " + pause.node(0).dead)
 
 // %% [markdown]
-// Each row at the top shows how many other nodes suspect that node or consider it dead. The grid shows every node's list at the time on the
-// slider. At first the pause and the crash look alike: both nodes are suspected. But n3 wakes up, finds the suspicion in a packet, and
-// refutes it in incarnation 1 (the diamond). n2 cannot, and is declared dead.
+// As in section 5, n3 refutes its suspicion, and n2 is declared dead.
 //
-// **Now you.** Delete `RULE 2` or `RULE 3`, guess what will happen, and run `Member` and the last cell again.
+// **Now you.** Delete `RULE 1` or `RULE 2`, guess what will happen, and run `Member` and the last cell again.
 //
 // <details><summary>What goes wrong</summary>
 //
-// Without rule 2, every copy of an update counts as news and is passed on again, so the nodes never stop repeating it. Without rule 3, n3
+// Without rule 1, every copy of an update counts as news and is passed on again, so the nodes never stop repeating it. Without rule 2, n3
 // answers *alive, 0*, which does not override *suspect, 0*. It is declared dead although it is awake and answers every ping.
 // </details>
 //
@@ -472,7 +667,7 @@ System.out.println("Healthy nodes declared dead without suspicion: "
 // slower to be declared. Suspicion does not remove false positives altogether: a node that pauses for longer than the timeout is declared
 // dead, and under the paper's rules it can only rejoin under a new identity.
 //
-// ## 5 · How fast updates spread
+// ### How fast updates spread
 //
 // The paper's basic protocol announced each failure by *multicast*, one message that the network delivers to the whole group. But IP
 // multicast is often disabled, and it may lose messages. Piggybacking needs no extra packets, and an update reaches a node along many
@@ -480,16 +675,7 @@ System.out.println("Healthy nodes declared dead without suspicion: "
 //
 // A node that knows an update sends about two packets per period, a ping and an ack, to random members. While few nodes know, nearly every
 // such packet informs a new node. So the number that know is multiplied by a constant factor in each period, and the time to reach n nodes
-// grows with **log n**. Here n0 crashes at 1 s. Press **Play** to watch the suspicion spread through the other nodes' lists.
-
-// %%
-cluster(1_000, () -> new Member(1)).withoutFields()
-        .crash(0, seconds(1)).run(seconds(12))
-        .population("{list.n0?has heard of the crash} | thinks n0 is alive")
-        .title("News of a crash spreads inside pings and acks")
-
-// %% [markdown]
-// How much longer does the news take to spread in a larger cluster?
+// grows with **log n**. How much longer does the news take to spread in a larger cluster?
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the percentage of nodes that know of n0's crash, every 0.2 s from the first suspicion on, and a chart of it
@@ -547,69 +733,31 @@ spreadChart(10, 100, 1_000)
     }
 }
 
-// %% tags=["check"] without="RULE 2"
+// %% tags=["check"] without="RULE 1"
 assert freeze().run(seconds(30)).nodes().stream().anyMatch(m -> !m.timesSent.isEmpty()) : "the news dies down";
 
-// %% tags=["check"] without="RULE 3"
+// %% tags=["check"] without="RULE 2"
 assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survives";
 
-// %% tags=["check"] without="RULE 1"
-assert brokenLink(1).node(0).dead.contains(NodeId.of(2)) : "n2 survives";
-
-// %% [markdown]
-// ### Coming back from the dead
-//
-// In the paper, a death is final. The memberlist library and the course's `Swim` are more forgiving: *a later incarnation beats an earlier
-// one whatever their statuses*, so a node that was declared dead, or has restarted, can come back. You will write that version.
-
-// %% [markdown]
-// ## Your turn: whom to believe (25 min)
-//
-// Implement the three rules on which the protocol rests. A `Belief` is what one node believes about another. It has a `status()` (`ALIVE`,
-// `SUSPECT`, `DEAD` or `LEFT`), an `incarnation()`, and `by()`, the node that made the claim. `new Belief(status, incarnation, by)` creates
-// one.
-//
-// - `accuse`: a node has not answered, and `known` is what you believe about it. You are the node `me`. Return the new belief that you will
-//   pass on to the others. Section 4 says what happens to a node that does not answer, and which node may raise an incarnation number.
-// - `overrides`: you believe `known` about a node, and now you receive the belief `heard` about the same node. Should `heard` replace
-//   `known`? Within one incarnation the worse status wins. The statuses are listed above from best to worst, and `status().compareTo(…)`
-//   follows that order.
-// - `answer`: you are in incarnation `mine` and receive the belief `heard` *about yourself*. Return the incarnation number that you will
-//   use from now on. Keep `mine` unless you have to refute `heard`; news about an earlier incarnation needs no refuting. Remember that a
-//   restarted node begins in incarnation 0, whatever the others heard about it before the restart.
-
-// %%
-class MyBelief implements BeliefRule {
-    public Belief accuse(Belief known, NodeId me) {
-        // BEGIN SOLUTION
-        return new Belief(Status.SUSPECT, known.incarnation(), me);
-        // END SOLUTION
+// %% tags=["check"]
+{
+    NodeId n2 = NodeId.of(2), n3 = NodeId.of(3);
+    assert brokenLink(Pinger::new).node(0).dead.contains(n2) : "n2 survives without helpers";
+    for (int i = 0; i < 2; i++) {
+        assert expelled.node(i).status(n3) == Status.DEAD : "a pause is fatal without suspicion";
+        assert refuted.node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) && refuted.node(i).status(n2) == Status.DEAD : i;
+        assert back.node(i).belief(n3).equals(new Belief(Status.ALIVE, 2, n3)) : back.node(i).beliefs();
     }
-
-    public boolean overrides(Belief heard, Belief known) {
-        // BEGIN SOLUTION
-        if (heard.incarnation() != known.incarnation()) return heard.incarnation() > known.incarnation();
-        return heard.status().compareTo(known.status()) > 0;
-        // END SOLUTION
-    }
-
-    public int answer(Belief heard, int mine) {
-        // BEGIN SOLUTION
-        boolean isDoubted = heard.status() != Status.ALIVE && heard.incarnation() >= mine;
-        return isDoubted ? heard.incarnation() + 1 : mine;
-        // END SOLUTION
-    }
+    assert back.events().stream().anyMatch(e -> e.isMessage() && e.payload().contains("DEAD, incarnation=1")) : "n3 was declared dead";
+    assert confused.events().stream().anyMatch(e -> e.isMessage() && e.time() > 15e9 && e.payload().contains("SUSPECT, incarnation=0"))
+            : "the old suspicion keeps going round";
 }
 
-// %%
-grade("31-belief", MyBelief.class)
-
 // %% [markdown]
+// ### Can a node always come back?
+//
 // To run a cluster with your rules, use
 // `cluster(5, () -> new RuledSwim(new MyBelief())).crash(3, seconds(2), seconds(30)).run(seconds(40)).beliefs()`.
-//
-//
-// ## 6 · Can a node always come back? (further)
 //
 // The model checker `explore` can compare the two treatments of death. It runs three nodes of the course's `Swim`. Any timer may fire at
 // any time, and the links may be cut during one step. From every state that this can lead to, is there still a way for all three to
@@ -652,11 +800,11 @@ finalDeath.spaceTime("all alive again").beliefs()
 }
 
 // %% [markdown]
-// ## The paper
+// ### The paper
 //
 // A. Das, I. Gupta, A. Motivala, *SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol*, DSN 2002.
 // [At Cornell](http://www.cs.cornell.edu/info/projects/spinglass/public_pdfs/swim.pdf). This lesson follows its sections 3 and 4.
-//
+
 // %% [markdown] tags=["written:31-reading"]
 // **Read and summarize this paper.** One to three sentences per box, in your own words.
 //
@@ -690,7 +838,7 @@ finalDeath.spaceTime("all alive again").beliefs()
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. In a cluster of 10,000, each node sends one ping a second. How often is a given node pinged, on average?
 // 2. Why are helpers better than pinging the silent node three more times?
@@ -716,7 +864,7 @@ finalDeath.spaceTime("all alive again").beliefs()
 // 8. Don't: two nodes may have different lists at the same moment. That decision needs consensus.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -727,7 +875,7 @@ finalDeath.spaceTime("all alive again").beliefs()
 // | incarnation | a number that a member raises to refute what is said about it; what is said about an earlier one no longer counts |
 // | piggybacking | sending news along with messages that are sent anyway |
 //
-// ## Further
+// ### Further
 //
 // - `Options.LIFEGUARD` makes a node allow for its own slowness before it accuses the others. Slow a node down with
 //   `new Fault.Slow(seconds(10), null, 0, seconds(1))` and count its accusations, with and without Lifeguard.
@@ -736,7 +884,7 @@ finalDeath.spaceTime("all alive again").beliefs()
 // - [Lesson 32](32-memberlist-and-serf.ipynb) shows how this protocol is used in Consul and Nomad, and the problems its users have run
 //   into.
 //
-// ## Appendix: 1.58 periods, or two? (optional)
+// ### Appendix: 1.58 periods, or two?
 //
 // Section 3.1 of the paper gives the probability that a crashed member is probed in a period as 1 − (1 − q/n)ⁿ⁻¹, where q is the fraction
 // of members that are up. For large n, the expected time to first detection is then 1/(1 − e^(−q)) periods, or 1.58 for q = 1. We adapted
