@@ -87,6 +87,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
         recordings.show(fresh.cells, checks, committed.cells if committed else ())
         if solutions:
             outcome.problems += references.shortfalls(fresh.cells, exercises)
+        references.clear_repeats(fresh.cells)
         sampled = samples.files(fresh, lesson)
         if sampling:
             samples.record(fresh, sampled)

@@ -22,6 +22,15 @@ def graded(cells: list[NotebookNode]) -> dict[int, str]:
     return {at: found[1] for at, cell in enumerate(cells) if cell.cell_type == "code" and (found := GRADED.fullmatch(cell.source.strip()))}
 
 
+def clear_repeats(cells: list[NotebookNode]) -> None:
+    """Below a later stage's task, the starter's report on the first stage would only mislead."""
+    seen: set[str] = set()
+    for at, identity in graded(cells).items():
+        if identity in seen:
+            cells[at].outputs = []
+        seen.add(identity)
+
+
 def require_assignments(cells: list[NotebookNode]) -> None:
     """Raises a Failure if an exercise is graded only in a form from which no assignment is made."""
     known = set(graded(cells).values())

@@ -17,7 +17,7 @@ from .paths import DESK, NOTEBOOKS
 from .say import result
 
 A_DAY = 6
-SECTION = re.compile(r"^## (?:\w+ questions|Questions)\n(.*?)<details>.*?</summary>\n(.*?)</details>", re.M | re.S)
+SECTION = re.compile(r"^###? (?:\w+ questions|Questions)\n(.*?)<details>.*?</summary>\n(.*?)</details>", re.M | re.S)
 NUMBERED = re.compile(r"(?:^|\s·\s|\n)\s*(\d+)\.\s+(.+?)(?=(?:\s·\s+|\n)\d+\.\s|\Z)", re.S)
 LINE = re.compile(r"^(\d+)\. +(.+?)(?=^\d+\. |\Z)", re.M | re.S)
 

@@ -15,7 +15,7 @@ class Review(unittest.TestCase):
     def test_every_lesson_that_ends_with_questions_can_be_asked_about(self):
         for lesson in contents.lessons(NOTEBOOKS):
             text = "\n".join(cell.text for cell in contents.cells(NOTEBOOKS / lesson.notebook) if cell.kind == "markdown")
-            asked = re.search(r"^## (?:\w+ questions|Questions)\n(.*?)<details>", text, re.M | re.S)
+            asked = re.search(r"^###? (?:\w+ questions|Questions)\n(.*?)<details>", text, re.M | re.S)
             if asked:
                 found = review.questions(NOTEBOOKS / lesson.notebook, lesson.name, lesson.title)
                 self.assertEqual(len(re.findall(r"^\d+\. ", asked[1], re.M)), len(found), lesson.name)
