@@ -84,7 +84,19 @@ assert chat().node(1).count == 0;
 // The command `new-exercise @NUMBER@-name` puts a graded exercise here, and its check where it belongs.
 
 // %% [markdown]
-// ## The reading
+// ## What to remember
+//
+// 1. The answer to the lesson's question.
+//
+// ## The next problem
+//
+// What this lesson leaves open. For more on this one, see [the reading](#The-reading).
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The reading
 //
 // *Author, title, year, pages.* **In our words.** What it says, in a paragraph.
 
@@ -107,7 +119,7 @@ assert chat().node(1).count == 0;
 // </details>
 
 // %% [markdown]
-// ## Questions
+// ### Questions
 //
 // 1. A question that only understanding answers.
 //
@@ -116,11 +128,11 @@ assert chat().node(1).count == 0;
 // 1. …
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 //
-// ## Further
+// ### Further
 //
 // - An open task that uses the cells above.

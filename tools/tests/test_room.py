@@ -3,6 +3,7 @@
 import re
 import unittest
 
+from course import contents
 from course.lessons import number_of
 from course.paths import ROOT
 
@@ -10,19 +11,6 @@ ROOM = ROOT / "lib/src/main/resources/distsys/room"
 LESSONS = {number_of(file.stem): file.read_text(encoding="utf-8") for file in sorted((ROOT / "lessons").glob("*/*.java"))}
 # Labs are about building, the room itself about everything; these begin the course. An incident names its text in the debriefing.
 WITHOUT_TEXTS = {"00", "02", "03", "04", "05", "06", "07", "22", "33", "34", "46", "60", "70", *map(str, range(80, 88))}
-OPTIONAL = re.compile(r"not required|\bhelps?\b|recapped|or section|if you want")
-
-
-def head(lesson: str, row: str) -> str:
-    found = re.search(rf"\*\*{row}\*\* \|(.*?)\|\n", LESSONS[lesson])
-    return found[1] if found else ""
-
-
-def required(row: str) -> set[str]:
-    """A lesson that merely helps is no prerequisite, and of two alternatives the first will do."""
-    clauses = [clause for clause in re.split(r"\. |;| · (?=\[)", re.sub(r"\]\([^)]*\)", "]", row)) if not OPTIONAL.search(clause)]
-    return {number for clause in clauses
-            for number in re.findall(r"(?<!\d)(\d\d[a-z]?)(?!\d| min)", re.sub(r" or (?:lesson )?\d\d[a-z]?", "", clause))}
 
 
 def expected() -> list[str]:
@@ -30,7 +18,7 @@ def expected() -> list[str]:
     lines = []
     for number, text in LESSONS.items():
         title = re.search(r"^// # (?:\d\d[a-z]? · )?(.+)$", text, re.M)
-        needs = sorted(each for each in required(head(number, "Needs")) if each < number)
+        needs = sorted(contents.needs(text))
         lines.append("\t".join([number, title[1] if title else "", " ".join(needs)]))
     return lines
 
