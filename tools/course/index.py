@@ -54,8 +54,8 @@ class Entry:
     def line(self) -> str:
         graded = [exercise(identity) for identity in self.code] + [exercise(identity) + " (written)" for identity in self.written]
         reading, low, high = self.minutes
-        return (f"| [{self.title}]({self.stop().notebook}) | {reading or ''} | {route_tables.span(low, high) if high else ''} | {self.ability} "
-                f"| {', '.join(graded) or 'none'} |\n")
+        return (f"| [{self.title}]({self.stop().notebook}) | {reading or ''} | {route_tables.span(low, high) if high else ''} "
+                f"| {self.ability} | {', '.join(graded) or 'none'} |\n")
 
 
 def exercise(identity: str) -> str:

@@ -4,11 +4,28 @@
 const letters = (text) => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 const headings = ({ model }) => model.type === 'markdown' ? model.sharedModel.getSource().match(/^#+ .+/gm) ?? [] : [];
 
+/** Cells get their real heights only as they are drawn, so this follows `target()` until it rests, or the reader does something. */
+async function scrollTo(cell, target) {
+  const FRAMES_AT_REST = 60, following = new AbortController(), { signal } = following;
+  for (const input of ['wheel', 'touchstart', 'pointerdown', 'keydown']) {
+    addEventListener(input, () => following.abort(), { capture: true, passive: true, signal });
+  }
+  await cell.ready; // JupyterLab draws a long notebook bit by bit, when the browser is idle
+  const top = () => Math.round(target().getBoundingClientRect().top);
+  for (let resting = 0; resting < FRAMES_AT_REST && !signal.aborted;) {
+    target().scrollIntoView();
+    const before = top();
+    await new Promise(requestAnimationFrame);
+    resting = top() === before ? resting + 1 : 0;
+  }
+  following.abort();
+}
+
 /** Returns whether the fragment's target was folded away. */
 function reveal(notebook, fragment) {
   const [[key, value] = ['']] = new URLSearchParams(fragment.slice(1).replaceAll('&', '')), wanted = letters(value || key);
   const index = notebook.widgets.findIndex((cell) => key === 'cell-id' ? cell.model.id === value
-    : headings(cell).some((heading) => letters(heading) === wanted));
+    : headings(cell).some((one) => letters(one) === wanted));
   const cell = notebook.widgets[index];
   // In a notebook that has only just opened, a collapsed heading has not yet hidden its cells.
   const folds = notebook.widgets.slice(0, index + 1).filter((one, at, all) => one.headingCollapsed
@@ -16,11 +33,9 @@ function reveal(notebook, fragment) {
   if (!folds.length) return false;
   for (const fold of folds) fold.headingCollapsed = false;
   notebook.activeCellIndex = index;
-  requestAnimationFrame(async () => {
-    await notebook.scrollToCell(cell, 'start');
-    const heading = [...cell.node.querySelectorAll('h2, h3, h4, h5, h6')].find((one) => letters(one.textContent) === wanted);
-    (heading ?? cell.node).scrollIntoView();
-  });
+  if (!cell.node.isConnected) notebook.scrollToItem(index, 'start');
+  const heading = () => [...cell.node.querySelectorAll('h2, h3, h4, h5, h6')].find((one) => letters(one.textContent) === wanted);
+  scrollTo(cell, () => heading() ?? cell.node);
   return true;
 }
 
