@@ -16,16 +16,16 @@ lesson("14-failure-modes", "0.1")
 // %% jupyter={"source_hidden": true}
 // Drawing: a crash and a delay, as a third node sees them
 cluster(1, () -> new Watcher(seconds(60))).with(2, Heart::new).names("watcher", "A", "B").latency(constant(ms(20)))
-        .crash(1, ms(350)).fault(new Fault.Slow(ms(350), null, 2, ms(400))).run(ms(1000))
-        .timeline().rows("A", "watcher", "B").between(ms(0), ms(1000))
+        .crash(1, ms(350)).fault(new Fault.Slow(ms(350), null, 2, ms(400))).run(ms(900))
+        .timeline().rows("A", "watcher", "B").between(ms(0), ms(900))
         .messages(e -> e.to().index() != 0 ? "" : e.time() < ms(350).toNanos() ? "alive" : "late")
-        .bar("A", ms(0), ms(350), "running").bar("B", ms(0), ms(1000), "running").bar("watcher", ms(320), ms(820), "hears from neither")
+        .bar("A", ms(0), ms(350), "running").bar("B", ms(0), ms(900), "running").bar("watcher", ms(320), ms(820), "hears from neither")
         .tone("good", "running").tone("wait", "hears", "late")
         .title("A has crashed and B is only slow, but the silence is the same").subtitle("each says “I am alive” every 100 ms")
 
 // %% [markdown]
 // Time runs to the right. At 350 ms, A crashes and the network starts to delay B's messages. The watcher in the middle should replace A and
-// wait for B, but for half a second it has no way to tell which is which.
+// wait for B, but for half a second it cannot tell which is which.
 //
 // There are two ways to live with that. In sections 1 to 3 you learn to guess well. In sections 4 to 6, which make a good second sitting,
 // we build a store that does not have to guess.
@@ -215,7 +215,7 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
 // So of the two things that we want from a detector, we can guarantee only one. **Completeness** means that every crashed process is
 // eventually suspected for good. **Accuracy** means that no live process is suspected. A detector that has both is *perfect*.
 //
-// Partial synchrony lets us get close. If we raise the timeout after each false alarm, it eventually reaches the unknown bound, and the
+// Partial synchrony lets us get close. If we double the timeout after each false alarm, it eventually passes the unknown bound, and the
 // false alarms end, although we never know when. Such a detector is *eventually perfect*.
 
 // %% tags=["check"]
@@ -337,8 +337,8 @@ threeDetectors()
 // %% [markdown]
 // ### Stage 3: a detector with a budget
 //
-// `budget`, between 0.02 and 0.4, is the share of gaps that may end in a false alarm. Choose as your timeout the gap that only this share
-// of all gaps exceeds; such a value is called a *quantile*. With 100 gaps and a budget of 0.05, it is the sixth longest.
+// `budget`, between 0.02 and 0.4, is the share of gaps that may cause a false alarm. Choose as your timeout the gap that only this share of
+// all gaps exceeds; such a value is called a *quantile*. With 100 gaps and a budget of 0.05, it is the sixth longest.
 //
 // The check leaves room for chance. It counts false alarms after the first 40 gaps, and allows twice the budget, plus ten. You must suspect
 // a crashed process within twice the *ideal timeout*, the quantile of the whole run, plus half a heartbeat interval.
@@ -436,7 +436,7 @@ Object showWrite(Run<Node<?>> run) {
             ? "The writer gets %d acks, needs %d, and %s".formatted(w.acks.size(), w.needed, w.done ? "finishes" : "waits forever")
             : "The writer has crashed";
     return run.spaceTime().rows(IntStream.rangeClosed(0, n).mapToObj(i -> i < n ? "r" + i : "writer").toArray(String[]::new))
-            .title(title).subtitle("Write carries a version and a value");
+            .withArguments().title(title).subtitle("Write carries a version and a value");
 }
 
 // %% [markdown]
@@ -449,7 +449,7 @@ showWrite(stuck)
 
 // %% [markdown]
 // Now any one of three servers can stop every write, which is worse than having a single server. So let's add a failure detector: after 30
-// ms, the writer considers the silent replicas dead. Here is that writer, and the reader.
+// ms, the writer considers the silent replicas dead. Here is that writer, and the reader, which for now takes the first response.
 
 // %%
 class TimeoutWriter extends StoreWriter {
@@ -490,7 +490,10 @@ Run<Node<?>> lateWrite(Cluster<Node<?>> store, Duration delay) {
     return steady.fault(new Fault.Lag(ms(0), null, List.of(writer), List.of(0), delay)).run();
 }
 Object showRead(Run<Node<?>> run) {
-    return run.spaceTime().withArguments().title("The reader " + outcome(run)).subtitle("Write and Value carry a version and a value")
+    Set<NodeId> used = run.nodes().getLast() instanceof StoreReader reader ? reader.responses.keySet() : Set.of();
+    return run.spaceTime().withArguments().title("The reader " + outcome(run))
+            .subtitle("Write and Value carry a version and a value; unused reads are left out")
+            .without(e -> e.type().equals("Read") && !used.contains(e.to()) || e.type().equals("Value") && !used.contains(e.from()))
             .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Write") && e.node().index() == 0, "42 reaches r0");
 }
 Object showStore(Run<Node<?>> run) {
@@ -516,7 +519,7 @@ showRead(stale)                            // helper: draws it
 //   true.
 //
 // Waiting for all is safe but not live, and the timeout is live but not safe. A good protocol stays safe whatever the delays, and is live
-// whenever enough nodes can talk to each other. A false alarm may cost it time, but never data.
+// whenever enough nodes can reach each other in time. A false alarm may cost it time, but never data.
 //
 // ## 6 · A protocol that needs no timeout
 //

@@ -97,7 +97,7 @@ Chart latencies(int... demands) {
     double[] xs = IntStream.of(demands).sorted().distinct().asDoubleStream().toArray();
     var points = Arrays.stream(xs).mapToObj(demand -> p50AndP99((int) demand)).toList();
     return Chart.of("How long a query takes as the database gets busier").subtitle("queries arrive at random, for 15 s per point")
-            .x("demand (requests per second)").y("latency of a query (ms)").yFrom(0).paperAt("capacity", new Database().capacity)
+            .x("demand (requests per second)").y("latency of a query (ms)").yFrom(0).mark(new Database().capacity, "capacity")
             .line("p99", xs, points.stream().mapToDouble(p -> p[1]).toArray())
             .line("p50", xs, points.stream().mapToDouble(p -> p[0]).toArray());
 }
@@ -107,7 +107,7 @@ Chart latencies(int... demands) {
 // reply. It draws two *percentiles*: half of all queries finish within the **p50**, or median, and 99% within the **p99**.
 
 // %%
-latencies(50, 150, 220, 260, 280, 290)             // requests per second
+latencies(50, 150, 240, 280, 290)                  // requests per second
 
 // %% [markdown]
 // Random arrivals come in bunches, and only spare capacity can clear the *backlog* that a bunch leaves in the queue. So latency climbs
@@ -189,7 +189,8 @@ rates(storm, outage)
 // %% [markdown]
 // From 13 s on, nothing is broken. The database is sending more replies than ever, 300 a second: that is its **throughput**. But its
 // **goodput**, the replies that arrive in time to be of use, is zero. The same 280 requests a second that it handled before now fail, and
-// they would still be failing next week.
+// they would still be failing next week. *Try it:* shorten the outage to 2 s. Then delete the line marked `RULE 1` as well, and run the
+// cells again.
 //
 // ## 3 · A loop that feeds itself
 //
@@ -218,6 +219,8 @@ distsys.see.Queues queueOf(Run<?> run) {
 //
 // > **demand × attempts per request < capacity**
 //
+// With two attempts, that gives our system three states:
+//
 // | state | in our system | what a trigger does |
 // |---|---|---|
 // | **stable** | demand below 150: even doubled, it fits | builds a backlog, which drains on its own |
@@ -232,6 +235,8 @@ var edge = "At 280 requests a second, how long an outage starts a lasting storm?
 predict(edge, "", "about 0.1 s", "about 1 s", "about 3 s", "about 8 s")
 
 // %% [markdown]
+// ### The edge
+//
 // `knob` adds a slider with these lengths of outage, and `at` sets its first position.
 //
 // <!-- reveal -->
@@ -254,7 +259,8 @@ reveal(edge, IntStream.of(100, 1050, 3000).filter(millis -> atEnd(afterOutage(28
 // <!-- end of reveal -->
 //
 // With only 20 queries a second to spare, a few retries tip the system over. The way back is much longer: the demand must fall below 150,
-// not just below 300. So an operator has to push hard: turn away traffic, let the queue drain, and readmit users gradually.
+// not just below 300. This dependence on the past is called *hysteresis*. So an operator has to push hard: turn away traffic, let the queue
+// drain, and readmit users gradually.
 //
 // The **root cause is the loop, not the trigger**. Repair the network, and next time a burst of traffic will start the same storm. Retries
 // are not the only such loop. A cache that has been emptied sends all its traffic to the database, which is then too slow to refill it. And
@@ -335,7 +341,7 @@ Object withAdmission() {
         }
     });
     assert run.node(0) instanceof Web web && web.inTime == web.replies && web.inTime > 40 : "no work is wasted";
-    return queueOf(run).at(seconds(7)).title("With an admission rule, the queue stays short and no work is wasted");
+    return queueOf(run).at(ms(5_700)).title("With an admission rule, the queue stays short and no work is wasted");
 }
 withAdmission()
 
@@ -422,8 +428,8 @@ withBudget()
 // ### Stage 2: a retry budget
 //
 // The client calls `succeeded()` when an attempt succeeds, and `failed(attempt, random)` when one times out or is refused. `attempt` counts
-// from 1 within each request. Return `GIVE_UP`, or the pause before the retry; use 100 for now. Keep a token bucket in `savings`, and
-// choose its numbers so that:
+// from 1 within each request. Return `GIVE_UP`, or the pause before the retry; use 100 for now. Keep a token bucket in `savings`: successes
+// add to it, up to a ceiling, and retries are paid from it. Choose its numbers so that:
 //
 // - A request gets at most three attempts, including the first.
 // - Any *n* requests in a row get at most 20 + *n* / 5 retries. Even a week without failures must not pay for a storm.

@@ -15,9 +15,11 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Draws;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -53,6 +55,11 @@ public final class DetectorExercise implements Exercise {
     /** An answer may keep every gap of a long watch, and sort them all in each call. */
     @Override public long steps(Scope scope) {
         return 2 * Exercise.super.steps(scope);
+    }
+
+    @Override public Description view() {
+        return Description.NONE.headed(null, "n1 sends heartbeats, and your detector hears those that reach n0. It may have "
+                + "heard others before this run.", List.of());
     }
 
     @Order(1)

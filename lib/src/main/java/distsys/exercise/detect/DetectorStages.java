@@ -22,8 +22,9 @@ import org.junit.jupiter.api.DisplayName;
 final class DetectorStages {
 
     private static final double BUDGET = 0.2;
+    private static final Duration LATENCY = Duration.ofMillis(20);
 
-    private enum Status { LEARNING, TRUSTS, SUSPECTS }
+    private enum Status { TRUSTS, SUSPECTS }
 
     private record Check() {}
 
@@ -31,8 +32,8 @@ final class DetectorStages {
     private static final class Watcher extends Node<Object> {
         private final transient Detector detector;
         private final transient long period, limit;
-        private transient long last, shortest = Long.MAX_VALUE;
-        private Status status = Status.LEARNING;
+        private transient long last;
+        private Status status = Status.TRUSTS;
         private int heartbeats;
         private long silence;
 
@@ -42,24 +43,28 @@ final class DetectorStages {
             this.limit = limit;
         }
 
+        /** The detector has already heard regular heartbeats, so that the run need not show them. */
+        @Override protected void start() {
+            for (int i = 0; i <= Vigil.LEARNING; i++) hear(i * period);
+        }
+
+        private void hear(long time) {
+            detector.heartbeat(new Clocks(Vigil.EPOCH + time, time));
+            heartbeats++;
+            last = time;
+        }
+
         @Override protected void receive(NodeId from, Object msg) {
-            long time = now().toMillis();
-            var clocks = new Clocks(Vigil.EPOCH + time, time);
-            if (msg instanceof Heart.Beat) {
-                detector.heartbeat(clocks);
-                if (heartbeats > 0) shortest = Math.min(shortest, time - last);
-                heartbeats++;
-                last = time;
-            }
-            if (heartbeats <= Vigil.FEW) return;
+            long time = Vigil.LEARNING * period + now().minus(LATENCY).toMillis();
+            if (msg instanceof Heart.Beat) hear(time);
             silence = time - last;
-            status = detector.suspects(clocks) ? Status.SUSPECTS : Status.TRUSTS;
+            status = detector.suspects(new Clocks(Vigil.EPOCH + time, time)) ? Status.SUSPECTS : Status.TRUSTS;
             if (status == Status.TRUSTS) after(Duration.ofMillis(period * 3 / 4), new Check());
             judge();
         }
 
         private void judge() {
-            if (status == Status.SUSPECTS && silence < Math.min(period, shortest)) {
+            if (status == Status.SUSPECTS && silence < period) {
                 throw broken("A normal gap raises a false alarm.", "Heartbeats are sent every " + period + " ms, but your detector "
                         + "suspected the process after " + silence + " ms of silence.").expected("not suspected", "suspected");
             }
@@ -71,12 +76,12 @@ final class DetectorStages {
         }
     }
 
-    /** The sender crashes after {@code beats} heartbeats, and any silence beyond {@code limit} must be suspected. */
-    private static void watch(Trial<Detector> trial, long period, int beats, long limit, Fault... faults) {
-        Duration crash = Duration.ofMillis(period * beats + period / 2);
+    /** The sender crashes after {@code periods} periods, and any silence beyond {@code limit} must be suspected. */
+    private static void watch(Trial<Detector> trial, long period, int periods, long limit, Fault... faults) {
+        Duration crash = Duration.ofMillis(period * periods + period / 2);
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Watcher(trial.make(BUDGET), period, limit),
                 () -> new Heart(Duration.ofMillis(period)));
-        trial.run(trial.settings().withLatency(Distribution.constant(Duration.ofMillis(period / 5))).withFaults(List.of(faults))
+        trial.run(trial.settings().withLatency(Distribution.constant(LATENCY)).withFaults(List.of(faults))
                 .withMore(List.of(new Fault.Crash(crash, null, 1))).withUntil(crash.plusMillis(limit + period)), nodes);
     }
 
@@ -87,7 +92,7 @@ final class DetectorStages {
                     + "`gaps.size() >= 10`, and compare `now.steady() - last` with the timeout."})
     @DisplayName("A process is trusted while its heartbeats arrive, and suspected after it crashes")
     void noticesCrash(Trials<Detector> trials) {
-        trials.each(trial -> watch(trial, 100, 12, 600));
+        trials.each(trial -> watch(trial, 100, 3, 600));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -96,16 +101,15 @@ final class DetectorStages {
             "In `suspects`, compare the silence with a long gap from `gaps`, using `>`. For this stage, `Collections.max(gaps)` will do."})
     @DisplayName("The timeout adapts to heartbeats that are a second apart")
     void adapts(Trials<Detector> trials) {
-        trials.each(trial -> watch(trial, 1_000, 13, 5_000));
+        trials.each(trial -> watch(trial, 1_000, 3, 5_000));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
-            "A partition caused one gap of a second, and all other gaps are 100 ms. Which of them decides your timeout?",
+            "The sender froze, which caused one gap of a second; all other gaps are 100 ms. Which of them decides your timeout?",
             "The budget is 0.2 here, so the longest fifth of the gaps may exceed the timeout.",
             "In `suspects`, sort a copy of `gaps`, skip `(int) (budget * gaps.size())` of them at the long end, and use the next one."})
     @DisplayName("One long gap does not delay the detection of a later crash")
     void ignoresOutlier(Trials<Detector> trials) {
-        trials.each(trial -> watch(trial, 100, 30, 600, new Fault.Partition(Duration.ofMillis(1_250), Duration.ofMillis(2_150),
-                List.of(1))));
+        trials.each(trial -> watch(trial, 100, 12, 600, new Fault.Pause(Duration.ofMillis(150), Duration.ofMillis(1_100), 1)));
     }
 }

@@ -13,6 +13,9 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.function.BiConsumer;
@@ -43,6 +46,18 @@ public final class RetryBudgetExercise implements Exercise {
 
     static int allowedRetries(int requests) {
         return BURST + requests / REQUESTS_PER_RETRY;
+    }
+
+    @Override public Description view() {
+        var labels = List.of(label("Query", "query {request}, attempt {attempt}"), label("Reply", "reply {query.request}"),
+                label("Refused", "refused {query.request}"));
+        Description plain = Description.NONE;
+        return new Description(null, "n0 is the database, and serves a query in 200 ms. A client waits for 1 s.", plain.cards(),
+                new Description.Messages(labels, List.of(), List.of(), List.of(), null), plain.places(), plain.focus(), List.of());
+    }
+
+    private static Description.Rule label(String message, String words) {
+        return new Description.Rule(MessagePattern.of(message), Template.of(words));
     }
 
     private static void onEachClient(Trials<OverloadPolicy> trials, BiConsumer<Trial<OverloadPolicy>, Spells> property) {

@@ -42,8 +42,8 @@ final class RetryBudgetStages {
             "In `admit`, return whether `ahead + 1` service times fit into `timeLeft`."})
     @DisplayName("After an outage, the server admits only the queries that it can finish in time")
     void shedsBacklog(Trials<OverloadPolicy> trials) {
-        var outage = new Fault.Clog(Duration.ofMillis(400), Duration.ofMillis(2_400), List.of(1), List.of(0));
-        trials.each(trial -> run(trial, outage, List.of(() -> new Client(null, 14))));
+        var outage = new Fault.Clog(Duration.ofMillis(240), Duration.ofMillis(1_300), List.of(1), List.of(0));
+        trials.each(trial -> run(trial, outage, List.of(() -> new Client(null, 5))));
     }
 
     @Property(kind = Kind.BUDGET, points = 0, hints = {
