@@ -231,9 +231,9 @@ predict(question, "", "less than 1 %", "about 10 %", "about 44 %",
 
 // %%
 boolean backups = true;
-var normal = sort(sorters(backups, slowdown));     // the same sixty machines
+var normal = sort(sorters(backups, slowdown));    // builds and runs the sixty machines
 tasks(backups ? "With backup tasks" : "Without backups",
-        normal, alone)                             // drawn on the opening run's scale
+        normal, alone)                            // draws it on the opening run's scale
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from this run

@@ -83,10 +83,17 @@ public final class MasterExercise implements Exercise {
                 label("Done", "Done"), label("Failed", "Failed"), label("Fetch", "fetch"), label("Pieces", "regions"),
                 label("Write", "append to {file}"), label("Rename", "rename to {to}"));
         List<MessagePattern> routine = Stream.of("Alive", "Written", "Stop").map(MessagePattern::of).toList();
+        // The default cards would show the master's counters and the workers' byte counts.
+        List<Description.Row> rows = List.of(row("free", "{free}"), row("busy", "{busy.keys}"), row("mapped", "{mapped}"),
+                row("reduced", "{reduced}"), row("files", "{files.keys} | {files}"), row("map output", "{regions.keys}"));
         return new Description(null, "n0 is your master. n1 is the user, and holds the shared files. The other nodes are workers.",
-                Description.NONE.cards(), new Description.Messages(labels, List.of(), routine, List.of(), null),
+                new Description.Cards(null, null, null, rows), new Description.Messages(labels, List.of(), routine, List.of(), null),
                 new Description.Places(List.of(), Map.of(), List.of(), Map.of("n0", "master", "n1", "user")),
                 Description.NONE.focus(), List.of());
+    }
+
+    private static Description.Row row(String label, String value) {
+        return new Description.Row(label, Template.of(value));
     }
 
     private static Description.Rule label(String message, String words) {
