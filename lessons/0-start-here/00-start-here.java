@@ -20,8 +20,8 @@ cluster(1, Store::new).with(2, () -> new Adder(1)).names("store", "Ann", "Bob").
         .title("Ann adds one, then Bob adds one: the store ends at 2").subtitle("each reads the number, and writes it back one higher")
 
 // %% [markdown]
-// The *store* is a program that keeps one number, initially 0. Ann and Bob are *clients*: programs that send it requests. In this
-// **space-time diagram**, time runs from left to right, each line is a machine, and each arrow is a message.
+// The *store* is a *server*: a program that answers requests. It keeps one number, initially 0. Ann and Bob are *clients*: programs that
+// send it requests. In this **space-time diagram**, time runs from left to right, each line is a machine, and each arrow is a message.
 //
 // **How this page works.** The grey boxes are *cells*: Java code that runs right here. <!-- in a notebook -->Click in one and press
 // **Shift-Enter**: it runs, its result appears below it, and the next cell is selected. (A preview on a site such as GitHub only shows
@@ -99,8 +99,8 @@ reveal("Two clients add one, ten times each. The smallest possible number?",
         "" + Store.in(napping(ms(33), ms(40)).nodes()).value())
 
 // %% [markdown]
-// Twenty additions should give 20, but no run gets there. More than half end at 12 or 13, and the worst of this sample ends at 9. Section 4
-// shows one that ends at 2. Yet each client, tested alone, is correct. Where did the additions go?
+// Twenty additions should give 20, but none of these runs gets there. More than half end at 12 or 13, and the worst of this sample ends at
+// 9. Section 4 shows one that ends at 2. Yet each client, tested alone, is correct. Where did the additions go?
 //
 // <!-- end of reveal -->
 //
@@ -113,6 +113,7 @@ reveal("Two clients add one, ten times each. The smallest possible number?",
 // Here are the store and the client<!-- in a notebook -->; run the cell to define them<!-- on the page: -->. A `NodeId` is a node's
 // address, and `members()` lists the cluster's addresses. `send(to, message)` sends a message and returns without waiting. Messages are
 // Java records such as `Write(int value)`, and `case Write(int value)` picks that kind and unpacks it. A `Node<Object>` accepts every kind.
+// The course's library defines `Read`, `Value`, `Write` and `Written`.
 
 // %%
 record Add() {}                                    // a request for section 3
@@ -184,7 +185,9 @@ cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").run()
 // %% [markdown]
 // Each exercise is a class with a gap in it, and `grade` checks that class. Before you write anything, <!-- in a notebook -->run the
 // class's cell and the check below it<!-- on the page: press **Run and check** --> to see it fail. Then put your code in place of the line
-// that throws an exception, and check again. If you are stuck, ask for a hint; hints cost no points.
+// that throws an exception, and check again. If you are stuck, ask for a hint; hints cost no points. In the report, each *seed* stands for
+// one random run, and *budget* marks a check of a cost, such as the number of messages. The *submission check* is a longer one, used for
+// work that you hand in.
 
 // %%
 class MyCount implements MessageCount {
@@ -201,20 +204,21 @@ grade("00-first-cell", MyCount.class)
 // %% [markdown]
 // ## 3 · Break it, then change it
 //
-// **Break it.** In the picture above, step with **←** or **→** until a message is in flight. Click the message and choose **Lose it**. The
-// same program runs again with your fault. What happens to the client that was waiting for a response?
+// **Break it.** In section 2's animation of Ann, Bob and the store, step with **←** or **→** until a message is in flight. Click the
+// message and choose **Lose it**. The same program runs again with this *fault*, our word for anything that goes wrong in a machine or the
+// network. What happens to the client that was waiting for a response?
 //
 // <details><summary>What you should see</summary>
 //
 // It waits forever, with `left` still at 1: nothing tells a node that a message was lost. The same happens if you click the store and crash
-// it before it has confirmed. Section 7 gives the client a way out.
+// (stop) it before it has confirmed. Section 7 gives the client a way out.
 // </details>
 //
 // **Change it.** The cell below repeats the opening experiment with *your* nodes. Its delays are `exponential`: mostly short, but sometimes
 // long. All random choices in a run come from one number, its **seed**. `seeds(1, 100)` makes a hundred different runs, and `map` takes one
 // result from each.
 //
-// Updates are lost in the gap between `Read` and `Write`, but the store also understands `Add`, which has no gap:
+// Updates are lost between `Read` and `Write`, but the store also understands `Add`, which does both at once:
 //
 // 1. In section 2, find the line marked `CHANGE THIS LINE`, and replace `new Read()` with `new Add()`.
 // 2. Run that cell. Then come back here, and run the experiment below again.
@@ -275,13 +279,15 @@ once.touch().title("Can one slow message save both additions?")
 //
 // ## 5 · Checking every possible order
 //
-// Could a run end at 1? Random runs show only what can happen, never what cannot. Each client's own reads and writes happen in order, but
-// the two clients' steps can be mixed in any way. Each mixture is called an **interleaving**. With one addition each, there are six, and
-// four of them lose an update. With ten each, there are 138 billion, and only eight end at 2. No wonder that our thousand runs missed them.
+// Could a run end at 1? Random runs can show that something is possible, but never that it is impossible. Each client's own reads and
+// writes happen in order, but the two clients' steps can be mixed in any way. Each mixture is called an **interleaving**. With one addition
+// each, there are six, and four of them lose an update. With ten each, there are 138 billion, and only eight end at 2. No wonder our
+// thousand runs missed them.
 //
 // **Model checking** examines every order. That is feasible because many orders lead to the same *state*: the same fields in the nodes, and
 // the same messages in flight. `explore` builds a cluster for our model checker, the *explorer*, and `always` makes a claim about every
-// state `s` that it can reach.
+// state `s` that it can reach. An `Adder` makes ten additions by default. The first line of the result gives the size of the search and its
+// assumptions: messages may arrive in any order, and so may *timers*, the alarms that a node can set for itself.
 
 // %%
 var every = explore(1, Store::new).with(2, Adder::new).names("store", "Ann", "Bob")
@@ -339,15 +345,15 @@ class Careful extends Node<Reply> {
 
     Careful(int additions) { left = additions; }
 
-    @Override protected void start() { attempt(0); }    // a guess: if it is wrong, the answer tells
+    @Override protected void start() { attempt(0); }    // a guess: the response will correct it
 
-    /** A new attempt, with a new ticket: if the number still is `seen`, make it one more. */
+    /** A new attempt, with a new ticket: if the number is still `seen`, add one. */
     void attempt(int seen) {
         attempt = new Cas(attempt == null ? 1 : attempt.ticket() + 1, seen, seen + 1);
         ask();
     }
 
-    /** Sends the attempt to the store, and sets the alarm; an alarm already set is set anew. */
+    /** Sends the attempt to the store, and starts or restarts the alarm. */
     void ask() {
         send(members().getFirst(), attempt);
         after(ms(100), new Alarm());
@@ -368,7 +374,7 @@ class Careful extends Node<Reply> {
                 ask();          // the same ticket: right whether request or answer was lost
                 // END SOLUTION
             }
-            case Value _, Written _ -> {}
+            case Value _, Written _ -> {}    // ignore other replies
         }
     }
 }
@@ -468,8 +474,8 @@ crashed.spaceTime().title("Bob calls a store that crashes")
 // The ticket makes it safe to send a request again. When the store receives a client's latest ticket a second time, it changes nothing and
 // repeats its response. It ignores requests with older tickets.
 //
-// The client needs the same care, because messages can now arrive twice, and in any order. Ignore a response unless the client is still
-// waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions left.
+// Your class `Careful` needs a similar test, because messages can now arrive twice, and in any order. Ignore a response unless the client
+// is still waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions left.
 
 // %%
 grade("00-lossless", Careful.class)

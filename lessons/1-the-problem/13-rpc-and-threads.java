@@ -56,7 +56,8 @@ unlucky.spaceTime().rows("Ann", "server", "Bob").withoutFields().simple().withou
 // ## 1 · One click, two likes
 //
 // Our server, `Counter`, adds a like for each `Add` that it receives, and `likesIn(run)` reads its total. `retry` is a `call` that sends
-// its request again after each timeout. Can a click count twice even if nothing is lost? Click a message to delay or duplicate it.
+// its request again after each timeout. `click` returns a `Cluster`, a setup that `run()` turns into a `Run`. Can a click count twice even
+// if nothing is lost? Click a message to delay or duplicate it.
 
 // %%
 Cluster<Node<?>> click(double loss) {      // up to 20 attempts, 50 ms apart
@@ -160,7 +161,8 @@ class LikesServer extends Node<Request> {
 }
 
 // %% [markdown]
-// That is the dispatcher with its two handlers. The stub sends a request until it gets a response or runs out of attempts.
+// That is the dispatcher with its two handlers. The stub sends a request until it gets a response or runs out of attempts. It reaches the
+// network through a `Client`, such as `bob` above.
 
 // %%
 class LikesStub {
@@ -191,9 +193,10 @@ class LikesStub {
 }
 
 // %% [markdown]
-// Why check the response's number? Let Bob like the cat and then count the dog's likes, on a network so slow that his stub retries.
-// `ruleSwitch(1, …)` runs an experiment without the line marked `RULE 1`, and with it. `check` judges both runs, and `show` chooses their
-// picture. Our helper `lastLog` returns the last line that was logged, and `calls` draws the run.
+// Why check the response's number? Because `network.call` returns the server's next message, whichever request it answers. Let Bob like the
+// cat and then count the dog's likes, on a network so slow that his stub retries. `ruleSwitch(1, …)` runs an experiment without the line
+// marked `RULE 1`, and with it. `check` judges both runs, and `show` chooses their picture. Our helper `lastLog` returns the last line that
+// was logged, and `calls` draws the run; "#1 = 2" is a response to request 1 with the result 2.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the last line of a run's log, and a diagram of its calls
@@ -251,13 +254,13 @@ matching
 //
 // ### Filter duplicates: at most once
 //
-// A like does not pass that test. A **duplicate filter** on the server makes any request safe to repeat. Think of a shop that gets the same
-// order form twice: it checks the order number, and sends a copy of the receipt instead of a second parcel.
+// Repeating a like does harm: it changes the count. A **duplicate filter** on the server makes any request safe to repeat. Think of a shop
+// that gets the same order form twice: it checks the order number, and sends a copy of the receipt instead of a second parcel.
 //
 // - **Go by the request id,** which is new for each call and the same for each retry. The contents will not do, because Bob may really call
 //   `add("cat")` twice.
 // - **Add the client's name,** because two clients may both use id 1. Name and id together are the request's **idempotency key**.
-// - **Save each result, and resend it.** Ignoring a duplicate is not enough: the client is retrying because it lacks the result.
+// - **Save each result in a table, and resend it.** Ignoring a duplicate is not enough: the client is retrying because it lacks the result.
 
 // %%
 class FilteringServer extends LikesServer {
@@ -314,7 +317,7 @@ chart("How often is one click counted?").x("times counted").y("clicks (%)")
 // `null`.
 //
 // **Stage 1: filter duplicates.** Call `work.get()` only once per request, and return the same response for every copy. Store the responses
-// in `answers`. Ignore `heard`, `forgotten` and `remembered()` for now.
+// in `answers`, creating a client's map when its first request arrives. Ignore `heard`, `forgotten` and `remembered()` for now.
 
 // %%
 class MyStub implements Stub {
@@ -386,7 +389,7 @@ StubServer.draw(tidy).title("Three requests, but the table never holds more than
 // %% [markdown]
 // ### Stage 2: forget
 //
-// When a client sent a request, it had received the responses to all its requests up to and including the number `heard`. Forget those
+// `heard` means: "I have received the responses to all my requests up to and including this number." Forget those
 // responses right away, and keep all others. On a `TreeMap`, `headMap(n, true).clear()` removes all keys up to `n`.
 //
 // Also write `remembered()`, which returns the number of responses that you are storing, for all clients together.
@@ -395,8 +398,8 @@ StubServer.draw(tidy).title("Three requests, but the table never holds more than
 grade("13-once", MyStub.class)
 
 // %% [markdown]
-// Forgetting has opened a hole. Ann will never *send* request 1 again, but a copy may still be in flight. This is a recording of a stub
-// that passes stage 2.
+// Forgetting has opened a hole. Ann will never *send* request 1 again, but a copy may still be in flight. This is a recording of a server
+// stub that passes stage 2.
 
 // %% tags=["recorded"]
 // Recorded: a late copy fools a stub that only forgets
@@ -422,8 +425,8 @@ grade("13-once", MyStub.class)
 // %% [markdown]
 // ## 5 · The server crashes
 //
-// So far, the likes and the table are only in memory. Let's crash the server after it has acknowledged Bob's like. A third argument to
-// `crash` **restarts** the node at that time: it comes back as a new object, and `start` runs again.
+// So far, the likes and the table are only in memory. Let's crash the server after its response has acknowledged Bob's like. A third
+// argument to `crash` **restarts** the node at that time: it comes back as a new object, and `start` runs again.
 
 // %%
 Run<Node<?>> powerCut(Supplier<LikesServer> server) {
@@ -440,9 +443,10 @@ calls(powerCut(FilteringServer::new))
 // The like is gone, and no retry will bring it back, because Bob was told that it had counted. An acknowledged write should be **durable**:
 // still there after a crash.
 //
-// Each node has a `disk()`. Its `write(key, value)` stores a value, and `read(key, otherwise)` returns that value, or `otherwise` if there
-// is none. But writing is not enough. For speed, the operating system holds writes in memory, in its *page cache*, and moves them to the
-// disk later. **`sync()`**, known as `fsync` on Linux, waits until all earlier writes are really there.
+// Each node has a `disk()`. Its `write(key, value)` stores a value atomically (completely or not at all), and `read(key, otherwise)`
+// returns that value, or `otherwise` if there is none. But writing is not enough. For speed, the operating system holds writes in memory,
+// in its *page cache*, and moves them to the disk later. **`sync()`**, known as `fsync` on Linux, waits until all earlier writes are really
+// there.
 
 // %%
 class DurableServer extends FilteringServer {
@@ -472,11 +476,11 @@ syncing
 // real sync takes roughly 0.1 to 10 ms, so busy servers let several requests wait for the same one.
 //
 // Notice that the likes and the table go to disk in *one* atomic write. With two, a crash could keep only one of them. If it kept only the
-// likes, a retry would count again. If it kept only the table, a retry would be told of a like that no longer exists.
+// likes, a retry would count again. If it kept only the table, a retry would get a confirmation for a like that no longer exists.
 //
 // ## 6 · What a remote call hides
 //
-// Here is all that it takes to make `likes.add("cat")` safe:
+// Here is the whole *protocol*, the set of rules that the nodes follow, to make `likes.add("cat")` safe:
 //
 // 1. The client gives each call a new request id, and resends it with that id until the matching response arrives.
 // 2. The server drops a request that the client has already acknowledged. If it has a saved response, it sends that again.

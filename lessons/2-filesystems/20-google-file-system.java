@@ -72,9 +72,10 @@ var retried = file(Chunkserver::new, appends("Ann", ms(10)), appends("Bob", ms(2
 blocks(retried).title("Ann and Bob append one record each. Both succeed, yet the three copies differ")
 
 // %% [markdown]
-// Three servers each hold a copy of the same file. Bob's record appears twice on two of them. The third has it once, and a gap in place of
-// the other copy. What you read depends on which server you ask, and the difference is never repaired. This is not a bug: the *Google File
-// System*, GFS for short, allows it. We will build its append one step at a time, and see why.
+// Three servers each hold a copy of the same file. A *record* is one entry in it. Bob's first attempt failed and his retry succeeded, so
+// his record appears twice on two of the servers. The third has it once, and a gap in place of the other copy. What you read depends on
+// which server you ask, and the difference is never repaired. This is not a bug: the *Google File System*, GFS for short, allows it. We
+// will build its append one step at a time, and see why.
 //
 // | | |
 // |---|---|
@@ -86,7 +87,7 @@ blocks(retried).title("Ann and Bob append one record each. Both succeed, yet the
 // %% [markdown]
 // ## 1 · Cut the file into chunks
 //
-// Google's files were huge and relatively few. Programs such as web crawlers appended *records* to them, one per page, and other programs
+// Google's files were huge and relatively few. Programs such as web crawlers appended records to them, one per web page, and other programs
 // read them from beginning to end. Bytes per second mattered more than quick responses.
 //
 // Replication alone cannot store such a file, because every replica would have to hold all of it. So we divide the data and put the parts
@@ -121,9 +122,9 @@ sketch("The master knows where the chunks are; the chunkservers hold the data", 
 // Now Ann and Bob both want to add a record. If each looked up the file's length and wrote there, they would choose the same offset and
 // overwrite each other. So in a **record append** the client supplies only the data, and the file system chooses the offset.
 //
-// Let's have each replica put the record at its own end. We extend the library's `Primary`, a chunkserver with two methods missing. It
-// measures sizes and offsets in *blocks* of 1 MB, and a `Data` is a record. Our helper `file` builds a cluster of the master (node 0), the
-// chunkservers cs1 to cs3 (nodes 1 to 3), and a client for each `appends(name, time)`.
+// Let's have each replica put the record at the end of its own copy. We extend the library's `Primary`, a chunkserver with two methods
+// missing. It measures sizes and offsets in *blocks* of 1 MB, and a `Data` holds one record of the file. Our helper `file` builds a cluster
+// of the master (node 0), the chunkservers cs1 to cs3 (nodes 1 to 3), and a client for each `appends(name, time)`.
 
 // %%
 class EachAlone extends Primary {
@@ -195,7 +196,8 @@ file(Chunkserver::new, appends("Ann", ms(10))).run().view().between(ms(9), ms(25
 // | `forward(chunk, offset, data)` | tells the secondaries to write, and returns a `Mutation` that identifies this write. Each time one answers, `stored` is called with that `Mutation` |
 //
 // Many appends can be in progress, so keep an `Open` for each in the map. Its `missing` counts the answers still to come; leave `ok` true
-// for now. In the check's runs, n0 is the master, n1 to n3 run your class, and the others are clients.
+// for now. An `Open` is immutable, so to update one, put a new one in its place. In the check's runs, n0 is the master, n1 to n3 run your
+// class, and the others are clients.
 
 // %%
 class MyPrimary extends Primary {
@@ -253,11 +255,12 @@ var refused = file(Chunkserver::new, appends("Ann", ms(10)),
 blocks(refused).title("What does a failed attempt leave behind?")
 
 // %% [markdown]
-// Drag the slider back to see the opening puzzle come about. cs3 misses Bob's record at offset 1. It must still write Cy's at offset 2,
+// Drag the slider back to see how the copies come to differ. cs3 misses Bob's record at offset 1. It must still write Cy's at offset 2,
 // which leaves a gap. Bob's retry is a new append, so it goes to offset 3.
 //
 // What GFS does guarantee is that a successful record is in the file **at least once, in one piece, at the same offset on all replicas**.
-// `Done` means that every replica wrote it there. All of them then extend past it, so even a new primary will put later appends after it.
+// `Done` means that every replica wrote it there. Every replica is then at least that long, so even a new primary will put later appends
+// after it.
 //
 // GFS calls a part of a file **consistent** if all replicas have the same data there, and **defined** if that data is also the whole of
 // what one client wrote. Offsets 0, 2 and 3 are defined; offset 1 is *inconsistent*. Clients can also write at offsets of their own choice,
@@ -271,8 +274,9 @@ blocks(refused).title("What does a failed attempt leave behind?")
 // ### Stage 2: a disk refuses
 //
 // `put` returns false if your own disk refuses; you need not tell the secondaries then. A secondary's refusal arrives as `ok == false` in
-// `stored`. If any disk refuses, answer `Failed(data)` instead of `Done`. Each attempt gets exactly one answer. Treat a retry like any
-// other record, even if the first attempt succeeded or is still in progress.
+// `stored`. If any disk refuses, answer `Failed(data)` instead of `Done`. The `ok` in `Open` can remember a refusal until the other
+// secondary has answered. Each attempt gets exactly one answer. Treat a retry like any other record, even if the first attempt succeeded or
+// is still in progress.
 
 // %%
 grade("20-append", MyPrimary.class)
@@ -297,10 +301,10 @@ blocks(padded).title("The first chunk, after Eve's request")
 //
 // ### Stage 3: padding
 //
-// A chunk holds `Chunk.BLOCKS` blocks, and a record has `data.blocks()`. A record that fits, whatever its size, is appended as before.
-// Otherwise, `put` and `forward` `Data.padding(n)` for the `n` blocks that are left, unless `n` is 0. Answer `NextChunk(data)` immediately,
-// even if a disk refuses the padding. The secondaries confirm padding too, so `stored` must ignore a mutation for which no client is
-// waiting.
+// A chunk holds `Chunk.BLOCKS` blocks, and a record has `data.blocks()`. We don't enforce GFS's size limit: if a record fits, append it as
+// before. Otherwise, `put` and `forward` `Data.padding(n)` for the `n` blocks that are left, unless `n` is 0. Answer `NextChunk(data)`
+// immediately, even if a disk refuses the padding. The secondaries confirm padding too, so `stored` must ignore a mutation for which no
+// client is waiting.
 
 // %%
 grade("20-append", MyPrimary.class)
@@ -311,7 +315,7 @@ grade("20-append", MyPrimary.class)
 // Chunkservers send the master regular heartbeats. Suppose that the primary falls silent. As
 // [lesson 14](../1-the-problem/14-failure-modes.ipynb) showed, the master cannot tell whether it has crashed or is only cut off. Let's
 // replace it anyway. Our master, `Appointer`, appoints cs1 for the time `validFor`, here a whole hour, and appoints cs2 at the time
-// `successorAt`.
+// `successorAt`. It drops cs1 from the chunk's replicas, so cs2 waits only for cs3.
 
 // %%
 Run<?> failover(Duration validFor, Duration successorAt) {
@@ -378,7 +382,7 @@ grade("20-append", MyPrimary.class)
 // 2. The client sends the data to the nearest replica, which passes it along a chain to the others. They keep it in memory.
 // 3. The client asks the primary to append that data. Without a lease, the primary refuses. If the record does not fit, it pads the chunk
 //    and sends the client to the next.
-// 4. The primary writes the record at its end, and forwards the offset and a serial number.
+// 4. The primary writes the record at the end of its replica, and forwards the offset and a serial number.
 // 5. The secondaries write at that offset, in serial-number order, and answer.
 // 6. If all have succeeded, the primary returns the offset. After an error or a timeout, the client retries.
 //
@@ -386,9 +390,9 @@ grade("20-append", MyPrimary.class)
 // fastest route. Each machine sends them just once, and starts while it is still receiving. That is nearly three times as fast as a client
 // that sends three copies itself.
 //
-// **If a chunkserver dies,** the master has its chunks copied from surviving replicas, starting with those that have the fewest. It spreads
-// replicas across racks, since a whole rack of machines can lose power. Chunkservers detect corrupt data with checksums of their own, and
-// it is replaced in the same way.
+// **If a chunkserver dies,** the master has its chunks copied from surviving replicas, starting with the chunks that have the fewest left.
+// It spreads replicas across racks, since a whole rack of machines can lose power. Chunkservers detect corrupt data with checksums of their
+// own, and a corrupt replica is replaced in the same way.
 //
 // **If the master crashes,** it recovers from its **operation log**. Every change to names, chunk lists and versions is saved there, on
 // several machines, before the master responds. It loads a *checkpoint*, a periodic copy of its state, and replays the later changes.
