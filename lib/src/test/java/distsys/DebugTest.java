@@ -145,6 +145,7 @@ class DebugTest {
     }
 
     @Test void aReportOffersTheCallsAfterItsRun() throws IOException {
+        Lab.grade("15-vector-clock", CODE.type("Reflexive"));       // the report that first passes a stage shows its working run instead
         Report report = Lab.grade("15-vector-clock", CODE.type("Reflexive"));
         assertTrue(pressCode(report, "view").path("code").asText().contains("also called your code after this run"));
         assertTrue(pressCode(report, "calls").path("html").asText().contains("ds-calls"));
