@@ -17,8 +17,9 @@ export function showRemaining(box, { done, remaining, exercises }) {
   const list = tasks => element('ul', {},
     ...tasks.map(task => element('li', {}, ...task.kind === 'end' ? ['Read to the end'] : linkTo(task, exercises))));
   const optional = remaining.filter(task => !isNeeded(task)), open = Boolean(box.querySelector('details[open]'));
+  const summary = element('summary', {}, `Optional: ${optional.length} more to try`);
   const content = element('div', {}, element('h2', {}, done ? '✓ You have finished this lesson' : 'To finish this lesson'),
     done ? '' : list(remaining.filter(isNeeded)),
-    optional.length ? element('details', { open }, element('summary', {}, `Optional: ${optional.length} more to try`), list(optional)) : '');
+    optional.length ? element('details', { open }, summary, list(optional)) : '');
   if (!content.isEqualNode(box.firstChild)) box.replaceChildren(content);  // a link must keep the focus when the window regains it
 }

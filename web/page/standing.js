@@ -55,7 +55,8 @@ function offerToContinue(box, { lessons, next, where, route }) {
   const isRead = last && !(where && where.lesson !== last.lesson && where.at > read.at), target = isRead ? last : next;
   box.hidden = !read && lessons.every(one => one.state === 'new');
   const link = target && element('a', { className: 'start', href: pageOf(target) + (isRead ? `#${read.anchor}` : '') },
-    where?.lesson === target.lesson || isRead ? 'Continue where you left off' : `Continue with the next ${route.implicit ? 'lesson' : 'stop'}`);
+    where?.lesson === target.lesson || isRead ? 'Continue where you left off'
+      : `Continue with the next ${route.implicit ? 'lesson' : 'stop'}`);
   const points = results.reduce((sum, one) => sum + (one.points ?? 0), 0);
   box.replaceChildren(link || '', element('span', {}, !target ? `✓ ${route.title}: finished.`
     : `${target.title}${isRead ? `, at “${read.heading}”` : ''}. `,

@@ -9,7 +9,7 @@ const SCREEN = `${FIRST_PAGE}#exercise-00-lossless`, MARKUP = '<i>mine</i>';
 const editorOf = (page) => page.locator('.ex-code .cm-content');
 
 /** Replaces web/notebook/worker.js. Code with the word "right" passes its stage; other code fails twice, and is quoted. */
-function scriptedGrader() {
+function scriptedGrader(next) {
   const answers = {
     check({ exercise, stage, source }) {
       const passed = source.includes('right'), progress = { version: 1, exercises: { [exercise]: { stages: { [stage]: { source } } } } };
@@ -17,7 +17,7 @@ function scriptedGrader() {
       if (passed) postMessage({ type: 'saved', content: { path: '/desk/progress.json', content } });
       const rows = passed ? [] : ['safety', 'liveness'].map((key) =>
         ({ key, sentence: key, state: 'failed', runs: '1 run', headline: `No ${key}`, hasRun: true, hints: [], allHints: 1 }));
-      return { passed, rows, label: passed ? 'Passed' : 'Not yet', headline: source, stages: [], shown: 'safety' };
+      return { passed, next, rows, label: passed ? 'Passed' : 'Not yet', headline: source, stages: [], shown: 'safety' };
     },
     run: ({ key }) => ({ html: `<p>The run of ${key}</p>` }),
     hint: ({ key }) => ({ hints: [`Think about ${key}.`], allHints: 1 }),
@@ -108,6 +108,18 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
   await press(page, 'Show me');
   await expect(page.locator('.version:focus')).toContainText(MARKUP);
+});
+
+test('after a stage, the learner reads on, and continues with the next one', async ({ page, server }) => {
+  const { stages } = JSON.parse(original('run/stages.json'))['13-once'];
+  server.publish('run/worker.js', `(${scriptedGrader})('${stages[1].id}');`);
+  await page.goto('notebooks/1-the-problem/13-rpc-and-threads.html#exercise-13-once');
+  await write(page, '// right');
+  await press(page, 'Check stage 1');
+  await press(page, 'Read on in the lesson');
+  await expect(page.locator('.cell:has(.best) + *').first()).toBeFocused();
+  await page.getByRole('link', { name: 'Continue the exercise' }).first().press('Enter');
+  await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
 });
 
 test('if the screen cannot be loaded, the report appears in the lesson', async ({ page, server }) => {

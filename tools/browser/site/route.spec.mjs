@@ -64,6 +64,7 @@ test('a later stage’s link returns to its own place, and the core’s exercise
   const opener = page.getByRole('link', { name: 'Continue the exercise' }).last();
   await page.goto(addressOf(13));
   await expectKernel(page, 'off');
+  await page.mouse.move(1, 1); // positions are estimates until the reader moves
   await opener.press('Enter');
   await leaveExercise(page);
   await expect(opener).toBeFocused();

@@ -6,6 +6,9 @@ const further = document.querySelector(".further"), keyOf = (path) => `distsys f
 const titleIn = (anchor) => anchor.toLowerCase().replace(/[^\p{L}\p{N}-]/gu, "").replace(/^\d+[a-z]?--/, "").replace(/-+/g, "-")
   .replace(/(-(further|core|optional|\d+-min(utes)?))+$/, "").replace(/^(exercise|your-turn)-/, "");
 
+/** Exercises and lists of questions are found even if their titles have changed. */
+const kindOf = (anchor) => /\byour-turn\b|\bquestions$/.exec(anchor)?.[0];
+
 function decoded(hash) {
   try {
     return decodeURIComponent(hash.slice(1));
@@ -17,7 +20,8 @@ function decoded(hash) {
 function follow(hash) {
   const anchor = decoded(hash), exact = anchor && document.getElementById(anchor);
   const headings = [...document.querySelectorAll("article :is(h2, h3, h4)[id]")];
-  const target = exact || anchor && headings.find(({id}) => titleIn(id) === titleIn(anchor));
+  const target = exact || anchor && headings.find(({id}) => titleIn(id) === titleIn(anchor))
+    || kindOf(anchor) && headings.find(({id}) => kindOf(id) === kindOf(anchor));
   if (!target) return;
   document.documentElement.classList.remove("unread");  // until then, positions are estimates: see site.css
   const wasHidden = further?.contains(target) && !further.open;
