@@ -18,7 +18,7 @@ if not OURS:
 TOPIC = re.compile(r"distsys\.algo\.(\w+)")
 # An instructor's course has no mutants, whose tests need a checkout, and so no rules that name them.
 RULES = 'rules = @Rule(value = "A node greets every other node", mutant = "GreetsOne"),\n            '
-END = "// %% [markdown]\n// ## The "  # the part after the exercises: the reading, or the paper
+END = re.compile(r"// %% \[markdown]\n// ## (?:What to remember|Going further|The )")  # what follows a core's exercises
 
 
 def parser() -> Parser:
@@ -65,7 +65,7 @@ def main(arguments: list[str]) -> int:
     new = [file for file in files if not file.exists() and (OURS or file.is_relative_to(CHECKS))]
     for file in new:
         write_atomically(file, filled(files[file], marks))
-    at = text.find(END)
+    at = end.start() if (end := END.search(text)) else -1
     cells = filled("cells.java", marks)
     write_atomically(lesson, text[:at] + cells + text[at:] if at >= 0 else text.rstrip("\n") + "\n\n" + cells)
     result(f"Added the exercise's cells to {shown(lesson)}, and created")
