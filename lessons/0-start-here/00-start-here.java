@@ -23,6 +23,9 @@ cluster(1, Store::new).with(2, () -> new Adder(1)).names("store", "Ann", "Bob").
 // The *store* is a *server*: a program that answers requests. It keeps one number, initially 0. Ann and Bob are *clients*: programs that
 // send it requests. In this **space-time diagram**, time runs from left to right, each line is a machine, and each arrow is a message.
 //
+// Why use several machines? To survive the failure of one, to handle more work than one can, or to be close to users far apart. If one
+// machine is enough, use one: separate machines share neither memory nor a clock, and even counting becomes hard.
+//
 // **How this page works.** The grey boxes are *cells*: Java code that runs right here. <!-- in a notebook -->Click in one and press
 // **Shift-Enter**: it runs, its result appears below it, and the next cell is selected. (A preview on a site such as GitHub only shows
 // saved results, answers included: nothing there runs, plays or responds to clicks.)<!-- on the page: Most already show their result.
@@ -60,6 +63,7 @@ var pairs = cluster(1, Store::new).with(2, Adder::new)
         .measure("number", run -> Store.in(run.nodes()).value());
 int highest = (int) Arrays.stream(pairs.values("number")).max().orElse(0);
 Chart.tally("Where the counter ends", pairs.values("number"), 0, Math.max(20, highest))
+        .subtitle("1,000 random runs; a sample can miss the worst case")
         .x("final number").y("runs")
 
 // %% jupyter={"source_hidden": true}
@@ -171,7 +175,8 @@ race.view().title("The store ends at " + ((CounterStore) race.node(0)).number)
 
 // %% [markdown]
 // Bob's write was based on a number that was no longer current, so it wiped out Ann's addition. This is a **lost update**. It is a *race
-// condition*: a bug that depends on timing. Press **Code** in the picture to see which lines ran at each step.
+// condition*: a bug that depends on timing. In a booking system, it sells the last seat twice. Press **Code** in the picture to see which
+// lines ran at each step.
 //
 // ### Exercise 0: a first graded cell
 //
@@ -241,17 +246,22 @@ var yours = cluster(1, CounterStore::new).with(2, () -> new CounterClient(additi
 // ## 4 · How low can it go?
 //
 // Back to reading and writing. Suppose that each client takes one nap between the two. Real programs do that, too: the garbage collector
-// runs, or a laptop lid closes. `napping` makes such a run, and `numberOverTime` draws it. Helpers like these are in collapsed cells. <!--
-// in a notebook -->Run them, but you<!-- on the page: You --> need not read them.
+// runs, or a laptop lid closes. `napping` makes such a run, and `numberOverTime` draws it. Helpers like these are in collapsed cells.
+// <!-- in a notebook -->Run them, but you<!-- on the page: You --> need not read them.
 
 // %% jupyter={"source_hidden": true}
 // Helper: draws the number in the store over time
 Chart numberOverTime(Run<Node<?>> run) {
     var number = run.series("number");
     double[] times = Arrays.stream(number.times()).mapToDouble(ns -> ns / 1e6).toArray();
-    return Chart.of("The store ends at " + Store.in(run.nodes()).value())
+    var chart = Chart.of("Twenty additions, and the store ends at " + Store.in(run.nodes()).value())
             .x("virtual time (ms)").y("number in the store").yFrom(0)
             .line("number", times, number.values());
+    double[] values = number.values();
+    for (int i = 1; i < values.length; i++) {
+        if (values[i] < values[i - 1]) chart = chart.mark(times[i], "a late write of " + (int) values[i]);
+    }
+    return chart;
 }
 
 // %%
@@ -286,11 +296,12 @@ once.touch().title("Can one slow message save both additions?")
 //
 // **Model checking** examines every order. That is feasible because many orders lead to the same *state*: the same fields in the nodes, and
 // the same messages in flight. `explore` builds a cluster for our model checker, the *explorer*, and `always` makes a claim about every
-// state `s` that it can reach. An `Adder` makes ten additions by default. The first line of the result gives the size of the search and its
+// state `s` that it can reach. The first line of the result gives the size of the search and its
 // assumptions: messages may arrive in any order, and so may *timers*, the alarms that a node can set for itself.
 
 // %%
-var every = explore(1, Store::new).with(2, Adder::new).names("store", "Ann", "Bob")
+var every = explore(1, Store::new).with(2, () -> new Adder(10))
+        .names("store", "Ann", "Bob")
         .always("never ends below 2",     // s.messages(): those in flight
                 s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() >= 2);
 every
@@ -300,7 +311,8 @@ every
 // can happen, so the claim is proven for these two clients, provided that no message is lost. Replace `>= 2` with `>= 3`, and you get the
 // shortest run that breaks the claim.
 //
-// The number of states grows very quickly, so model checking works only for small clusters. Fortunately, most bugs show up in those.
+// The number of states grows very quickly, so model checking works only for small clusters. In practice, a few nodes are often enough to
+// expose a bug.
 //
 // ## 6 · Exercise 1: lose nothing
 //
@@ -466,14 +478,26 @@ var crashed = cluster(1, CounterStore::new).names("store").client("Bob", bob -> 
 crashed.spaceTime().title("Bob calls a store that crashes")
 
 // %% [markdown]
-// This time the request had no effect, but Bob sees the same silence. That spoils the repair of section 3. If a client sends `Add` again
-// after a timeout, it may add twice; if it doesn't, it may not add at all.
+// This time the request had no effect, but Bob sees the same silence. He would also see it if the network or the store were merely slow,
+// and then his request could take effect *after* he has given up. That uncertainty spoils the repair of section 3. If a client sends `Add`
+// again after a timeout, it may add twice; if it doesn't, it may not add at all.
 //
 // ### Stage 2: duplicates
 //
 // The ticket makes it safe to send a request again. When the store receives a client's latest ticket a second time, it changes nothing and
-// repeats its response. It ignores requests with older tickets.
-//
+// repeats its response. It ignores requests with older tickets. Here is a recording of our solution.
+
+// %% tags=["recorded"]
+// Recorded: a response is lost, and Bob repeats his request with the same ticket
+var repeated = cluster(1, Store::new).with(1, () -> new Careful(1)).names("store", "Bob").latency(constant(ms(30)))
+        .partition(ms(55), ms(65), 0).run();
+assert Store.in(repeated.nodes()).value() == 1 && repeated.sent("Cas") == 2;
+repeated.spaceTime().withoutFields().simple()
+        .saying(text -> text.replaceAll("\\w+=", "")
+                .replaceAll("Cas\\((\\d+), (\\d+), (\\d+)\\)", "#$1: if $2, set $3").replaceAll("CasDone\\((\\d+), true.*", "#$1: done"))
+        .title("Bob asks twice, but the store adds only once").subtitle("#1 is the ticket")
+
+// %% [markdown]
 // Your class `Careful` needs a similar test, because messages can now arrive twice, and in any order. Ignore a response unless the client
 // is still waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions left.
 

@@ -90,8 +90,8 @@ blocks(retried).title("Ann and Bob append one record each. Both succeed, yet the
 // Google's files were huge and relatively few. Programs such as web crawlers appended records to them, one per web page, and other programs
 // read them from beginning to end. Bytes per second mattered more than quick responses.
 //
-// Replication alone cannot store such a file, because every replica would have to hold all of it. So we divide the data and put the parts
-// on different machines, which is called **sharding**. Each added machine then brings more space and more speed.
+// Replication alone cannot store such a file, because every replica would have to hold all of it. So we divide the data and put the parts,
+// or *shards*, on different machines, which is called **sharding**. Each added machine then brings more space and more speed.
 //
 // GFS's shards are **chunks** of 64 MB. Each has a unique ID, its *handle*, and is replicated on three **chunkservers**. A single
 // **master** keeps the **metadata**: the file names, the chunks of each file, and where they are.
@@ -123,8 +123,9 @@ sketch("The master knows where the chunks are; the chunkservers hold the data", 
 // overwrite each other. So in a **record append** the client supplies only the data, and the file system chooses the offset.
 //
 // Let's have each replica put the record at the end of its own copy. We extend the library's `Primary`, a chunkserver with two methods
-// missing. It measures sizes and offsets in *blocks* of 1 MB, and a `Data` holds one record of the file. Our helper `file` builds a cluster
-// of the master (node 0), the chunkservers cs1 to cs3 (nodes 1 to 3), and a client for each `appends(name, time)`.
+// missing. It measures sizes and offsets in *blocks* of 1 MB, and a `Data` holds one record of the file. The second method, `stored`, will
+// handle other replicas' answers; we don't need it yet. Our helper `file` builds a cluster of the master (node 0), the chunkservers cs1 to
+// cs3 (nodes 1 to 3), and a client for each `appends(name, time)`.
 
 // %%
 class EachAlone extends Primary {
@@ -145,13 +146,13 @@ blocks(unordered).title("Do the replicas agree on the order?")   // draws the re
 //
 // As in [lesson 59](../5-consistency/59-replication-and-failover.ipynb), one node must choose the order. The master could, but it would
 // then take part in every write. Instead it appoints one replica of each chunk, here cs1, as its primary. The other two are
-// **secondaries**, and write wherever the primary tells them to.
+// **secondaries**, GFS's word for backups. They write wherever the primary tells them to.
 //
 // A change to a chunk is called a **mutation**. `forward` gives it the next *serial number* and sends it to the secondaries, which apply
 // mutations in that order.
 
 // %%
-class Hasty extends Primary {
+class NoWaiting extends Primary {
     @Override protected void append(NodeId client, int chunk, Data data) {
         int offset = length(chunk);
         put(chunk, offset, data);
@@ -160,11 +161,11 @@ class Hasty extends Primary {
     }
     @Override protected void stored(Mutation mutation, boolean ok) {}
 }
-var hasty = file(Hasty::new, appends("Ann", ms(10)), appends("Bob", ms(10)),
+var early = file(NoWaiting::new, appends("Ann", ms(10)), appends("Bob", ms(10)),
                 appends("Cy", ms(40)))             // all three ask only cs1
         .latency(uniform(ms(1), ms(9))).seed(1)
         .partition(ms(35), ms(100), 3).run();      // cs3 is cut off before Cy's turn
-blocks(hasty).title("Does every replica have the records that are “done”?")
+blocks(early).title("Does every replica have the records that are “done”?")
 
 // %% [markdown]
 // Ann and Bob are now in the same order everywhere. But Cy was told "done", and a reader who asks cs3 won't find his record. Waiting for a
@@ -357,9 +358,9 @@ leaseBars(leased)                                        // draws each lease as 
 // can succeed between 10 s and 61 s. A shorter lease would shorten that wait, but needs more frequent extensions.
 //
 // cs1 now lacks Bob's record: it is a *stale replica*. To recognize that, the master raises the chunk's **version number** with every new
-// lease. It saves the number on disk, as do the replicas that it can reach, before any client may write. When cs1 returns with an old
-// number, the master stops sending readers there and has that replica deleted. Versions also provide the fencing of lesson 59: our
-// secondaries reject mutations from an older lease.
+// lease, like the epoch in lesson 59. It saves the number on disk, as do the replicas that it can reach, before any client may write. When
+// cs1 returns with an old number, the master stops sending readers there and has that replica deleted. Versions also provide the fencing of
+// lesson 59: our secondaries reject mutations from an older lease.
 //
 // One hole remains. A client that has cached cs1's location can [still read there](#A-stale-replica-comes-back), and miss Bob's record,
 // until its cache entry expires. GFS accepts that.
@@ -391,8 +392,8 @@ grade("20-append", MyPrimary.class)
 // that sends three copies itself.
 //
 // **If a chunkserver dies,** the master has its chunks copied from surviving replicas, starting with the chunks that have the fewest left.
-// It spreads replicas across racks, since a whole rack of machines can lose power. Chunkservers detect corrupt data with checksums of their
-// own, and a corrupt replica is replaced in the same way.
+// It spreads replicas across *racks*, the cabinets that hold the machines, since a whole rack can lose power. Chunkservers detect corrupt
+// data with checksums of their own, and a corrupt replica is replaced in the same way.
 //
 // **If the master crashes,** it recovers from its **operation log**. Every change to names, chunk lists and versions is saved there, on
 // several machines, before the master responds. It loads a *checkpoint*, a periodic copy of its state, and replays the later changes.
@@ -406,8 +407,8 @@ grade("20-append", MyPrimary.class)
 {
     assert copies(retried).equals(List.of("Ann Bob Bob", "Ann Bob Bob", "Ann · Bob")) && retried.sent("Done") == 2 : copies(retried);
     assert Set.copyOf(copies(unordered)).equals(Set.of("Ann Bob", "Bob Ann")) : copies(unordered);
-    String third = copies(hasty).get(2);
-    assert copies(hasty).equals(List.of(third + " Cy", third + " Cy", third)) && hasty.sent("Done") == 3 : copies(hasty);
+    String third = copies(early).get(2);
+    assert copies(early).equals(List.of(third + " Cy", third + " Cy", third)) && early.sent("Done") == 3 : copies(early);
     assert copies(refused).equals(List.of("Ann Bob Cy Bob", "Ann Bob Cy Bob", "Ann · Cy Bob")) : copies(refused);
     assert copies(padded).stream().allMatch(copy -> copy.endsWith("Dee" + " ·".repeat(8))) : copies(padded);
     assert padded.node(8) instanceof RecordClient eve && eve.chunk == 1 && eve.offset == 0 : "Eve's record opens the next chunk";
