@@ -100,16 +100,18 @@ reach(badDay(Mailing::new), badDay(Gossiping::new))     // draws both runs
 //
 // ## 2 · How it works
 //
-// Real news changes. In the 1980s, Xerox kept its directory of names and addresses on several hundred servers, called *sites*. Each held
-// a replica, and any of them could accept a write. Alan Demers and his colleagues studied how gossip could keep such replicas equal.
+// Real data keeps changing. In the 1980s, Xerox kept its directory of names and addresses on several hundred servers, called *sites*.
+// Each held a replica, and any of them could accept a write. Alan Demers and his colleagues studied how gossip could keep such replicas
+// equal.
 //
 // Once per **round**, here a second, each site calls a random partner, and the two repair their differences. This is **anti-entropy**, so
 // called because it removes the disorder between replicas. In **push**, the caller hands over its news. In **pull**, it fetches the
 // partner's. **Push-pull** does both in one call.
 //
-// But if one site says *tea* and the other *milk*, which is the news? To tell, we give each value a **version**: a number, and the site
-// that wrote it. A write gets the number of the value that it replaces, plus one. The higher number is newer, and the site breaks a tie,
-// as with the Lamport clocks of [lesson 15](../1-the-problem/15-time-and-clocks.ipynb). The library's `Item.Version` is such a pair.
+// But if one site says *tea* and the other *milk*, which is the news? To tell, we give each value a version, as in lesson 14. Here it has
+// two parts: a number, and the site that wrote the value. A site numbers each write one above the value that it holds. The higher number
+// is newer, and the higher site id wins a tie, as with the Lamport clocks of [lesson 15](../1-the-problem/15-time-and-clocks.ipynb). The
+// library's `Item.Version` is such a pair.
 //
 // Here is push-pull for a database with a single key. Every value that arrives goes through `merge`.
 
@@ -122,7 +124,7 @@ class Site extends Node<Object> {
 
     String value = "none";
     Item.Version version = new Item.Version(0, NodeId.of(0));   // number 0, by n0
-    final List<NodeId> partners = new ArrayList<>(group());  // all sites
+    final List<NodeId> partners = new ArrayList<>(group());  // sites, not clients
 
     @Override protected void start() {             // begin at a random moment
         partners.remove(id());
@@ -184,7 +186,8 @@ ruleSwitch(1, () -> held(twoWrites(1)))            // held: each site's value
 
 // %% [markdown]
 // Each row shows one site's value over time. Without the rule, old values spread just as well as new ones, and here the initial *none*
-// wipes out both writes. With it, *tea* takes over. Keeping the value with the greatest version is called **last writer wins**.
+// wipes out both writes. With it, *tea* takes over. Keeping the value with the greatest version is lesson 15's *last writer wins*, with
+// versions in place of clock times.
 //
 // ### Why all copies become equal
 //
@@ -192,22 +195,22 @@ ruleSwitch(1, () -> held(twoWrites(1)))            // held: each site's value
 // holds that version, and **susceptible** if it does not.
 //
 // 1. **An infected site stays infected.** Only a greater version could replace its value, and there is none.
-// 2. **A call from an infected site infects its partner.** Ties are broken, so any other version is smaller.
+// 2. **A call from an infected site infects its partner.** No two writes share a version, so any other value loses.
 // 3. **Such a call eventually happens.** While some site is not infected, each round brings a chance that an infected site picks it and the
 //    message arrives. Even if that chance is only 1%, the chance of failing t times in a row is 0.99ᵗ, which shrinks towards zero.
 //
-// So once writes stop, all replicas become identical with probability 1. This is **eventual consistency**. Lost, late and duplicate
-// messages can only delay it, because `merge` takes a maximum, and a maximum depends neither on order nor on repetition.
+// So once writes stop, all replicas become identical, or *converge*, with probability 1. This is **eventual consistency**. Lost, late and
+// duplicate messages can only delay it, because `merge` takes a maximum, and a maximum depends neither on order nor on repetition.
 //
-// The guarantee sets no deadline, and no site ever learns that an update has reached all the others. Until it has, a read may return an
-// outdated value. We also assume that every site knows all the others, that partitions heal, and that no site lies. Our sites have no
-// disk, so an update dies if all its holders crash.
+// The guarantee sets no deadline, and no site ever learns that an update has reached all the others. Until it has, a read may return a
+// stale value. We also assume that every site knows all the others, that partitions heal, and that no site lies. Our sites have no disk,
+// so an update dies if all its holders crash.
 //
 // ### Your turn: the copy that repairs itself
 //
-// You will build anti-entropy for many keys, in three stages. `Gossiper` already has the timer, and answers reads. Its messages are the
-// library's `Sync` records. The map `items` holds an `Item` for each key: `new Item(value, number, id())` is a value with a version
-// number, written by this node.
+// You will build anti-entropy for many keys, in three stages. `Gossiper` already has the timer, and answers reads. Its messages are
+// records of the library's type `Sync`, named for keeping replicas in sync. The map `items` holds an `Item` for each key: `new
+// Item(value, number, id())` is a value with a version number, written by this node.
 //
 // **Stage 1: the newer wins.** Write two of the four methods.
 //
@@ -337,13 +340,13 @@ double tenThousand = rounds(Exchange.PUSH, 10_000);
 reveal(tenfold, "" + Stream.of(180, 36, 24, 18).min(Comparator.comparingDouble(option -> Math.abs(option - tenThousand))).get())
 
 // %% [markdown]
-// Ten times as many sites take only five or six more rounds with push.
+// Ten times as many sites take only five or six more rounds with push. Let's work out the formula beside that line.
 //
 // <!-- end of reveal -->
 //
-// **At the beginning, the infected sites double.** Nearly every site is susceptible, so hardly any call is wasted. Each infected site
-// calls one site (push), or is called by one on average (pull). So 1 becomes 2, 4, 8, and about log₂ n rounds reach a good part of n
-// sites.
+// **At the beginning, the number of infected sites doubles each round.** Nearly every site is susceptible, so hardly any call is wasted.
+// Each infected site calls one site (push), or is called by one on average (pull). So 1 becomes 2, 4, 8, and about log₂ n rounds reach a
+// good part of n sites.
 //
 // **At the end, pull beats push.** Imagine you are the last site without the update. If you ask, any partner can give it to you. If you
 // wait to be told, about a thousand calls go to random sites, and quite often none comes to you.
@@ -375,8 +378,9 @@ pushAndPull
 // - With **push**, each of the nearly n infected sites misses it with probability 1 − 1/n, so all miss it with about (1 − 1/n)ⁿ. For any
 //   large n that is close to 0.37, or 1/e, where e = 2.718… is the base of the natural logarithm, ln. So **p only becomes p/e**.
 //
-// With 100 of 1,000 sites left, pull therefore needs about two more rounds, and push about five. In general, push spends ln n rounds on
-// the last sites, which makes about **log₂ n + ln n rounds** in all. Push-pull is the fastest, because it gains from both directions.
+// With 100 of 1,000 sites left, pull therefore needs about two more rounds (10 left, then none), and push about five (37, 14, 5, 2, …).
+// In general, it takes ln n divisions by e to get from n down to 1. With the doubling, push needs about **log₂ n + ln n rounds** in all.
+// Push-pull is the fastest, because it gains from both directions.
 //
 // Each site makes one call per round, and receives one on average, however large the cluster is. This is why gossip scales. More calls
 // per round, a higher *fanout*, would trade load for speed. The price is redundancy: push sends on the order of n log n messages, where
@@ -431,7 +435,7 @@ held(deleted)
 // 4. The caller keeps the newer items, and sends the wanted ones.
 // 5. The partner keeps those that are still newer than its own.
 //
-// Here is a recording of our solution to the exercise. A has the newer x, B has the newer y, and they agree on z.
+// Here is a recording of our solution to the exercise. At first A has the newer x, B has the newer y, and they agree on z.
 
 // %% tags=["recorded"]
 // Recorded: one exchange between two Gossipers
@@ -481,7 +485,7 @@ grade("30-anti-entropy", Gossiper.class)
 // So far, only the caller learns anything. Make one call repair both nodes.
 //
 // - `compare`: also list the keys that you lack or that are newer in the digest, and reply with `new Items(newer, wanted)`.
-// - `take`: send back the items that `wanted` names, and ask for nothing in return.
+// - `take`: send back the items that `wanted` names in another `Items` message, and ask for nothing in return.
 //
 // Never send `Items` with both parts empty, or two nodes may answer each other forever.
 
@@ -494,11 +498,11 @@ grade("30-anti-entropy", Gossiper.class)
 // **Anti-entropy never falls silent.** The cheaper kind of gossip is **rumour mongering**. A site pushes only its recent updates, and
 // stops spreading one after k calls in a row to sites that knew it already. The site is then *removed* from that epidemic. But a rumour
 // can die out too early. The fraction of sites that it misses is its **residue**: about 18% for k = 1, and 4% for k = 2, as we [measure
-// later](#What-a-smaller-residue-costs). So the two are combined: rumours spread updates cheaply, and occasional anti-entropy reaches the
-// rest.
+// later](#What-a-smaller-residue-costs). So systems combine both kinds of gossip: rumours spread updates cheaply, and occasional
+// anti-entropy reaches the rest.
 //
 // **Convergence can lose a write.** A site needs no other machine to accept a write, so it keeps working in a partition. What is such a
-// write worth? Two clients change the value on opposite sides of one.
+// write worth? Two clients change the value on opposite sides of a partition.
 
 // %%
 Run<?> conflict(int n) {
@@ -513,22 +517,23 @@ held(torn)
 
 // %% [markdown]
 // Both writes are acknowledged, and for six seconds the two sides disagree. Both have version number 1, so *coffee* wins only because n3
-// comes after n0. The client in the west is never told that *tea* was lost.
+// comes after n0. The client in the west is never told that *tea* was lost. It would have lost even if written five seconds after
+// *coffee*: the "last" writer need not be the last in time.
 //
 // - **Choose gossip** when there are many nodes, each must be able to carry on alone, and a value that is a few seconds old does no harm.
 //   Typical examples are lists of live nodes, load figures and settings.
 // - **Choose one central store** when it can serve all its readers, and they can wait while it is unreachable. It is simpler and its
 //   answers are fresher, but its load grows with the number of nodes.
-// - **Ask a majority first** when two nodes must never both believe that they have won, as with locks and payments. Any two majorities
+// - **Ask a majority first** when two nodes must never both believe that they have won, as in choosing a primary. Any two majorities
 //   overlap ([lesson 14](../1-the-problem/14-failure-modes.ipynb)), so at most one side of a partition can go ahead. The next unit builds
 //   on this.
 //
 // ## What to remember
 //
-// 1. **Random calls replace the master.** News reaches n nodes in about log n rounds, at one call per node per round, despite losses and
-//    crashes.
+// 1. **Random calls replace the master.** The time to reach n nodes grows only with log n, at one call per node per round, despite losses
+//    and crashes.
 // 2. **Versions make replicas converge.** Every node keeps the newest, so a deletion needs a version too.
-// 3. **Eventual consistency is a weak promise.** Reads can be outdated, and one of two concurrent writes is silently lost.
+// 3. **Eventual consistency is a weak promise.** Reads can be stale, and one of two concurrent writes is silently lost.
 //
 // Test yourself, and then go on to [the readings](#The-readings).
 //

@@ -27,7 +27,7 @@ sketch("A ping is lost, and a helper finds another path", "prober", "helper", "t
 // so before it concludes anything, the prober asks a third node to try, with a *ping-req*.
 //
 // This exchange is the heart of SWIM (Das, Gupta and Motivala, 2002), with which HashiCorp's Consul and Nomad keep track of their
-// machines. We will start with the ping alone, and add a rule each time it gets a healthy node declared dead.
+// machines. We will start with the ping alone, and add a rule each time a healthy node is declared dead.
 //
 // | | |
 // |---|---|
@@ -38,9 +38,10 @@ sketch("A ping is lost, and a helper finds another path", "prober", "helper", "t
 //
 // ## 1 · Who is still there?
 //
-// A **membership protocol** keeps on each node a list of the nodes that are alive, the **members**. The obvious method is heartbeats:
-// every second, every node tells every other node *I am here*. That makes n · (n − 1) messages a second: 90 for ten nodes, and about 100
-// million for 10,000. Sending them less often delays detection, and sending them all to one monitor makes that monitor a bottleneck.
+// A **membership protocol** keeps on each node a list of the nodes that are alive, the **members**. Unlike the fixed `members()` of
+// earlier lessons, this list changes. The obvious method is heartbeats: every second, every node tells every other node *I am here*. That
+// makes n · (n − 1) messages a second: 90 for ten nodes, and about 100 million for 10,000. Sending them less often delays detection, and
+// sending them all to one monitor makes that monitor a bottleneck.
 //
 // In SWIM each node sends **one** ping a second, to a single other node. In a cluster of 10, a crash is noticed after
 // about two seconds. How long does it take in a cluster of 10,000?
@@ -114,8 +115,8 @@ reveal(big, closestOption(times[times.length - 1]))
 // takes the members in turn, or **round-robin**, and shuffles its list after each pass. If the period ends without an ack, the probe has
 // failed. For now, that means death, and no other node is told.
 //
-// Pings and acks name the prober. They also carry a sequence number, so that a late ack from an earlier period cannot vouch for the
-// present target.
+// Pings and acks name the prober, so that a third node can relay them. They also carry the period's number, `seq`. Like a request id, it
+// keeps a late ack from being mistaken for the current one.
 
 // %%
 class Pinger extends Node<Object> {
@@ -125,7 +126,7 @@ class Pinger extends Node<Object> {
 
     int seq;                                    // the number of this period
     NodeId target;                              // null once an ack has arrived
-    List<NodeId> round = new ArrayList<>();     // still to probe in this round
+    List<NodeId> pass = new ArrayList<>();      // still to probe in this pass
     Set<NodeId> dead = new TreeSet<>();
 
     @Override protected void start() {          // begin at a random moment
@@ -142,9 +143,9 @@ class Pinger extends Node<Object> {
     void nextProbe() {
         if (target != null) probeFailed(target);
         after(seconds(1), new Period());
-        round.removeAll(dead);
-        if (round.isEmpty()) round = shuffledMembers();
-        target = round.isEmpty() ? null : round.removeLast();
+        pass.removeAll(dead);
+        if (pass.isEmpty()) pass = shuffledMembers();
+        target = pass.isEmpty() ? null : pass.removeLast();
         if (target != null) post(target, new Ping(++seq, id()));
     }
     List<NodeId> shuffledMembers() {            // the live peers, in random order
@@ -153,7 +154,7 @@ class Pinger extends Node<Object> {
         return others;
     }
     void probeFailed(NodeId who) { dead.add(who); }
-    void post(NodeId to, Object msg) { send(to, msg); }
+    void post(NodeId to, Object msg) { send(to, msg); }   // a subclass can add news
 }
 
 // %% [markdown]
@@ -183,7 +184,8 @@ int deadEntries(Run<? extends Pinger> run) {
 firstLostProbe(brokenLink(Pinger::new))     // runs that, and draws one probe
 
 // %% [markdown]
-// n0 declares n2 dead, although n1 can still talk to both. This is a *false positive*: a healthy node is judged to have failed.
+// n0 declares n2 dead, although n1 can still talk to both. This is lesson 14's false alarm, or false positive: a healthy node is judged
+// to have failed.
 //
 // Pinging again would not help, because those pings would take the same path. So if no ack has come after 200 ms, the prober sends a
 // **ping-req** (ping request) to k random members, typically three. Each of these *helpers* pings the target and relays its ack. This is
@@ -260,13 +262,13 @@ Shown whoKnows(Cluster<Swim> nodes, Duration time) {
 whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 
 // %% [markdown]
-// As in any epidemic, the time to reach n nodes grows with log n. So a node can stop repeating an update after a small multiple of log n
-// messages: ours stop after 9 in a cluster of ten, and after 30 in one of 10,000. A message holds at most six updates. If more are
-// waiting, those that have been sent least often go first.
+// By 8 s, every node has heard. As in any epidemic, the time to reach n nodes grows with log n. So a node can stop repeating an update
+// after a small multiple of log n messages: ours stop after 9 in a cluster of ten, and after 30 in one of 10,000. A message holds at most
+// six updates. If more are waiting, those that have been sent least often go first.
 //
-// ## 4 · Suspicion and incarnation numbers
+// ## 4 · A slow node needs time to answer
 //
-// Now one node's mistake becomes every node's mistake. A rate of 0.77% sounds small, but ten nodes make 600 probes a minute, so four or
+// Gossip also spreads mistakes. Our false positive rate of 0.77% sounds small, but ten nodes make 600 probes a minute, so four or
 // five of them fail. And a node that pauses, as in a long garbage collection, answers no helper either. Below, n3 freezes from 2 s to 5
 // s.
 
@@ -275,19 +277,19 @@ Cluster<Swim> frozen(int size, Supplier<Swim> node) {
     return cluster(size, node).seed(1)
             .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
 }
-// Swim's settings: a failed probe means death, and the dead stay dead
+// The paper's settings, but with no time to protest; the dead stay dead
 var hasty = Options.PAPER.withSuspicion(0).withFinalDeath(true);
 var expelled = frozen(4, () -> new Swim(hasty)).run(seconds(12));
 expelled.beliefs().title("If a failed probe means death")          // draws the lists
 
 // %% [markdown]
 // Each row at the top shows what the other nodes believe about that node over time. The grid shows every node's list at the time on the
-// slider. n3 wakes up and protests (the diamond), but too late. A pause of three seconds has cost n3 its membership, and a storage system
-// would now start copying all its data to other nodes.
+// slider; an empty cell means *alive*. n3 wakes up and protests (the diamond), but too late. A pause of three seconds has cost n3 its
+// membership, and a storage system would now start copying all its data to other nodes.
 //
-// So a failed probe should only make the target a **suspect**. A suspect is still a member, and is still probed. The suspicion spreads as
-// an update, and if the suspect hears it, it **refutes** it by spreading *alive*. Only if no refutation arrives within the *suspicion
-// timeout* is the suspect declared dead.
+// So a failed probe should only make the target a **suspect**. Unlike in lesson 14, that is not yet a verdict: a suspect is still a
+// member, and is still probed. The suspicion spreads as an update, and if the suspect hears it, it **refutes** it by spreading *alive*.
+// Only if no refutation arrives within the *suspicion timeout* is the suspect declared dead.
 //
 // ### Your turn: whom to believe
 //
@@ -303,7 +305,7 @@ expelled.beliefs().title("If a failed probe means death")          // draws the 
 // - `accuse`: you are the node `me`, and your probe of a node has failed. `known` is what you believed about it. Return a suspicion by
 //   you, with the same incarnation number.
 // - `overrides`: you believe `known` about a node, and receive the update `heard` about it. Return whether `heard` should replace
-//   `known`. It should if its status is strictly worse, which `status().compareTo(…)` tells you.
+//   `known`. It should if its status is strictly worse. For two statuses, `a.compareTo(b)` is positive if `a` is worse.
 
 // %%
 class MyBelief implements BeliefRule {
@@ -332,10 +334,10 @@ class MyBelief implements BeliefRule {
 grade("31-belief", MyBelief.class)
 
 // %% [markdown]
-// ## 5 · Which update is newer?
+// ## 5 · Suspicion and incarnation numbers
 //
 // If bad news always wins, no refutation is ever believed. The obvious repair is to believe whatever we heard last. Let's try that on the
-// same pause, with ten nodes. `at` sets the slider.
+// same pause, with ten nodes. The call to `at` opens the picture at 12 s.
 
 // %%
 class LastHeard extends Swim {
@@ -365,17 +367,18 @@ confused.beliefs().at(seconds(12)).title("If the update that arrives last wins")
 // | suspect, 0 | alive, 1 | a late copy of the refuted suspicion is ignored |
 // | suspect, 1 | suspect, 1 | a new suspicion, which n3 must refute with incarnation 2 |
 //
-// The rule ranks updates in one line: alive 0 < suspect 0 < alive 1 < suspect 1, and so on. A node keeps the highest that it has seen, so
-// the order of arrival no longer matters. `Swim` follows this rule. Here is the pause once more, and this time n2 also really crashes, at
-// 10 s.
+// The rule puts all updates in a single order: alive 0 < suspect 0 < alive 1 < suspect 1, and so on. A node keeps the highest that it has
+// seen, so the order of arrival no longer matters. `Swim` follows this rule. Here is the pause once more, and this time n2 also really
+// crashes, at 10 s.
 
 // %%
 var refuted = frozen(10, Swim::new).crash(2, seconds(10)).run(seconds(26));
 refuted.beliefs().title("With incarnation numbers: a pause and a crash")
 
 // %% [markdown]
-// At first the pause and the crash look alike: both nodes are suspected. But n3 refutes the suspicion in incarnation 1, and that settles
-// it. n2 cannot, and is declared dead after the suspicion timeout, here 9 s.
+// At first the pause and the crash look alike: both nodes are suspected. But n3 refutes the suspicion in incarnation 1. The refutation
+// takes three seconds to catch up with the suspicion, and no node that has heard it changes its mind again. n2 cannot answer, and is
+// declared dead after the suspicion timeout, here 9 s.
 //
 // A longer timeout makes a false death rarer, and a real one slower to be declared. It should grow with log n, because the suspicion
 // needs time to reach the suspect, and the refutation needs time to come back.
@@ -411,8 +414,8 @@ back.beliefs().title("A pause, a crash and a restart")
 // ### Stage 3: rejoin
 //
 // A restarted node begins in incarnation 0, whatever the others have heard about it. Extend `answer` to refute every status except
-// `ALIVE`, unless its incarnation is below `mine`. Return a number with which your *alive* will override `heard`. In `overrides`, a
-// higher incarnation must beat even `DEAD` and `LEFT`.
+// `ALIVE`, unless its incarnation is below `mine`. Return a number with which your *alive* will override `heard`. Your `overrides` needs
+// no change if a higher incarnation already beats even `DEAD` and `LEFT`.
 
 // %%
 grade("31-belief", MyBelief.class)
@@ -439,12 +442,13 @@ grade("31-belief", MyBelief.class)
 // needs helpers adds at most 4k messages: a ping-req, a ping and two acks per helper.
 //
 // **First detection takes constant time on average.** As with push gossip, all of a period's pings miss a given node with probability at
-// most 1/e = 0.37. So on average it takes at most 1/0.63 ≈ 1.6 periods until some node probes a crashed one. (Section 1 measured 2,
-// because its nodes do not all ping at the same instant.)
+// most 1/e = 0.37. So on average it takes at most 1/0.63 ≈ 1.6 periods until some probe of a crashed node has failed. (That counts from
+// the start of a period. Section 1 measured 2, because a crash can come at any moment.)
 //
-// **Every live node eventually detects every crash.** This is *strong completeness*. A crashed node sends no ack and no refutation, so
-// any node that probes it will declare it dead. Random targets could overlook it again and again, but round-robin sets a deadline. At
-// worst a member is first in one pass and last in the next, so with m other members, two probes of it are at most 2m − 1 periods apart.
+// **Every live node eventually detects every crash.** This is lesson 14's completeness, called *strong* because it holds for every node.
+// A crashed node sends no ack and no refutation, so any node that probes it will suspect it, and later declare it dead. Random targets
+// could overlook it again and again, but round-robin sets a deadline. At worst a member is first in one pass and last in the next, so
+// with m other members, two probes of it are at most 2m − 1 periods apart.
 //
 // **Accuracy, the absence of false positives, is not guaranteed.** A slow node can look exactly like a crashed one ([lesson
 // 14](../1-the-problem/14-failure-modes.ipynb)), so SWIM can only make mistakes rare. Our figures also assume that nodes do not lie, and
