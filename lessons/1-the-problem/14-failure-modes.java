@@ -25,7 +25,7 @@ cluster(1, () -> new Watcher(seconds(60))).with(2, Heart::new).names("watcher", 
 
 // %% [markdown]
 // Time runs to the right. At 350 ms, A crashes and the network starts to delay B's messages. The watcher in the middle should replace A and
-// wait for B, but for half a second it cannot tell which is which.
+// wait for B, but as long as both are silent, it cannot tell which is which.
 //
 // There are two ways to live with that. In sections 1 to 3 you learn to guess well. In sections 4 to 6, which make a good second sitting,
 // we build a store that does not have to guess.
@@ -40,7 +40,7 @@ cluster(1, () -> new Watcher(seconds(60))).with(2, Heart::new).names("watcher", 
 // ## 1 · Three silences
 //
 // Every 100 ms, node A sends a **heartbeat**, a message that says "I am alive". The watcher *suspects* A of having crashed when it has
-// heard nothing for 200 ms. That makes it a **failure detector**. (Papers on this subject call a node a *process*, and so will we.) Each
+// heard nothing for 200 ms. That makes it a **failure detector**. (Papers on this subject call a node a *process*; we use both words.) Each
 // heartbeat restarts the watcher's timer, because `after` replaces a timer that has an equal message.
 
 // %%
@@ -146,9 +146,9 @@ predict(question, "", "after 200 ms", "after a second", "after an hour",
         "it depends on what you may assume")
 
 // %% [markdown]
-// Our helper `roundTrips` times 10,000 requests to a live process, and `missedDeadlines` draws how many exceed each timeout. On one
-// network, no message takes over 50 ms. On the other, half take under 10 ms, but one in a hundred takes over half a second, and there is no
-// upper limit (a *Pareto* distribution).
+// Our helper `roundTrips` times 10,000 *round trips*, each a request to a live process and its response. `missedDeadlines` draws how many
+// exceed each timeout. On one network, no message takes over 50 ms. On the other, half take under 10 ms, but one in a hundred takes over
+// half a second, and there is no upper limit (a *Pareto* distribution).
 //
 // <!-- reveal -->
 
@@ -192,14 +192,15 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
         : "it depends on what you may assume")
 
 // %% [markdown]
-// Pick a timeout and go up to a line. With bounded delays, wrong verdicts end at 100 ms. With unbounded delays, waiting ten times as long
+// With bounded delays, wrong verdicts end at 100 ms, which is 50 ms each way. With unbounded delays, waiting ten times as long
 // cuts them to about a tenth, but no timeout eliminates them.
 //
 // <!-- end of reveal -->
 //
 // What a designer assumes about delays is called the **timing model**. There are three.
 //
-// - **Synchronous.** There are known bounds on how long messages and computing take, and on how far clocks can drift.
+// - **Synchronous.** There are known bounds on how long messages and computing take, and on how much faster one machine's clock runs than
+//   another's.
 // - **Asynchronous.** There are no bounds. A message that is not lost arrives eventually, and nothing more is promised.
 // - **Partially synchronous.** Either there are bounds but you do not know them, or they hold only after some unknown moment, the *global
 //   stabilization time*. This fits most real networks, which behave well most of the time.
@@ -212,11 +213,13 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
 // T the two runs are indistinguishable, so the watcher says "dead" in the second run too. **In an asynchronous system, a watcher that
 // detects every crash must sometimes suspect a live process.**
 //
-// So of the two things that we want from a detector, we can guarantee only one. **Completeness** means that every crashed process is
-// eventually suspected for good. **Accuracy** means that no live process is suspected. A detector that has both is *perfect*.
+// We want two things from a detector. **Completeness** means that every crashed process is
+// eventually suspected for good. **Accuracy** means that no live process is suspected. A detector that has both is *perfect*, and we have
+// just shown that an asynchronous system has none.
 //
-// Partial synchrony lets us get close. If we double the timeout after each false alarm, it eventually passes the unknown bound, and the
-// false alarms end, although we never know when. Such a detector is *eventually perfect*.
+// Partial synchrony lets us get close, provided that heartbeats eventually stop getting lost. If we double the timeout after each false
+// alarm, it eventually passes the unknown bound, and the false alarms end, although we never know when. Such a detector is *eventually
+// perfect*.
 
 // %% tags=["check"]
 {
@@ -233,7 +236,7 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
 // ### Stage 2: learn the timeout
 //
 // Heartbeats may now be sent every 10 ms or only once a second, and they can be late or lost. No fixed timeout suits all of these networks.
-// Suspect the process only if its silence is longer than the longest gap that you have seen.
+// Still wait for ten gaps, but replace the 300 ms with the longest gap that you have seen.
 
 // %%
 grade("14-detector", MyDetector.class)
@@ -271,13 +274,13 @@ double detectionTime(List<Minute> runs, double timeout) {
 // Helper: tradeOff(runs), a chart of false alarms against detection time
 Chart tradeOff(List<Minute> runs) {
     double[] timeouts = DoubleStream.iterate(105, t -> t <= 300 && falseAlarms(runs, t) > 0, t -> t + 5).toArray();
-    var chart = chart("False alarms against detection time").subtitle("50 runs of a minute each; the labels are timeouts")
+    var chart = chart("False alarms against detection time").subtitle("50 runs of a minute each; timeouts are in ms")
             .x("mean detection time (ms)").y("false alarms per minute").logY();
     if (timeouts.length == 0) return chart.label(detectionTime(runs, 105), 1, "no false alarms, even at 105 ms");
     chart.line("one point per timeout", Arrays.stream(timeouts).map(t -> detectionTime(runs, t)).toArray(),
             Arrays.stream(timeouts).map(t -> falseAlarms(runs, t)).toArray());
     for (int t : List.of(110, 150, 180, 220, 280)) {
-        if (falseAlarms(runs, t) > 0) chart.label(detectionTime(runs, t), falseAlarms(runs, t), t + " ms");
+        if (falseAlarms(runs, t) > 0) chart.label(detectionTime(runs, t), falseAlarms(runs, t), "timeout " + t);
     }
     return chart;
 }
@@ -293,16 +296,17 @@ double avoided = 1 - falseAlarms(recorded, 180) / falseAlarms(recorded, 150);
 reveal(question2, avoided > 0.7 ? "nine in ten" : avoided > 0.25 ? "about half" : "hardly any")
 
 // %% [markdown]
-// We would like to be in the bottom left corner, but a timeout only moves us along the curve. The reason is simple: a false alarm is a gap
-// between heartbeats that is longer than the timeout, and a crash is detected one timeout after the last heartbeat.
+// We would like to be in the bottom left corner, but a timeout only moves us along the curve. A false alarm is a gap
+// between heartbeats that is longer than the timeout, and a crash is detected one timeout after the last heartbeat. That usually arrived
+// before the crash, so the detection time is a little shorter than the timeout.
 //
 // The gaps also explain the staircase. Normally a gap is close to 100 ms. A lost heartbeat makes one of about 200 ms, which happens 12
 // times a minute, and a timeout of 180 ms is hardly better against that than one of 150. Two losses in a row make the next step.
 //
 // <!-- end of reveal -->
 //
-// Your detector sits at the far right of such a curve: after one long partition, it is slow forever. It is better to decide how many false
-// alarms we can afford, and ignore that share of the longest gaps. Here is a recording of our solution, beside the rules of stages 1 and 2.
+// Your detector sits at the far right of such a curve: after one long partition, it is slow forever. To stay fast, we can accept a few
+// false alarms, and ignore the longest gaps. Here is a recording of our solution, beside the rules of stages 1 and 2.
 
 // %% tags=["recorded"]
 // Recorded: three detectors hear the same heartbeats
@@ -338,10 +342,14 @@ threeDetectors()
 // ### Stage 3: a detector with a budget
 //
 // `budget`, between 0.02 and 0.4, is the share of gaps that may cause a false alarm. Choose as your timeout the gap that only this share of
-// all gaps exceeds; such a value is called a *quantile*. With 100 gaps and a budget of 0.05, it is the sixth longest.
+// all gaps exceeds; such a value is called a *quantile*. With 100 gaps and a budget of 0.05, skip the five longest and take the sixth.
+// If the number to skip is a fraction, round it down.
 //
-// The check leaves room for chance. It counts false alarms after the first 40 gaps, and allows twice the budget, plus ten. You must suspect
-// a crashed process within twice the *ideal timeout*, the quantile of the whole run, plus half a heartbeat interval.
+// This detector's false alarms never end, so real budgets are far smaller. It also misses a crash during the first ten gaps, when a real
+// one would use a fixed timeout.
+//
+// The check leaves room for chance. After the first 40 gaps, it allows twice as many false alarms as the budget does, plus ten. It calls
+// the quantile of the whole run the *ideal timeout*. Detecting a crash may take twice that long, plus half a heartbeat interval.
 
 // %%
 grade("14-detector", MyDetector.class)
@@ -349,28 +357,28 @@ grade("14-detector", MyDetector.class)
 // %% [markdown]
 // ## 4 · Ways to fail
 //
-// Crashing and being slow are two **failure modes**: ways in which a process can depart from what it should do, as others see it. A process
-// that never fails is called *correct*. Say that a server should answer "What is 5²?" with 25, within 50 ms.
+// Crashing and being slow are two **failure modes**: ways in which a process can depart from what it should do, as others see it. Say that
+// a server should answer "What is 5²?" with 25, within 50 ms.
 //
 // | mode | what the server may do | what you might see | a typical cause |
 // |---|---|---|---|
 // | **fail-stop** | stop forever, in a way that others can reliably detect | no answer, and proof that none will come | a crash, with a perfect detector |
 // | **crash-stop** | stop forever, without notice | no answer, now or later | broken hardware |
 // | **omission** | fail to send or receive some messages | no answer now, but one next time | a full buffer |
-// | **timing** | give the right value at the wrong time | 25, after a second | overload |
+// | **timing** | give the right value at the wrong time, or never | 25, after a second | overload |
 // | **Byzantine** | anything, including lying | 17, while another user is told 25 | a bug or an intruder |
 //
 // Each row includes those above it: a crash omits every further message, and an omitted message is infinitely late. So a protocol that
 // tolerates one mode tolerates the milder ones. Real servers also restart. Under **crash-recovery**, a process may come back without its
-// memory, but with what it had synced to its disk.
+// memory, but with what it had synced to its disk. If it has synced all that matters, others see only omissions.
 //
 // Networks have modes too. A *reliable* one delivers every message once. A **fair-loss** one may lose, duplicate and reorder messages, but
 // a sender that keeps trying gets through. The retries and duplicate filter of [lesson 13](13-rpc-and-threads.ipynb) turn the second into
 // the first.
 //
 // Our assumptions about network, processes and timing together form the **system model**, and a protocol promises nothing outside its
-// model. Most databases choose fair loss, crash-recovery and partial synchrony. Tolerating Byzantine failures takes more servers and
-// messages, and pays mainly where their owners don't trust each other.
+// model. Most replicated databases choose fair loss, crash-recovery and partial synchrony. Tolerating Byzantine failures takes more servers
+// and messages, and pays mainly where their owners don't trust each other.
 //
 // ## 5 · Wait forever, or be wrong
 //
@@ -378,7 +386,8 @@ grade("14-detector", MyDetector.class)
 // with a *version* that is higher for a newer value. A writer changes it to 42, and then tells a reader that it is `Done`. The reader must
 // get 42.
 //
-// Our base class `StoreNode` holds only the message records and two ways to send them. An `Ack` is an acknowledgement: "I have stored it."
+// Our base class `StoreNode` holds only the message records, `sendToReplicas` and `sendToReader`. `Write` and `Value` carry a version and a
+// value. The writer starts by sending itself a `Write` on a timer. An `Ack` is an acknowledgement: "I have stored it."
 
 // %% jupyter={"source_hidden": true}
 // Helper: StoreNode, with the store's messages
@@ -440,8 +449,8 @@ Object showWrite(Run<Node<?>> run) {
 }
 
 // %% [markdown]
-// The obvious plan is to wait for all three replicas, so that the reader can ask any of them. Our helper `store` builds the cluster, and
-// `showWrite` draws the run.
+// The obvious plan is to wait for all three replicas, so that the reader can ask any of them. Our helper `store` builds the cluster, with
+// replicas r0, r1 and r2, and `showWrite` draws the run.
 
 // %%
 var stuck = store(3, () -> new StoreWriter(3)).crash(0, ms(5)).run();
@@ -490,11 +499,14 @@ Run<Node<?>> lateWrite(Cluster<Node<?>> store, Duration delay) {
     return steady.fault(new Fault.Lag(ms(0), null, List.of(writer), List.of(0), delay)).run();
 }
 Object showRead(Run<Node<?>> run) {
-    Set<NodeId> used = run.nodes().getLast() instanceof StoreReader reader ? reader.responses.keySet() : Set.of();
+    Map<NodeId, StoreNode.Value> responses = run.nodes().getLast() instanceof StoreReader reader ? reader.responses : Map.of();
+    Set<NodeId> used = responses.keySet();
+    NodeId newest = used.stream().max(Comparator.comparing(id -> responses.get(id).version())).orElse(null);
+    String note = newest != null && responses.get(newest).version() > 0 ? "has 42 when it is read" : "still has 0";
     return run.spaceTime().withArguments().title("The reader " + outcome(run))
             .subtitle("Write and Value carry a version and a value; unused reads are left out")
             .without(e -> e.type().equals("Read") && !used.contains(e.to()) || e.type().equals("Value") && !used.contains(e.from()))
-            .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Write") && e.node().index() == 0, "42 reaches r0");
+            .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Read") && e.node().equals(newest), note);
 }
 Object showStore(Run<Node<?>> run) {
     return run.view().tiers("writer", "StoreReplica", "reader").clients("writer reader").rows("value", "result").request("Write")
@@ -508,8 +520,8 @@ showRead(stale)                            // helper: draws it
 
 // %% [markdown]
 // Follow the long arrow, the `Write` to r0. The writer gives up on r0 and reports success. But r0 is alive, and is the first to answer the
-// reader. The result is a *stale read*: it misses a write that was acknowledged before the read began. We assumed fail-stop, and got a
-// timing failure.
+// reader. The result is a *stale read*: it misses a write that was acknowledged as complete before the read began. We assumed fail-stop,
+// and got a timing failure.
 //
 // Our two attempts break two different kinds of promise.
 //
@@ -534,7 +546,7 @@ showRead(lateWrite(twoOfThree, ms(50)))
 // Again r0 answers 0, but the reader waits for a second response, which has a higher version. This is the whole protocol:
 //
 // 1. The writer sends `Write(version 1, value 42)` to all replicas.
-// 2. A replica stores the value if its version is newer than its own, and replies `Ack`.
+// 2. A replica stores the value if the message has a higher version than its own copy. Either way, it replies `Ack`.
 // 3. When a majority has acknowledged, the write is complete. The writer sends `Done` to the reader.
 // 4. The reader sends `Read` to all replicas, and each responds with its version and value.
 // 5. When a majority has responded, the reader takes the value with the highest version.
@@ -550,11 +562,17 @@ showRead(lateWrite(twoOfThree, ms(50)))
 // | acknowledged the write | ● | ● | ● | | |
 // | responds to the reader | | | **42, version 1** | 0, version 0 | 0, version 0 |
 //
-// A group that is large enough to overlap every other group that matters is a **quorum**. Majorities are the usual choice.
+// A group that is large enough to overlap every other group that matters is a **quorum**: here, every read quorum overlaps every write
+// quorum. Majorities are the usual choice.
 //
 // **Liveness needs *w* and *r* to be at most *n* − *f*,** because *f* replicas may never answer. Together, the two conditions give 2(*n* −
 // *f*) > *n*, or ***n* ≥ 2*f* + 1**. Three replicas tolerate one failure, and five tolerate two. The argument never mentions time or asks
-// which replica has failed, so it covers crashes, omissions and timing failures alike.
+// which replica has failed, so it covers crash-stop, omission and timing failures alike. Two modes need more.
+//
+// - **Crash-recovery.** If r2 in the table restarts with an empty memory, the reader gets 0. So a replica must sync its version and value
+//   to disk *before* it sends `Ack`.
+// - **Byzantine.** Two groups of *n* − *f* may share only *n* − 2*f* replicas. To include an honest one, that must exceed *f*, so we need
+//   at least 3*f* + 1 replicas, and a way to tell which response is true.
 //
 // Here are five replicas, one of which has crashed. Press **Play**: neither client ever finds out, or needs to. *Try it:* crash a second
 // replica, and then a third.
@@ -567,11 +585,11 @@ showStore(oneDown)                                 // helper: the cluster view
 // %% [markdown]
 // With three down, the store stops, but gives no wrong answer. The same happens on the smaller side of a partition, since only one side can
 // have a majority. That is the price of quorums, along with 2*f* + 1 copies and a round trip to a majority for every read and write.
-// Databases such as etcd and Cassandra use quorums to protect their data, and heartbeats to decide which servers to stop waiting for.
+// Databases such as etcd use quorums to protect their data, and heartbeats to decide which servers to stop waiting for.
 //
-// **What our model leaves out.** There is one write, and the read begins after it. Clients neither fail nor resend lost messages. Replicas
-// neither lie nor forget; agreeing despite *f* liars generally takes at least 3*f* + 1 nodes. Above all, at most *f* fail, whereas five
-// replicas with the same bug fail together.
+// **What our model leaves out.** There is one write, and the read begins after it. Clients neither fail nor resend lost messages. Above
+// all, at most *f* replicas fail. If each of three is down 1% of the time, two are down together about 3 × 1% × 1% = 0.03% of the time, but
+// only if they fail independently. Replicas with the same bug or power supply fail together.
 
 // %% tags=["check"]
 {
@@ -607,14 +625,17 @@ showStore(oneDown)                                 // helper: the cluster view
 //
 // ## The next problem
 //
-// So far, we have told you what failed and when. In production you get only an alert and some charts. In your first incident, a shop keeps
-// every order on three replicas and waits for a majority, just as we did. Yet orders are missing, and you are on call.
+// So far, we have told you what failed and when. In production you get only an alert and some charts. Next comes your first *incident*, an
+// exercise in which you diagnose a failing system. A shop keeps every order on three replicas and waits for a majority, just as we did. Yet
+// orders are missing, and you must find out why.
 
 // %% [markdown]
 // ## Going further
 
 // %% [markdown]
 // ### Six ways to fail
+//
+// Papers call a process that never fails *correct*.
 //
 // The reading splits Byzantine failures in two, and calls crash-stop simply *crash*. Again, the server should answer "What is 5²?" with 25,
 // within 50 ms.

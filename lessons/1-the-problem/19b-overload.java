@@ -32,7 +32,9 @@ queueOf(miniature(Database::new)).title("The network was repaired at 5 s, yet ev
 //
 // Our full-size database executes one query at a time, in 1/300 of a second: its *service time*. So it can finish at most 300 queries a
 // second, which is its **capacity**. Queries that arrive while it is busy wait in a queue. Each carries a **deadline**, the time at which
-// its sender will stop waiting, but for now the database ignores that.
+// its sender will stop waiting, measured from the start of the run. For now the database ignores it.
+//
+// Each query is queued inside a `Done` message. To simulate executing it, the database sends itself that message one service time later.
 
 // %%
 record Query(int request, int attempt, Duration deadline) {}
@@ -227,8 +229,9 @@ distsys.see.Queues queueOf(Run<?> run) {
 // | **vulnerable** | demand from 150 to 300, and all looks well | if it is strong enough, starts the loop |
 // | **metastable** | the same demand, but no goodput | none is needed any more |
 //
-// A load test without a trigger finds the *advertised capacity* of 300. The **hidden capacity**, below which the system heals itself, is
-// 150. Many systems run between the two for years, on purpose: ours would need nearly twice the hardware to be stable.
+// Raising the demand until requests fail, with no trigger, finds the *advertised capacity* of 300. The **hidden capacity**, below which the
+// system heals itself, is 150. Many systems run between the two for years, on purpose: ours would need nearly twice the hardware to be
+// stable.
 
 // %%
 var edge = "At 280 requests a second, how long an outage starts a lasting storm?";
@@ -254,7 +257,7 @@ reveal(edge, IntStream.of(100, 1050, 3000).filter(millis -> atEnd(afterOutage(28
         .mapToObj(millis -> millis == 100 ? "about 0.1 s" : "about " + millis / 1000 + " s").findFirst().orElse("about 8 s"))
 
 // %% [markdown]
-// Move the slider one step to the left. After 950 ms not a single request fails; after 1,050 ms the site is down for good.
+// Move the slider one step to the left. After an outage of 950 ms, not a single request fails; after 1,050 ms the site is down for good.
 //
 // <!-- end of reveal -->
 //
@@ -263,8 +266,8 @@ reveal(edge, IntStream.of(100, 1050, 3000).filter(millis -> atEnd(afterOutage(28
 // drain, and readmit users gradually.
 //
 // The **root cause is the loop, not the trigger**. Repair the network, and next time a burst of traffic will start the same storm. Retries
-// are not the only such loop. A cache that has been emptied sends all its traffic to the database, which is then too slow to refill it. And
-// moving an overloaded replica's work to the others can overload them too: a *cascading failure*.
+// are not the only such loop. A *cache* keeps recent replies to spare the database. If it is emptied, all its traffic goes to the database,
+// which is then too slow to refill it. And moving an overloaded replica's work to the others can overload them too: a *cascading failure*.
 //
 // ## 4 · Cut the loop at the server
 //
@@ -323,12 +326,13 @@ compare(remedies)
 //   A queue of 150 takes half a second, as long as the database keeps its speed.
 // - **Deadlines** need no such guess, but they do need a margin. *Try it:* change the 10 ms to 0. The database then picks queries that
 //   are just about to expire, and finishes them just too late.
-// - **LIFO** serves fresh queries while their clients are waiting, and starves the old ones.
+// - **LIFO** serves fresh queries while their clients are waiting, and may never serve the old ones.
 //
-// The short queue, deadlines and LIFO work for one reason: nearly all the capacity goes into replies that arrive in time.
+// The short queue, deadlines and LIFO work for one reason: nearly all the capacity goes into replies that arrive in time. Goodput even
+// exceeds the demand of 280 while the database catches up.
 //
-// We can combine the first two, and work out on arrival whether a query will meet its deadline. Here is the opening run again, in a
-// recording of our solution.
+// We can combine admission control with deadlines, and work out on arrival whether a query will meet its deadline. Here is the opening run
+// again, in a recording of our solution.
 
 // %% tags=["recorded"]
 // Recorded: the opening run, with an admission rule
@@ -348,14 +352,14 @@ withAdmission()
 // %% [markdown]
 // ### Your turn: a retry budget and an admission rule
 //
-// You will write a policy against overload in three stages. The server and its client, the web server, each get their own object of your
-// class. All times are in milliseconds.
+// You will write a policy against overload in three stages: first which queries to admit, and later when to retry (the *retry budget* of
+// section 5). The server and its client, the web server, each get their own object of your class. All times are in milliseconds.
 //
-// **Stage 1.** Write only `admit`, which the server calls when a query arrives. It must first finish `ahead` other queries. Each of them,
-// and the new one, takes `serviceTime`. The deadline is `timeLeft` away, which is negative if it has passed.
+// **Stage 1.** Write only `admit`, which the server calls when a query arrives. The server must first finish `ahead` other queries. Each of
+// them, and the new one, takes `serviceTime`. The deadline is `timeLeft` away, which is negative if it has passed.
 //
-// Return `false` if the query would finish after its deadline. You may keep a margin, but must admit a query that needs at most half of
-// `timeLeft`.
+// Return `false` if the query would finish after its deadline. This already counts its own service time, so the check needs no further
+// margin. If you keep one, you must still admit a query that needs at most half of `timeLeft`.
 
 // %%
 class MyPolicy implements OverloadPolicy {
@@ -393,8 +397,11 @@ grade("19b-retry-budget", MyPolicy.class)
 // its traffic. At 10%, the factor in our inequality falls from 2 to 1.1, and the hidden capacity rises from 150 to 272. Rare failures are
 // still retried, because they fit in the budget.
 //
-// One form is a **token bucket**: a counter with a ceiling, to which each success adds a little and from which each retry takes a lot. When
-// nothing succeeds, retries stop altogether. This recording shows our solution against the original database, which sheds nothing.
+// One form is a **token bucket**: a counter that successes fill, up to a maximum, and that retries are paid from. Say that a success adds 1
+// token, a retry costs 50, and the bucket holds 150. That allows a burst of three retries, and then one per 50 successes. When nothing
+// succeeds, retries stop altogether.
+//
+// This recording shows our solution against the original database, which sheds nothing.
 
 // %% tags=["recorded"]
 // Recorded: a web server with a retry budget
@@ -411,7 +418,9 @@ Chart withBudget() {
     assert Arrays.stream(perSecond(run, "sent")).allMatch(sent -> sent < 295) : "no storm";
     assert perSecond(run, "inTime")[15] == 0 && atEnd(run, "inTime") >= 280 : "a slow recovery";
     var chart = overTime("With a retry budget, traffic stays flat and the site recovers on its own", seconds(2)).y("per second");
-    return plot(plot(chart, "queries sent", run, "sent"), "replies in time", run, "inTime");
+    plot(chart, "queries sent", run, "sent");
+    plot(chart, "replies", run, "replies");
+    return plot(chart, "replies in time", run, "inTime");
 }
 withBudget()
 
@@ -428,11 +437,11 @@ withBudget()
 // ### Stage 2: a retry budget
 //
 // The client calls `succeeded()` when an attempt succeeds, and `failed(attempt, random)` when one times out or is refused. `attempt` counts
-// from 1 within each request. Return `GIVE_UP`, or the pause before the retry; use 100 for now. Keep a token bucket in `savings`: successes
-// add to it, up to a ceiling, and retries are paid from it. Choose its numbers so that:
+// from 1 within each request. Return `GIVE_UP`, or the pause before the retry; use 100 for now. Keep a token bucket in `savings`, which may
+// start empty, and give up if it cannot pay for a retry. Choose the cost of a retry and the bucket's maximum yourself. The rules are:
 //
 // - A request gets at most three attempts, including the first.
-// - Any *n* requests in a row get at most 20 + *n* / 5 retries. Even a week without failures must not pay for a storm.
+// - Any *n* requests in a row get at most 20 + *n* / 5 retries: a burst of 20, and then one per five requests.
 // - Rare failures are retried, even if a long outage came earlier. After 200 successes, we fail 10 of the next 250 requests once, sometimes
 //   two in a row. Retry at least nine of them.
 
@@ -444,7 +453,8 @@ grade("19b-retry-budget", MyPolicy.class)
 //
 // How long should the pause be? The usual advice is **exponential backoff**: double it after each failure, up to a cap. But clients that
 // fail together then pause equally long, and all return together, as a *thundering herd*. **Jitter**, randomness in the pause, spreads them
-// out. *Full jitter* draws the pause from zero up to the exponential ceiling, as our solution does in this recording.
+// out. *Full jitter* draws the pause from zero up to a *ceiling*, and doubles that ceiling after each failure. Here is a recording of our
+// solution.
 
 // %% tags=["recorded"]
 // Recorded: when 100 clients retry, with and without jitter
@@ -471,7 +481,7 @@ herd()
 
 // %% [markdown]
 // Could that replace the budget? Let's give the original web server full jitter, with a generous ceiling of 4 s. `random().delay` draws a
-// time between two limits.
+// time between two limits, and `2L << failures` doubles 2 once per failure.
 
 // %%
 class Patient extends Web {
@@ -485,7 +495,10 @@ var patient = site(() -> new Patient(280), Database::new, blip, seconds(16));
 rates(patient, blip)
 
 // %% [markdown]
-// The storm builds more slowly, but still settles at around 560 queries a second. Backoff reduces traffic in a **closed loop**, where a
+// The storm builds more slowly, but still settles at around 560 queries a second. The reason lies in how requests arrive. There are two
+// patterns, whose names have nothing to do with our feedback loop.
+//
+// Backoff reduces traffic in a **closed loop**, where a
 // fixed number of clients each finish one request before they make the next: a client that pauses sends nothing. Our users form an **open
 // loop**: new ones arrive however many are waiting. Each still causes two queries, and the retries postponed from this second are replaced
 // by those postponed from earlier ones.
@@ -495,8 +508,8 @@ rates(patient, blip)
 //
 // ### Stage 3: spread the retries
 //
-// Replace your fixed pause with backoff and full jitter. `random` is a fresh number from 0 up to 1. No pause may exceed 1,000, and at most
-// half of the pauses after a given attempt may fall within any 10 ms. A ceiling of 100 or more is ample.
+// Replace your fixed pause with backoff and full jitter. The parameter `random` is a fresh number from 0 up to 1. Keep the ceiling between
+// 100 and 1,000 ms. We check that no 10 ms interval holds more than half of the pauses after a given attempt.
 //
 // Then your client and server face an outage of 5 s together, at 80% of capacity. Of the requests that begin 2 to 5 s after the repair, 90%
 // must succeed.
@@ -521,14 +534,15 @@ grade("19b-retry-budget", MyPolicy.class)
 // ## What to remember
 //
 // 1. **Watch goodput, not throughput.** A server can be fully busy with work that no client is waiting for.
-// 2. **Fix the loop, not only the trigger.** A system is sure to recover only if its demand, with all retries, fits its capacity.
+// 2. **Fix the loop, not only the trigger.** A system that sheds no load is sure to recover only if its demand, with all retries, fits its
+//    capacity.
 // 3. **Do less work.** Load shedding and retry budgets end a storm. In an open loop, backoff and jitter only spread it out.
 //
 // Test yourself:
 //
 // 1. A service has a capacity of 900 queries a second, and its clients make up to three attempts. What is its hidden capacity?
 // 2. During the storm of section 2, you add 50% more capacity. Does it end?
-// 3. A report says: "Root cause: a faulty switch. Action: replaced it." What is missing?
+// 3. A report says: "Root cause: a faulty network switch. Action: replaced it." What is missing?
 // 4. Twenty workers each fetch a job, finish it and fetch the next. Does backoff relieve their server?
 // 5. Our web server gets a budget of one retry per ten *requests*. Is a demand of 280 now stable?
 //
@@ -757,7 +771,7 @@ StateGraph.from("closed", (String state) -> new TreeMap<>(switch (state) {
 // <details><summary>Answers to the design questions</summary>
 //
 // Successes are a good currency, because they dry up when the server is in trouble: a tenth of a retry for each will do. Savings need a
-// ceiling, or a quiet week pays for a storm. And even without retries, the outage leaves 400 queries, most of them expired. A server that
+// maximum, or a quiet week pays for a storm. And even without retries, the outage leaves 400 queries, most of them expired. A server that
 // executes them all has only 20 a second to spare, so it stays late for about 15 s.
 // </details>
 

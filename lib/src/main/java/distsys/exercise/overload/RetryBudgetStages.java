@@ -48,7 +48,7 @@ final class RetryBudgetStages {
 
     @Property(kind = Kind.BUDGET, points = 0, hints = {
             "The database is down, so nothing succeeds. What makes `failed` return `GIVE_UP`?",
-            "All requests share the savings. `succeeded` adds to them, up to a ceiling, and each retry is paid from them. No request "
+            "All requests share the savings. `succeeded` adds to them, up to a maximum, and each retry is paid from them. No request "
                     + "gets a fourth attempt, and no pause exceeds 1,000 ms.",
             "In `succeeded`, add 1 to `savings`, up to 100. In `failed`, give up if `attempt >= 3` or `savings < 10`. Otherwise "
                     + "subtract 10 and return the pause."})
