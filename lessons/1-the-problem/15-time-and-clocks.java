@@ -49,9 +49,9 @@ knob("seed", 1, 20, seed -> talk.seed(seed).run()
         .logBook().sortedByClock()).at(7)      // all log lines, sorted by timestamp
 
 // %% [markdown]
-// With most seeds all looks fine, which is how such bugs survive testing. And more than logs are at stake. Many databases settle two writes
-// to one key by keeping the one with the larger timestamp, a rule called **last writer wins**. Had Bob been correcting a value that Ann had
-// just written, his correction would be silently discarded.
+// With most seeds the order is right, which is how such bugs survive testing. And more than logs are at stake. Many databases settle two
+// writes to the same item by keeping the one with the larger timestamp, a rule called **last writer wins**. Had Bob been correcting a
+// value that Ann had just written, his correction would have been silently discarded.
 //
 // A computer keeps time by counting the vibrations of a quartz crystal, and no two crystals run at quite the same rate. This error in rate
 // is **drift**: 20 parts per million add up to 1.7 seconds a day. The resulting difference between two clocks at one moment is **skew**.
@@ -77,7 +77,7 @@ Chart bobFirstChart(double... skews) {
 }
 
 // %%
-System.out.println(reveal(question, harmlessSkew()));  // measures the right option
+System.out.println(reveal(question, harmlessSkew()));  // measures the answer
 bobFirstChart(0, 5, 8, 10, 15, 20, 30, 40)             // 500 runs for each skew, in ms
 
 // %% [markdown]
@@ -93,7 +93,7 @@ bobFirstChart(0, 5, 8, 10, 15, 20, 30, 40)             // 500 runs for each skew
 // ## 2 · A clock that goes backwards
 //
 // NTP corrects a small error by running the clock slightly faster or slower, called *slewing*. It corrects a large one by *stepping* the
-// clock to the new time. Here a node times a job of 30 ms by reading its clock, `now()`, and that clock is stepped in the middle.
+// clock to the new time. Here a node times a job of 30 ms by reading its own time of day, `now()`, and that clock is stepped in the middle.
 
 // %%
 class Stopwatch extends Node<String> {
@@ -112,17 +112,18 @@ stepped.logBook().lines().forEach(line -> System.out.println(line.text()));
 
 // %% [markdown]
 // This happened to Cloudflare on 1 January 2017. A *leap second*, added to keep official time in step with the Earth's rotation, set its
-// clocks back. A measured duration came out negative, and some lookups in its name service failed.
+// clocks back. A measured duration came out negative, and some of its customers' websites could not be found.
 //
-// Yet our timer fired after 30 ms, as it should, because timers use a different clock. A computer has two:
+// Yet our timer fired after 30 ms, as it should, because timers use a different clock. A computer has two *physical clocks*, which you met
+// in [lesson 14](14-failure-modes.ipynb) as `now.wall()` and `now.steady()`:
 //
 // | clock | in Java | counts from | can go backwards | use it for |
 // |---|---|---|---|---|
-// | **wall clock**, or time-of-day clock | `System.currentTimeMillis()` | 1970 | yes | dates and times of day |
-// | **monotonic clock** | `System.nanoTime()` | an arbitrary moment, such as start-up | no | durations and timeouts |
+// | wall clock, or time-of-day clock | `System.currentTimeMillis()` | 1970 | yes | dates and times of day |
+// | monotonic clock | `System.nanoTime()` | an arbitrary moment, such as start-up | no | durations and timeouts |
 //
 // Each machine's monotonic clock has its own starting point, so comparing readings from two machines is meaningless. Neither clock can
-// order events across machines.
+// reliably order events across machines.
 //
 // ## 3 · Happened before
 //
@@ -135,9 +136,10 @@ stepped.logBook().lines().forEach(line -> System.out.println(line.text()));
 // 2. *a* is the sending of a message, and *b* is the receipt of that message.
 // 3. There is an event *c* with a → c and c → b: the relation is *transitive*.
 //
-// In a space-time diagram, a → b means that you can walk from *a* to *b* along lines and arrows, from left to right. These are the only
-// ways in which information can travel within the system, so a → b says that *a* **could have influenced** *b*. It does not say that it
-// did. Here are three `Chatter` processes, which say hello to each other now and then.
+// In a space-time diagram, a → b means that you can walk from *a* to *b* along lines and arrows, from left to right, turning only at dots.
+// These are the only ways in which information can travel within the system, so a → b says that *a* **could have influenced** *b*. The
+// relation is also called *causality*, although it does not say that *a* really had an effect. Here are three `Chatter` processes, which
+// say hello to each other now and then.
 
 // %% jupyter={"source_hidden": true}
 // Helper: a process that says hello to a random other one now and then
@@ -268,8 +270,8 @@ class JustCount implements LogicalClock {
 eightEvents(JustCount::new)            // draws a fixed run, stamped by this clock
 
 // %% [markdown]
-// The stamps grow along every line, so C1 holds. But follow the arrow from b4 to c2: the message is sent at 4 and received at 2. C has been
-// less busy than B, so its counter is behind, just as Bob's watch was.
+// The stamps grow along every line, so condition C1 holds. But follow the arrow from b4, B's fourth event, to c2: the message is sent at 4
+// and received at 2. Process C has been less busy than B, so its counter is behind, just as Bob's watch was.
 //
 // ## 6 · A clock that counts
 //
@@ -337,19 +339,19 @@ grade("15-lamport-clock", LamportClock.class)
 // ## 8 · What the clock cannot tell
 //
 // You find two events with C(a) = 2 and C(b) = 4. Did *a* happen before *b*? You cannot tell. In our example b2 → b4, but a2 and b4, which
-// have the same two stamps, are concurrent. **The converse of the clock condition is false.** C(a) < C(b) tells you only that *b* did not
-// happen before *a*.
+// have the same two stamps, are concurrent. **The converse of the clock condition is false:** C(a) < C(b) does not imply a → b. It tells
+// you only that *b* did not happen before *a*.
 //
-// No clock with a single number can make it true. It would have to give concurrent events equal stamps. But a2 is concurrent with both b1
-// and b2, so all three would be equal, although b1 → b2.
+// No clock with a single number can make the converse true. If a smaller stamp always meant "happened before", concurrent events would
+// need equal stamps. But a2 is concurrent with both b1 and b2, so all three would be equal, although b1 → b2.
 //
 // ## 9 · A clock that captures causality
 //
 // Two users edit the same document on different servers. If one had seen the other's edit, the newer version can replace the older. If the
 // edits are concurrent, keeping only the one with the larger stamp silently loses the other. So we need a clock that tells the cases apart.
 //
-// A **vector clock** (Fidge 1988, Mattern 1989) keeps one counter **per process**. Its stamp is a summary of an event's past: entry *i* of
-// V(a) counts the events of process *i* that happened before *a*, or are *a* itself. All entries start at 0.
+// A **vector clock** (Fidge 1988, Mattern 1989) keeps one counter **per process**. Its stamp for an event *a*, written V(a), summarizes
+// that event's past: entry *i* counts the events of process *i* that happened before *a*, or are *a* itself. All entries start at 0.
 //
 // 1. At each event, a process adds one to its own entry.
 // 2. A message carries the whole vector of its sending.
@@ -428,8 +430,8 @@ grade("15-vector-clock", VectorClock.class)
 // them.
 //
 // This always works: **V(a) < V(b) if and only if a → b.** If a → b, then *b*'s past includes *a* and all of *a*'s past, so no count is
-// smaller, and *b*'s own is larger. Conversely, let *a* be the *k*-th event of its process. If V(a) < V(b), then *b*'s past has at least
-// *k* events of that process, and so includes *a*.
+// smaller, and the count for *b*'s own process is larger. Conversely, let *a* be the *k*-th event of its process. If V(a) < V(b), then
+// *b*'s past has at least *k* events of that process, and so includes *a*.
 //
 // The price is size. A Lamport stamp takes 8 bytes, however large the system is. A vector of 4-byte counters takes 4 kB for 1,000
 // processes. In the worst case, no vector with fewer entries than processes captures causality exactly (Charron-Bost, 1991).
@@ -996,10 +998,12 @@ grade("15-lock", QueueLock.class)
 // **Score yourself**, one point for each of these:
 //
 // 1. Even without clocks there is an order, "could have caused", and it is only partial: it leaves some pairs of events unordered.
-// 2. Counters that follow two rules agree with this order, and breaking ties by name makes it total; but a smaller stamp does *not* imply a cause.
+// 2. Counters that follow two rules agree with this order, and breaking ties by name makes it total; but a smaller stamp does *not* imply
+//    a cause.
 // 3. A total order on which all processes agree lets them run one replicated state machine, here a lock, without a central server.
 // 4. The lock assumes that messages arrive, in order, and that no process fails: one silent process stops all the others.
-// 5. The evidence is proofs and an example, not measurements; for physical clocks, the bound needs bounded drift and bounded variation of delays.
+// 5. The evidence is proofs and an example, not measurements; for physical clocks, the bound needs bounded drift and bounded variation of
+//    delays.
 // </details>
 
 // %% [markdown]

@@ -42,7 +42,7 @@ carelessFailover().logs("log").asBlocks().roles("old primary", "successor", "bac
 // Three servers store the same data. One, the **primary**, accepts writes and copies them to the two **backups**. A separate node, the
 // **controller**, watches the primary. If it hears nothing for 300 ms, it **promotes** a backup to primary. This is **failover**.
 //
-// Move the slider back: Ann's write B was on both n1 and n3 when n1 **acknowledged** it, promising her that it was safe. You might think
+// Move the slider back: Ann's write B was on both n1 and n3 when n1 acknowledged it, promising her that it was safe. You might think
 // that it takes two crashes to lose such a write. Here it took only a bad network.
 //
 // | | |
@@ -61,8 +61,9 @@ carelessFailover().logs("log").asBlocks().roles("old primary", "successor", "bac
 // list, its **log**, and ships the log to the backups. (This log holds data, unlike the notes that a node prints with `log(…)`.)
 //
 // A *state machine* is a program whose next state depends only on its current state and a command. If its replicas start alike and apply
-// the same log, they stay alike: they form a **replicated state machine**. The commands must be deterministic. If one needs the time or a
-// random number, the primary picks the value and puts it into the log.
+// the same log, they stay alike: they form a **replicated state machine**. The commands must be deterministic: the same input always gives
+// the same result. If one needs the time or a random number, the primary picks the value and puts it into the log. Many databases log the
+// changed data instead of the command, which avoids the problem but can take more space.
 //
 // All that remains is to keep the logs equal, so our writes are just letters. One write takes four kinds of message. Those between servers
 // carry an **epoch**, which numbers the primaries: it is 1 until the first failover.
@@ -106,7 +107,9 @@ class Ann extends Member {
 Cluster<Node<?>> fiveNodes(Supplier<? extends Member> controller, Supplier<? extends Member> server, int... times) {
     return cluster(1, controller).with(3, server).with(1, () -> new Ann(times)).names("controller", "n1", "n2", "n3", "Ann");
 }
-Cluster<Node<?>> oneWrite(Supplier<Member> server) { return fiveNodes(Member::new, server, 0).latency(constant(ms(10))); }
+Cluster<Node<?>> oneWrite(Supplier<Member> server) {
+    return fiveNodes(Member::new, server, 0).latency(constant(ms(10)));
+}
 SpaceTime drawWrite(Run<Node<?>> run) {
     return run.spaceTime().simple().rows("Ann", "n1", "n2", "n3").withoutFields().subtitle("n1 is the primary")
             .title(run.sent("Done") == 0 ? "Ann is promised nothing"
@@ -115,6 +118,8 @@ SpaceTime drawWrite(Run<Node<?>> run) {
 
 // %% [markdown]
 // Our server extends `Member`, a helper that knows the other nodes: it provides `client()`, `controller()` and `toOtherServers(message)`.
+// The primary appends each `Write` and ships its whole log. A backup stores the log and replies `Have`. After the first such reply, the
+// primary tells the client `Done`.
 
 // %%
 class LogServer extends Member {
@@ -141,7 +146,9 @@ class LogServer extends Member {
 }
 
 // %%
-drawWrite(oneWrite(LogServer::new).run())  // Ann sends one write to three such servers
+// Ann sends one write to three such servers; messages from n1 to n3 take 7 ms longer
+drawWrite(oneWrite(LogServer::new)
+        .fault(new Fault.Lag(ms(0), ms(40), List.of(1), List.of(3), ms(7))).run())
 
 // %% [markdown]
 // ## 2 · When is a write safe?
@@ -158,7 +165,7 @@ ruleSwitch(1, () -> oneWrite(LogServer::new)
 
 // %% [markdown]
 // Without the rule, Ann is told `Done`, and the only copy dies with n1. With it, the write is gone too, but she has been promised nothing
-// and can retry. There are three choices:
+// and can retry. There are three choices, whose names have nothing to do with lesson 14's timing models:
 //
 // | replication | the primary waits for | if the primary dies | if one backup is slow or down |
 // |---|---|---|---|
@@ -168,13 +175,15 @@ ruleSwitch(1, () -> oneWrite(LogServer::new)
 //
 // Asynchronous replication is the fastest, and a common default. Ours is semi-synchronous, so any one server can fail without taking an
 // acknowledged write with it. The other backup may be behind; that delay is its **replication lag**. If Ann reads from that backup, she may
-// not see her own write.
+// not see her own write, so she should read from the primary or wait until the backup has caught up. Even the primary should show readers
+// only writes that a backup has, since the others may still vanish.
 //
 // ## 3 · Which primary should a backup obey?
 //
 // After a failover, a backup may hear from both the old primary and the new one. Epochs tell them apart, because the controller gives each
 // new primary the next number. A server refuses any message from an earlier epoch. A message from a later epoch makes it adopt that epoch
-// and, if it was the primary, step down.
+// and, if it was the primary, *step down* to become a backup. So merely announcing a new epoch to a server shuts the old primary out. Such
+// an announcement is called a *fence*; we will need it in section 5.
 
 // %%
 interface FailoverMessages extends WriteMessages {
@@ -287,12 +296,12 @@ var usual = shop(() -> new Hasty(300), 0, 450)         // Ann writes at 0 and 45
 watch(usual)                                           // the cluster view: press Play
 
 // %% [markdown]
-// n1 crashes, n2 takes over, and both writes survive. So far, so good.
+// n1 crashes, n2 takes over, and both writes survive.
 //
 // ### Your turn: the controller
 //
-// You will build a controller in three stages. It manages three of the library's servers, which follow the rules of our `Replica`, except
-// that backups send heartbeats too. `servers()` lists them, and the first is the primary of epoch 1.
+// You will build a controller in three stages. It manages three of the library's servers, which work much like our `Replica`, but send
+// heartbeats even as backups. `servers()` lists them, and the first is the primary of epoch 1.
 //
 // **Stage 1** replaces a primary that has crashed. Write two methods:
 //
@@ -300,7 +309,7 @@ watch(usual)                                           // the cluster view: pres
 // - `look()` is called every 50 ms. If the primary has been silent for longer than `PATIENCE`, which is 300 ms, pick another server and the
 //   next epoch, and call `promote(server, epoch)`. From then on watch that server, and count its silence from its promotion.
 //
-// Times are `Duration`s, so use `minus` and `compareTo`. Never replace a primary that was not silent for too long. Leave `fenced`,
+// Times are `Duration`s, so use `minus` and `compareTo`. Never replace a primary before `PATIENCE` has run out. Leave `fenced`,
 // `fencing` and `ends` for stage 2.
 
 // %%
@@ -362,9 +371,12 @@ SpaceTime drawFailover(Run<Node<?>> run) {
             .without(e -> e.type().matches("Beat|NewPrimary"))
             .title("Acknowledged to Ann: " + ((Ann) run.node(4)).acknowledged + (lost(run.nodes()).isEmpty()
                     ? ". No acknowledged write is lost" : ". The new primary lacks " + lost(run.nodes())))
-            .subtitle("any lost messages and any notice to Ann are left out");
+            .subtitle("n1 is the old primary; lost messages and the controller's notice to Ann are left out");
     Predicate<Event> rejected = e -> e.kind() == Kind.DELIVER && e.type().equals("Refused") && e.node().name().equals("n1");
     if (run.events().stream().anyMatch(rejected)) picture = picture.mark(rejected, "steps down");
+    var overwrite = run.events().stream().filter(e -> e.kind() == Kind.DELIVER && e.node().name().equals("n3")
+            && e.type().equals("Ship") && e.from().name().equals("n2")).findFirst();
+    if (overwrite.isPresent() && !lost(run.nodes()).isEmpty()) picture = picture.mark(overwrite.get().seq(), "log overwritten");
     return picture.saying(message -> message.replaceAll("\"", "")
             .replaceAll("Ship\\(epoch=(\\d+), log=(.*)\\)", "ship $2, epoch $1").replaceAll("Have\\(.*length=(\\d+)\\)", "have $1")
             .replaceAll("Fenced\\(end=(\\d+)\\)", "fenced, end $1").replaceAll("Fence\\(epoch=(\\d+)\\)", "fence $1")
@@ -375,7 +387,7 @@ SpaceTime drawFailover(Run<Node<?>> run) {
 
 // %%
 Run<Node<?>> cutOff(Supplier<BaseController> controller, int... times) {
-    // a fault: for 2 s, nothing passes between n1 and nodes 0 (the controller) and 2
+    // for 2 s, cut n1 off from nodes 0 (the controller) and 2; false means both ways
     var cut = new Fault.Cut(ms(0), seconds(2), List.of(1), List.of(0, 2), false);
     return shop(controller, times).fault(cut).latency(constant(ms(10))).run(seconds(1));
 }
@@ -389,14 +401,15 @@ drawFailover(cutOff(() -> new Hasty(300), 100, 295))   // draws the time around 
 //   Two servers acted as primary, which is called **split brain**.
 //
 // Why doesn't n2 just add the missing writes afterwards? Because the two primaries may have made conflicting decisions. If B created order
-// number 17, n2 may already have given that number to another customer. Once logs have diverged, someone must rescue the stranded writes
-// and settle the conflicts, before the old primary is rebuilt as a copy of the new one.
+// number 17, n2 may already have given that number to another customer. So our servers simply discard such writes. In practice, someone
+// has to recover them and settle the conflicts by hand.
 //
 // ## 5 · With the fence
 //
 // We cannot ask n1 to stop, since our messages may not reach it. But n1 cannot acknowledge a write without help from n2 or n3, and we can
 // reach those. So the controller tells both about epoch 2 *before* it promotes either. Then n1 can keep running, but no backup will store
-// its writes. Making a server harmless without its cooperation is called **fencing**.
+// its writes. Making a server harmless without its cooperation is called **fencing**. We also call a backup *fenced* once it has adopted
+// the new epoch.
 //
 // Here is the whole failover:
 //
@@ -452,11 +465,11 @@ drawFailover(fenced)
 // - The controller promotes the server with the longer log, which therefore has the write.
 //
 // The argument never mentions time, or whether n1 is really dead. What it needs is the overlap of quorums, as in lesson 14. If a write must
-// be on W of N servers, we must fence at least N − W + 1. Then one of the fenced servers has the write, and the unfenced ones are too few
-// to acknowledge another.
+// be on *w* of *n* servers, we must fence at least *n* − *w* + 1. Then one of the fenced servers has the write, and the unfenced ones are
+// too few to acknowledge another.
 //
 // The model checker agrees. It tries every order of the messages of one write and one failover, with the timeout firing at any moment.
-// `with` adds nodes of another class, and `lost` lists the acknowledged writes that the newest primary lacks.
+// Our helper `lost` lists the acknowledged writes that the newest primary lacks.
 
 // %%
 Exploration<Node<?>> search(Supplier<BaseController> controller) {
@@ -477,8 +490,8 @@ everyOrder.verdict(view -> inWords(view))              // the result, with our l
 // servers. Set `fencing`, so that the next `look()` does not begin another one.
 //
 // Each reply arrives as a call to `fenced(server, of, end)`. Here `of` is the epoch that the server has adopted, and a larger `end` means a
-// more up-to-date log: 100005 is a log from epoch 1 with five entries. Collect the replies in `ends`. When you have both, promote the right
-// server, and watch it as in stage 1.
+// more up-to-date log. (It is the log's epoch × 100,000 + its length; section 6 says why.) Collect the replies in `ends`. When you have
+// both, promote the right server, reset `fencing` and `ends`, and watch the new primary as in stage 1.
 
 // %%
 grade("59-failover", MyController.class)
@@ -498,8 +511,11 @@ grade("59-failover", MyController.class)
 // because the primary of epoch 2 started with every write that was acknowledged in epoch 1, as we have just shown. A log copied from it
 // has all those writes too. The same reasoning carries them from epoch 2 to epoch 3, and so on.
 //
-// The library's servers fold both numbers into `end`, so your controller can still just take the larger one. Here is a recording of our
-// solution, in which two primaries fail in turn.
+// Our `Replica` reports only its length, which is enough for one failover. The library's servers combine both numbers in `end`, so your
+// controller can still just take the larger one.
+//
+// Here is a recording of our solution in a different run. For a while, n1 and n2 both believe that they are the primary, but no backup
+// obeys n1. Later n1 rejoins as a backup and copies n2's log, so it can take over when n2 crashes.
 
 // %% tags=["recorded"]
 // Recorded: two failovers, the first of which has to repeat a lost fence
@@ -510,7 +526,7 @@ assert twice.node(1) instanceof Server last && last.isPrimary() && last.epoch() 
         && last.log().containsAll(((Customer) twice.node(4)).confirmed());
 twice.timeline().states("{primary?primary:backup} {followed?in} epoch {epoch}").rows("controller", "n1", "n2", "n3")
         .tone("good", "primary").message("Fence", "fence {epoch}").message("Promote", "promote").between(ms(150), ms(1300))
-        .title("Two servers may act as primary at the same time, but never in the same epoch")
+        .title("Two servers may both think they are the primary, but never in the same epoch")
         .subtitle("n1 is cut off until 560 ms; the first fence to n3 is lost; n2 crashes at 680 ms")
 
 // %% [markdown]
@@ -518,7 +534,7 @@ twice.timeline().states("{primary?primary:backup} {followed?in} epoch {epoch}").
 //
 // Now any primary may fail, and a fence or its reply may be lost or very late. So repeat the fence in every `look()` until both servers
 // have replied. Count only the replies to the failover in progress, and choose only one primary per epoch. A failover must finish within a
-// second once the other two servers can be reached. Sending `promote` once is enough.
+// second once the other two servers can be reached. You may assume that `promote` arrives; a real controller would repeat that too.
 //
 // **Before you write any code**, try to answer these questions:
 //
@@ -532,8 +548,7 @@ grade("59-failover", MyController.class)
 // %% [markdown]
 // <details><summary>Our answers</summary>
 //
-// - Ask again, and wait: the old primary may be acknowledging writes with that server's help. Two of the three servers must obey the new
-//   epoch. If the old primary itself answers, it counts as one of them.
+// - Ask again, and wait: the old primary may be acknowledging writes with that server's help.
 // - No: the fenced servers no longer obey it, so it may be unable to acknowledge any more writes.
 // - No: the server may still obey the primary of epoch 2, and its log may have grown since.
 // </details>
@@ -541,8 +556,9 @@ grade("59-failover", MyController.class)
 // ## 7 · What does the fence not do?
 //
 // - **It does not settle unacknowledged writes.** Such a write survives only if the promoted backup has it. The client cannot know, so it
-//   retries, and the servers need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb).
-// - **It does not stop outdated reads.** If Ann reads from n1 after the failover, no backup is involved, so none can object. To prevent
+//   retries, and the servers need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb). The request ids must be
+//   in the log, so that the new primary knows them too.
+// - **It does not stop stale reads.** If Ann reads from n1 after the failover, no backup is involved, so none can object. To prevent
 //   that, a primary can ask a backup before each answer whether its epoch is still current.
 // - **It does not choose the timeout.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
 //   slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
@@ -808,11 +824,12 @@ real.stop();
 // ### The reading
 //
 // Ilya Volodarsky,
-// [*Distributed Systems: Take Responsibility for Failover*](http://ilyavolodarsky.com/distributed-systems-take-responsibility-for-failover/),
-// 10 minutes. It argues that a data store which advertises high availability must handle failover itself, in its servers and in its client
-// library, rather than leave the job to every application. It then ranks several stores by how well they do so. For MongoDB it describes a
-// local process that finds the primary for the application. That is `mongos`, the router of a cluster whose data is split over several
-// groups of replicas. With a single group there is no such process: the client library finds the primary itself.
+// [*Distributed Systems: Take Responsibility for
+// Failover*](http://ilyavolodarsky.com/distributed-systems-take-responsibility-for-failover/), 10 minutes. It argues that a data store
+// which advertises high availability must handle failover itself, in its servers and in its client library, rather than leave the job to
+// every application. It then ranks several stores by how well they do so. For MongoDB it describes a local process that finds the primary
+// for the application. That is `mongos`, the router of a cluster whose data is split over several groups of replicas. With a single group
+// there is no such process: the client library finds the primary itself.
 
 // %% [markdown] tags=["written:59-reading"]
 // **Read the post and summarize.** One to three sentences per box, in your own words.
