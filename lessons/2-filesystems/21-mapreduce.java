@@ -3,8 +3,8 @@
 //
 // **How can a thousand machines share one job, when some of them are slow and others die?**
 //
-// Counting the words in a file takes a few lines of code, but counting them in a terabyte takes a distributed system. Google's MapReduce
-// was that system, written once for all such jobs.
+// Counting the words in a file takes a few lines of code, but counting them in a terabyte within a minute takes a distributed system.
+// Google's MapReduce was that system, written once for all such jobs.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -49,8 +49,8 @@ tasks(alone)
 
 // %% [markdown]
 // Sixty machines are sorting a large file. Each row is a machine, and its bars are the pieces of work, or **tasks**, that it runs: first
-// *map* tasks, which read the input, and then *reduce* tasks, which write the output. In the amber area it has finished. After the dashed
-// line, 59 machines wait for a single slow one, a **straggler**.
+// *map* tasks, which read the input, and then *reduce* tasks, which write the output. A row turns amber when its machine has nothing left
+// to do. After the dashed line, 59 machines wait for a single slow one, a **straggler**.
 //
 // MapReduce has one remedy for both slow machines and dead ones: run the task again somewhere else. Much of its design serves to make that
 // safe, beginning with the way you write a program.
@@ -75,8 +75,9 @@ tasks(alone)
 //
 // Neither function knows that there is more than one machine. MapReduce groups the pairs by key, spreads the work, and handles failures.
 //
-// In our library, the two functions form a `Job`. Keys are strings, and this job's values are integers. A piece of the input is a
-// **split**, with a name and a text. `Sequential.run` runs a job on one machine.
+// In our code, the two functions form a `Job`. Keys are strings, and this job's values are integers. A piece of the input is a
+// **split**, with a name and a text. Our `map` gets a whole split, while Google's is called once per record, such as a line.
+// `Sequential.run` runs a job on one machine.
 
 // %%
 class Count implements Job<Integer> {
@@ -98,8 +99,8 @@ Sequential.run(new Count(), twoSplits, 1)          // 1: the number of output fi
 // |---|---|---|
 // | search for a pattern (grep) | each matching line | its input, unchanged |
 // | who links to each page? | (target, source) for each link | the target and its list of sources |
-// | sort | (sort key, record) | its input, unchanged: the shuffle has sorted it |
-// | join orders with customers | (customer number, record), from both files | each order with its customer's details |
+// | sort | (sort key, record) | its input, unchanged: each output file is written in key order |
+// | join orders with customers | (customer number, record), marked as an order or a customer | each order with its customer's details |
 //
 // ### Your turn: an index
 //
@@ -108,7 +109,8 @@ Sequential.run(new Count(), twoSplits, 1)          // 1: the number of output fi
 //
 // - `map` gets the name of one document and its text, whose words are in lower case and separated by single spaces. It returns a list of
 //   pairs, each made with `new Pair<>(key, value)`.
-// - `reduce` returns the names of a word's documents in alphabetical order, each once. Its values may arrive in any order.
+// - `reduce` returns the names of a word's documents in alphabetical order, each once. Its values may arrive in any order; a `TreeSet`
+//   sorts them and drops duplicates.
 // - A word that occurs in only one document is left out, however often it occurs there: `reduce` returns `List.of()` for it.
 
 // %%
@@ -148,8 +150,8 @@ grade("21-index", Index.class)
 // ## 2 · How it works
 //
 // The input is cut into M splits, typically of 16 to 64 MB, and each is one **map task**. The keys are divided into R **parts**, and each
-// is one **reduce task**. The usual name for a part is *partition*: this is a data partition, which has nothing to do with a network
-// partition.
+// is one **reduce task**. The usual name for a part is *partition*: this is a data partition, like a shard in lesson 20, and has nothing to
+// do with a network partition.
 //
 // Both of our splits contain "tea". If their map tasks sent it to different reduce tasks, we would get two partial counts. So a key belongs
 // to part `hash(key) mod R`. Every machine computes the same hash, and equal keys meet without any coordination. Our helper `shuffle` runs
@@ -158,7 +160,7 @@ grade("21-index", Index.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: which pairs each map task sends to each reduce task
 String listed(List<? extends Pair<?>> pairs) {
-    return pairs.isEmpty() ? "nothing" : pairs.stream().map(pair -> pair.key() + " " + pair.value()).collect(Collectors.joining(", "));
+    return pairs.isEmpty() ? "nothing" : pairs.stream().map(pair -> pair.key() + ": " + pair.value()).collect(Collectors.joining(", "));
 }
 <V> distsys.Sketch shuffle(Job<V> job, List<Split> input, int parts) {
     Job<V> mapSide = new Job<>() {
@@ -168,7 +170,8 @@ String listed(List<? extends Pair<?>> pairs) {
     };
     var regions = input.stream().map(split -> Sequential.run(mapSide, List.of(split), parts)).toList();
     var result = Sequential.run(job, input, parts);
-    var drawing = sketch("The shuffle moves " + regions.stream().flatMap(List::stream).mapToInt(List::size).sum() + " pairs",
+    var loads = IntStream.range(0, parts).map(r -> regions.stream().mapToInt(sent -> sent.get(r).size()).sum()).summaryStatistics();
+    var drawing = sketch("The shuffle moves " + loads.getSum() + " pairs, and the busiest reduce task gets " + loads.getMax(),
             IntStream.range(0, input.size()).mapToObj(m -> "map" + m).collect(Collectors.joining(" ")),
             IntStream.range(0, parts).mapToObj(r -> "reduce" + r).collect(Collectors.joining(" ")))
             .subtitle("a map task’s box shows its input, and a reduce task’s box shows its output");
@@ -176,7 +179,7 @@ String listed(List<? extends Pair<?>> pairs) {
         for (int r = 0; r < parts; r++) {
             String pairs = listed(regions.get(m).get(r));
             drawing = drawing.holds("map" + m, input.get(m).text()).holds("reduce" + r, listed(result.get(r)))
-                    .arrow("map" + m, "reduce" + r, pairs, "From map task %d to reduce task %d: %s.".formatted(m, r, pairs));
+                    .arrow("map" + m, "reduce" + r, pairs, "Map task %d sends %s to reduce task %d.".formatted(m, pairs, r));
         }
     }
     return drawing;
@@ -186,22 +189,36 @@ String listed(List<? extends Pair<?>> pairs) {
 shuffle(new Count(), twoSplits, 2)                 // R = 2; try 3
 
 // %% [markdown]
-// Each arrow is a **region**: the pairs that one map task has for one part. The shuffle moves M × R regions.
+// Each arrow is a **region**: the pairs that one map task has for one part. The shuffle moves M × R regions. Reduce task 0 groups its pairs
+// into (tea, [1, 1, 1]), which `reduce` turns into 3.
 //
 // ### One job, step by step
 //
-// One **master** assigns the tasks, and many **workers** execute them. Input and output are in GFS, the shared file system of
-// [lesson 20](20-google-file-system.ipynb), which keeps copies of its data on several machines.
+// One **master**, separate from that of GFS, assigns the tasks, and many **workers** execute them. Input and output are in GFS, the shared
+// file system of [lesson 20](20-google-file-system.ipynb), which keeps copies of its data on several machines.
 //
-// 1. The master gives each free worker a map task. For every task it records the worker, and the state: *idle*, *in progress* or
-//    *completed*.
+// 1. The master gives each free worker a map task. For every task it records the worker, and the state: *idle* (not assigned), *in
+//    progress* or *completed*.
 // 2. The worker reads its split, calls `map`, and stores the R regions **on its own disk**. It tells the master where they are.
 // 3. The master assigns reduce tasks, and passes on those locations. The data itself never goes through the master.
 // 4. A reduce worker fetches its region from every map worker. It cannot call `reduce` until all map tasks have finished, because the last
 //    one could still emit any key.
 // 5. It sorts the pairs to bring each key's values together, calls `reduce` for each key in order, and writes one file to GFS.
 // 6. When all R files exist, the master wakes the user's program. The files are often the input of the next job.
-//
+
+// %% jupyter={"source_hidden": true}
+// Drawing: where the data of a job is stored
+sketch("Input and output are in GFS, but regions are on a worker’s own disk", "input", "master w1", "w2", "output")
+        .subtitle("steps 1 to 5, for one of the M map tasks and one of the R reduce tasks")
+        .role("input output", "in GFS").role("w1", "map worker").role("w2", "reduce worker")
+        .holds("master", "tasks, locations").holds("input", "M splits").holds("w1", "R regions on disk").holds("output", "R files")
+        .arrow("master", "w1", "map", "The master assigns a map task.")
+        .arrow("input", "w1", "split", "w1 maps its split, and stores the regions.")
+        .arrow("master", "w2", "reduce", "The master tells w2 where the regions are.")
+        .arrow("w1", "w2", "region", "w2 fetches one region per map task.")
+        .arrow("w2", "output", "file", "w2 sorts, reduces, and writes one file.")
+
+// %% [markdown]
 // **Locality.** In 2004, when MapReduce was published, the network was the bottleneck. But the workers are the same machines that store the
 // GFS files, so the master runs a map task on a machine that holds a copy of its split, or failing that on one nearby. Most input then
 // never crosses the network. For the same reason, regions stay on the local disk: they are needed only briefly, and can be recomputed.
@@ -219,9 +236,10 @@ shuffle(new Count(), twoSplits, 2)                 // R = 2; try 3
 // Our opening picture models that run. We fitted the processors' speed to the paper's and chose the straggler's speed, so the similar times
 // do not independently confirm its results.
 //
-// Near the end of a job most machines are idle, so the master can have one of them run an unfinished task too. Each run of a task is an
+// Near the end of a job most machines are free, so the master can have one of them run an unfinished task too. Each run of a task is an
 // **execution**. The second one is a **backup task**, also known as *speculative execution*, and whichever finishes first counts. Our
-// master starts one for any task that is taking longer than usual.
+// master starts one for any task that is taking longer than usual. We will compare this with the opening run, `alone`, and keep the
+// straggler's `slowdown` at a factor of five.
 
 // %%
 var question = "Without backup tasks, the paper's sort took 44 % longer. "
@@ -243,15 +261,17 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
         : extra < 0.7 * needed ? "about 44 %" : "100 %: each task is done twice")
 
 // %% [markdown]
-// One task is done twice, and the sort takes about a third less time: only the straggler's task was late enough to get a backup.
+// One task is done twice, and the sort takes about a third less time: only the straggler's task was late enough to be repeated. Its backup
+// task is the blue bar that ends last.
 //
 // <!-- end of reveal -->
 //
 // Google's master backs up all the tasks that are still running near the end. That is cheap too, because few remain; it costs a few percent
 // of a job's resources.
 //
-// A backup cures a slow *machine*, but not a large *task*. All the values of one key go to one reduce task, so a very frequent key makes
-// that task slow wherever it runs. This imbalance is called **skew**.
+// A backup task cures a slow *machine*, but not a large *task*. All the values of one key go to one reduce task, so a very frequent key
+// makes that task slow wherever it runs. This imbalance is called **data skew** (unrelated to clock skew). One remedy is to spread that
+// key's values over several keys, such as "the-0" to "the-9", and merge their results in a second job.
 //
 // ## 4 · Why repeating a task is safe
 //
@@ -266,15 +286,15 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
 //
 // So a task may be abandoned halfway. And since a silent worker may only be slow, as in
 // [lesson 14](../1-the-problem/14-failure-modes.ipynb), two executions may both finish. If they appended to the same file, it would contain
-// records twice. So each execution writes to private temporary files, and its output is published **atomically**, in one indivisible step:
+// records twice. So each execution writes to private temporary files, and its output is published atomically, in one indivisible step:
 //
 // - A map task's output counts once the master records its location. The master ignores a second report for a completed task.
 // - A reduce task's finished file is renamed to its final name, which GFS does atomically. That name always refers to the complete file of
 //   one execution.
 //
-// Is that enough? Here is a raffle: each of eight prizes is a split, and `map` draws one of twenty tickets as its winner. Our helper
-// `underCrashes` runs it on three workers again and again, crashing a different worker or at a different time, and counts each prize's
-// winners.
+// Is that enough? Here is a raffle: each of eight prizes is a split, and `map` draws one of twenty tickets as its winner. The draw depends
+// on how many draws that worker has made before, so a second execution may pick another ticket. Our helper `underCrashes` runs it on three
+// workers again and again, crashing a different worker or at a different time, and counts each prize's winners.
 
 // %% jupyter={"source_hidden": true}
 // Helper: a raffle of eight prizes in six parts, whichever worker crashes and when
@@ -314,10 +334,10 @@ raffled
 // %% [markdown]
 // A prize can end up with two winners, or with none. No run on one machine could end like this, whichever tickets it drew. Say that the
 // first execution of a map task draws a ticket in part 0, and reduce task 0 fetches it. The worker dies, and the second execution draws a
-// ticket in part 4, which reduce task 4 fetches. Now both tickets have won. Each output file matches *some* sequential run, but different
+// ticket in part 1, which reduce task 1 fetches. Now both tickets have won. Each output file matches *some* sequential run, but different
 // files match different runs.
 //
-// The fix is to make `map` **deterministic**, so that the same input always gives the same output.
+// The fix is to make `map` deterministic, so that the same input always gives the same output.
 
 // %%
 class FairRaffle extends Raffle {
@@ -327,7 +347,7 @@ var fair = underCrashes(FairRaffle::new);
 fair
 
 // %% [markdown]
-// A short argument covers any crashes and backups, provided that both functions are deterministic:
+// A short argument covers any crashes and backup tasks, provided that both functions are deterministic:
 //
 // 1. All executions of a map task read the same split, so they produce the same regions.
 // 2. A reduce task takes exactly one complete region per map task. By step 1, its input does not depend on which executions it read.
@@ -339,8 +359,8 @@ fair
 //
 // ## 5 · Two more functions: combine and partition
 //
-// The shuffle is the expensive step, and ours is wasteful: map task 1 sends (egg, 1) three times. A **combiner** runs on the map worker and
-// merges the values of one key before they are sent. Its output goes to `reduce`, not to the result.
+// The shuffle uses the scarce network, and ours is wasteful: map task 1 sends (egg, 1) three times. A **combiner** runs on the map worker
+// and merges the values of one key before they are sent. Its output goes to `reduce`, not to the result.
 
 // %%
 class CombinedCount extends Count {
@@ -360,7 +380,7 @@ shuffle(new CombinedCount(), twoSplits, 2)
 // ### Stage 2: a combiner
 //
 // Write `combine` in your `Index`. It gets all the values that *one* document produced for a word, and returns those to send. No pair may
-// be sent twice, and the index must stay the same. Before you write, decide whether your `reduce` would do.
+// be sent twice, and the index must stay the same. First decide whether your `reduce` could serve as the combiner.
 //
 // Any worker may repeat any call, so all your methods must depend only on their arguments.
 
@@ -380,14 +400,15 @@ class ByLength extends CombinedCount {
 shuffle(new ByLength(), twoSplits, 2)
 
 // %% [markdown]
-// All the three-letter words now share a file, and one reduce task has most of the work: a careless choice causes skew. The sort gives each
-// part a range of keys. Since a reduce task handles its keys in order, the R files, one after the other, are the sorted result.
+// All the three-letter words now share a file, and reduce task 1 gets four of the five pairs: a careless choice causes data skew. A sorting
+// job instead gives each part a range of keys. Since a reduce task handles its keys in order, the R files, one after the other, are the
+// sorted result.
 //
 // ### Stage 3: choose the part
 //
 // Write `partition`, so that a word's first letter tells a reader which file to open. It returns a number from 0 to `parts - 1`. Words with
-// the same first letter must get the same number on every worker, even if that letter is é. If there are several parts, don't put all the
-// words in one.
+// the same first letter must get the same number on every worker, even if that letter is é. (In Java, `word.charAt(0)` can be used as a
+// number.) If there are several parts, don't put all the words in one.
 
 // %%
 grade("21-index", Index.class)
@@ -406,16 +427,16 @@ grade("21-index", Index.class)
 // %% [markdown]
 // ## 6 · What it costs
 //
-// Tasks can be repeated because they share no state and never talk to each other, and that also limits what they can do. MapReduce is
-// **batch processing**: a job reads its whole input, so it suits neither small updates nor quick answers. An algorithm with many rounds
-// needs a job for each, and writes all its data to GFS in between.
+// Tasks can be repeated because they share no state and exchange data only through the shuffle, and that also limits what they can do.
+// MapReduce is **batch processing**: a job reads its whole input, so it suits neither small updates nor quick answers. An algorithm with
+// many rounds needs a job for each, and writes all its data to GFS in between.
 //
 // Google built its search index this way, and Hadoop is an open-source version of the design. Its successor Spark can keep data in memory
 // between rounds, but still shuffles by key and recomputes what a crash has lost.
 //
-// Our model leaves out locality, since every worker has all the input, and failures of the master. In the paper, these abort the job, and
-// the user can retry. The master could save its state, but the authors did not bother: among thousands of machines some will fail, but one
-// particular machine rarely does.
+// Our model leaves out locality, since every worker has all the input. Our master also never fails. In the paper, its failure aborts the
+// job, and the user can retry. The master could save its state, but the authors did not bother: among thousands of machines some will fail,
+// but one particular machine rarely does.
 //
 // ## What to remember
 //
@@ -443,7 +464,8 @@ grade("21-index", Index.class)
 // ## The next problem
 //
 // Your index contains no code for failures, because the master handles them all. But how does it know what has been lost? A worker may die
-// with a file half written, restart before the master notices, or return after being declared dead. In the lab, you write that master.
+// with a file half written, restart before the master notices, or return after being declared dead. The next lesson is a *lab*, one long
+// exercise, in which you write that master.
 
 // %% [markdown]
 // ## Going further

@@ -3,8 +3,8 @@
 //
 // **How does a job outlive the workers that run it?**
 //
-// Every system that spreads a job over many machines needs a scheduler that keeps going when they crash, restart or slow down. In this lab
-// you write one, the master of MapReduce, in five stages.
+// Every system that spreads a job over many machines needs a *scheduler*, a node that hands out tasks and keeps going when machines crash,
+// restart or slow down. In this lab you write one, the master of MapReduce, in five stages.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -72,6 +72,7 @@ distsys.see.StateTimeline picture(Run<?> run) { return lanes(run, shownUntil(run
 var survived = job(MyMaster::new, crash(w1, 22));
 assert isRight(survived) && survived.sent("MapTask") == 8 && survived.sent("ReduceTask") == 4 : outcome(survived);
 picture(survived).title("w1 crashes during one task, and three tasks are redone")
+        .mark(e -> e.kind() == distsys.trace.Kind.FIRE && e.type().equals("Silent"), "w1 is declared dead")
 
 // %% [markdown]
 // This is a recording of our solution, with three workers. Each bar is one *execution* of a task. When w1 crashes, it is running just one
@@ -90,8 +91,9 @@ picture(survived).title("w1 crashes during one task, and three tasks are redone"
 // task leaves one *region* of pairs per part on its worker's own disk. A reduce task fetches its region from every map task, and writes a
 // file to the shared file system.
 //
-// The workers and their messages are provided. So is the node `user`, which plays the shared file system. It starts the job with `Submit`,
-// and waits for `Finished`. Our first master deals out the tasks in advance, like cards.
+// The workers and their messages are provided. So is the node `user`, which starts the job with `Submit`, waits for `Finished`, and also
+// acts as the shared file system. In this lab, messages from one node to another arrive in the order in which they were sent. Our first
+// master deals out the tasks in advance, like cards.
 
 // %%
 class SimpleMaster extends Node<Object> {
@@ -129,8 +131,8 @@ class SimpleMaster extends Node<Object> {
 // Rule 1 is a **barrier**, a point where one phase must end before the next begins. Any map task may have pairs for any part, so a reduce
 // task that started sooner would miss records.
 //
-// Our helper `job` runs a small sorting job under a given master, with any faults that we list, and `picture` draws it. Let's make one
-// worker slower.
+// Our helper `job` runs a small sorting job under a given master, with any faults that we list, and `picture` draws it. The faults `slow`
+// and `crash` take a worker and a time in seconds. Let's make one worker slower.
 
 // %%
 var dealt = job(SimpleMaster::new, slow(w1, 0, 2.5));    // from 0 s, 2.5 times slower
@@ -146,6 +148,7 @@ picture(dealt)
 var onDemand = job(MyMaster::new, slow(w1, 0, 2.5));
 assert isRight(onDemand) && end(onDemand).plusSeconds(10).compareTo(end(dealt)) < 0 : outcome(onDemand);
 lanes(onDemand, end(dealt)).rows("w1", "w2", "w3")
+        .title("With tasks on demand, the job takes " + end(onDemand).toSeconds() + " s instead of " + end(dealt).toSeconds() + " s")
 
 // %% [markdown]
 // Now w1 gets only one map task. This balances the load without measuring anything, as long as there are more tasks than workers.
@@ -159,17 +162,28 @@ lanes(onDemand, end(dealt)).rows("w1", "w2", "w3")
 // |---|---|---|
 // | `Submit(maps, parts)` | The user wants a job done. Map tasks and parts are numbered from 0. | `user`, `maps` and `parts` |
 // | `Started()` | A worker is ready. This may come before `Submit`, or in the middle of the job. | The worker is `free`. |
-// | `Done(task)` | A worker has completed this `Task`, which is a `MapTask` or a `ReduceTask`. | Free the worker with `done`, and add the task to `mapped` or `reduced`. After the last part, send the user `new Finished()`. |
+// | `Done(task)` | A worker has completed this `Task`, which is a `MapTask` or a `ReduceTask`. | Call `done`, which moves the worker from `busy` to `free`. Add the task to `mapped` or `reduced`. After the last part, send the user `new Finished()`. |
 //
-// Ignore other messages for now. Second, while the job is unfinished, a worker is free and `next()` has a task, send it that task and move
-// it from `free` to `busy`.
+// Ignore other messages for now. Second, hand out tasks. End `receive` with this loop, and don't skip it by returning early:
 //
-// You need no queue of tasks. A task is **waiting** if it is neither completed nor in `busy`, and `next()` works that out on each call. It
-// returns a waiting map task, `new MapTask(number, parts)`, if there is one. Once `mapped` has all the map tasks, it returns a waiting
-// reduce task, `new ReduceTask(part, mapped, "out-" + part)`. Recognize a task by its `number()` or `part()`, since its other fields may
-// differ between executions.
+// ```java
+// while (reduced.size() < parts && !free.isEmpty()) {
+//     Task task = next();
+//     if (task == null) break;
+//     NodeId worker = free.pollFirst();      // takes a worker out of free
+//     busy.put(worker, task);
+//     send(worker, task);
+// }
+// ```
 //
-// This design will pay off: to have a task done again, the master only has to forget something.
+// You need no queue of tasks. A task is **waiting** (*idle* in lesson 21) if it is neither completed nor in `busy`, and `next()` works that
+// out on each call. It returns a waiting map task, `new MapTask(number, parts)`, if there is one. Once `mapped` has all the map tasks, it
+// returns a waiting reduce task, `new ReduceTask(part, mapped, "out-" + part)`, which keeps its own copy of `mapped`. Recognize a task by
+// its `number()` or `part()`, since its other fields may differ between executions.
+//
+// To have a task done again, the master only has to forget something.
+//
+// In the grader's reports, n0 is your master, n1 is the user, and the other nodes are workers.
 
 // %%
 class MyMaster extends Node<Object> {
@@ -320,23 +334,23 @@ var stuck = job(Retrying::new, crash(w1, 22));               // at 22 s, for goo
 picture(stuck)
 
 // %% [markdown]
-// The retry needs two regions from w1's disk. w2 waits 30 seconds for them, and reports `Failed`. No further retry can succeed either.
-// **The master must redo the completed map tasks of a dead worker**, as well as the task it was running. Completed reduce tasks are safe in
-// shared files.
+// The picture shows only the first retry, which needs two regions from w1's disk. w2 waits 30 seconds for them, and reports `Failed`. No
+// further retry can succeed either. As lesson 21 said, **the master must redo the completed map tasks of a dead worker**, as well as the
+// task it was running. Completed reduce tasks are safe in shared files.
 //
 // So the master must know which *worker* has died. As in [lesson 14](../1-the-problem/14-failure-modes.ipynb), each worker sends a regular
-// heartbeat, and the master times out when these stop. That is the gap after the crash in the opening picture. A shorter timeout would
-// recover sooner, but would more often mistake a delay for a crash, and throw away good work.
+// heartbeat, and the master times out when these stop. That is why, in the opening picture, w1 crashes at 22 s but nothing is redone until
+// 40 s. A shorter timeout would recover sooner, but would more often mistake a delay for a crash, and throw away good work.
 //
 // ### Stage 2: dead workers
 //
 // Workers now crash and stay down. A live one sends `Alive()` every five seconds.
 //
-// - On every message from a worker, call `after(seconds(20), new Silent(from))`. Setting a timer with an equal message restarts it, so
-//   `Silent` arrives only after 20 seconds of silence.
-// - When it does, forget the worker that it names. Write `lost`, which removes it from `free` and `busy`, and its entries from `mapped`.
-//   Those tasks are then waiting, and no new reduce task starts until the map tasks are redone. Running ones carry on: they may have their
-//   regions already.
+// - On every message from a worker (`Started`, `Alive`, `Done` or `Failed`), call `after(seconds(20), new Silent(from))`. Setting a timer
+//   with an equal message restarts it, so `Silent` arrives only after 20 seconds of silence.
+// - When it does, call `lost` to forget the worker that it names. Remove that worker from `free` and `busy`, and remove all its entries
+//   from `mapped` with `mapped.values().removeIf(…)`. Those tasks are then waiting, and no new reduce task starts until the map tasks are
+//   redone. Running ones carry on: they may have their regions already.
 // - `Failed(task)` means that a healthy worker could not fetch a region. Free it, so that its task is waiting again.
 
 // %%
@@ -376,15 +390,17 @@ withFile(doubled)
 // For a minute, a reader would take half a file for the result. Then w2 appends all the records, so the first half is there twice. Emptying
 // the file before the retry would not help, because w1 is still alive and may append at any moment.
 //
-// So **every execution writes to a file of its own**, and the master publishes the first one to finish by renaming it. Renaming is atomic:
-// the whole result appears in one step. In this recording of our solution, w1 stalls at the same moment, and w2 again takes over after a
-// minute.
+// We need lesson 21's remedy: **every execution writes to a file of its own**, and the master publishes the first one to finish by renaming
+// it. Renaming is atomic: the whole result appears in one step. In this recording of our solution, w1 stalls at the same moment, and w2
+// again takes over after a minute. (Your master gets that retry in stage 5.)
 
 // %% tags=["recorded"]
 // Recorded: the same stall, with temporary files and a rename
 var renamed = job(MyMaster::new, slow(w1, 22, 100));
 assert isRight(renamed) && renamed.sent("ReduceTask") == 4 && UserProgram.in(renamed.nodes()).versions().size() == 3 : outcome(renamed);
 withFile(renamed)
+        .mark(e -> e.type().equals("Rename") && e.message().text("to").equals("out-0"), "w2’s file is renamed")
+        .title("With a rename, a reader sees the complete file or none")
 
 // %% [markdown]
 // ### Stage 3: complete files
@@ -402,8 +418,8 @@ grade("22-master", MyMaster.class)
 // ## 4 · Back from the dead
 //
 // The timeout can be wrong in both directions. It misses a worker that restarts within 20 seconds: the heartbeats resume, so your master
-// would wait forever for a task that the worker has forgotten. The only clue is a second `Started`. And it fires for a healthy worker that
-// a network partition has cut off. If the master never took such workers back, it could run out of them.
+// would keep relying on a task and on map output that the worker has lost. The only clue is a second `Started`. The timeout also fires for
+// a healthy worker that a network partition has cut off. If the master never took such workers back, it could run out of them.
 //
 // This recording of our solution has both. w1 restarts at 12 s, and w3 cannot reach the master from 3 s to 28 s.
 
@@ -412,10 +428,12 @@ grade("22-master", MyMaster.class)
 var returned = job(MyMaster::new, restart(w1, 10), new Fault.Cut(seconds(3), seconds(28), List.of(0), List.of(w3), false));
 assert isRight(returned) && returned.sent("MapTask") == 9 : returned.sent("MapTask");
 picture(returned).bar("w3", seconds(3), seconds(28), "cut off from the master").tone("wait", "cut")
+        .mark(e -> e.kind() == distsys.trace.Kind.FIRE && e.type().equals("Silent"), "w3 is declared dead")
+        .title("w1 restarts and w3 is cut off, but both get tasks again")
 
 // %% [markdown]
-// The master puts w1 back to work as soon as it restarts. w3 completes its map task, but its `Done` is lost, so the master declares it dead
-// and has that task redone. After the partition, a heartbeat brings w3 back in time for a reduce task.
+// The master puts w1 back to work as soon as it restarts. w3 completes its map task, but its `Done` and its heartbeats are lost, so at 20 s
+// the master declares it dead and has that task redone. After the partition, a heartbeat brings w3 back in time for a reduce task.
 //
 // ### Stage 4: workers return
 //
@@ -427,6 +445,9 @@ picture(returned).bar("w3", seconds(3), seconds(28), "cut off from the master").
 // | `Started` from a known worker | It has restarted, without its task or its map output. | It forgets the worker, and then adds it to `free`. |
 // | `Alive` from a forgotten worker | It was only cut off. | It adds the worker to `free`. A heartbeat from a *busy* worker must not free it. |
 // | `Done` or `Failed` from a forgotten worker | It was cut off, and kept working. | It frees the worker, and accepts a result unless that task is already completed. |
+//
+// A worker that you took back may report its *old* task after you have given it a new one. You may free it as usual: the new task may then
+// run twice, which stage 3 has made harmless.
 
 // %%
 grade("22-master", MyMaster.class)
@@ -450,16 +471,17 @@ picture(heldUp)
 var backedUp = job(MyMaster::new, slow(w1, 15, 10));
 assert isRight(backedUp) && backedUp.sent("ReduceTask") == 4 && end(backedUp).toSeconds() < 110 : outcome(backedUp);
 lanes(backedUp, end(heldUp)).rows("w1", "w2", "w3").mark(e -> e.type().equals("Finished"), "the job is finished")
+        .title("A backup task on w2 halves the time of the job")
 
 // %% [markdown]
-// The one-minute rule is ours. Google's master backs up the tasks that are still running near the end of the job, when most workers are
-// idle anyway.
+// The one-minute rule is ours. Recall that Google's master backs up the tasks that are still running near the end of the job, when most
+// workers are idle anyway.
 //
 // ### Stage 5: backup tasks
 //
 // A task that has run for 60 seconds goes to one more worker, as soon as one is free. Set a `Late` timer when you assign a task. When it
 // expires, add the worker to `late`, and let `next()` ignore the executions of late workers. The task is then waiting again. The worker
-// that takes it is not late yet, which keeps a third from getting it too.
+// that takes it is not late yet, which keeps a third from getting it for another minute.
 //
 // The straggler stays busy, and keeps its entries in `mapped`. When a worker is freed or forgotten, remove it from `late`, and stop its
 // timer with `cancel(new Late(worker))`.
@@ -504,22 +526,26 @@ grade("22-master", MyMaster.class)
 // 2. It writes to a file that no other execution uses, and sends `Done` only after the file system has confirmed the last write. So that
 //    file is the correct part.
 // 3. Only such files are renamed, and renaming is atomic. So each `out-` file is either absent or complete and correct.
-// 4. `Finished` follows the last `Rename` on the same link, which keeps their order. So by then all R files exist.
+// 4. `Finished` follows the last `Rename` to the same node. Messages keep their order, and our user is never cut off. So by then all R
+//    files exist.
 //
 // **No step assumes that a worker that was declared dead really is dead.** A wrong guess wastes work, but cannot damage the result.
 //
 // ### Why the job finishes
 //
-// This is the liveness property, and it needs more: the faults must eventually stop, with at least one worker up. The master forgets every
-// dead worker after 20 s, and every restarted one at its `Started`. From then on, `mapped` lists only output that exists. Any unfinished
-// task is either running or waiting, and waiting tasks go to free workers. So the map tasks complete, and the barrier opens for good. A
-// reduce task that was given old locations may still fail, but its next execution gets the right ones.
+// This is the liveness property, and it needs more: the faults must eventually stop, with at least one worker up, and no message may be
+// lost unless the master also times out on that worker. The master forgets every dead worker after 20 s, and every restarted one at its
+// `Started`. From then on, `mapped` lists only output that exists. Any unfinished task is either running or waiting, and waiting tasks go
+// to free workers. So the map tasks complete, and the barrier opens for good. A reduce task that was given old locations may still fail,
+// but its next execution gets the right ones.
 //
 // ### What our model leaves out
 //
-// A partition too brief for the timeout can lose a message unnoticed. A backup makes up for a lost task or `Done`, but nothing makes up for
-// a lost `Started`. And the master must not crash, because its state is only in memory. To resume a job, it would have to save the job,
-// `mapped`, `reduced` and its file counter.
+// In the paper, a reduce worker can fetch regions while other map tasks still run, and it renames its file itself.
+//
+// A partition too brief for the timeout can lose a message unnoticed. A backup task makes up for a lost task or `Done` if another worker is
+// free, but nothing makes up for a lost `Started`. And the master must not crash, because its state is only in memory. To resume a job, it
+// would have to save the job, `mapped`, `reduced` and its file counter.
 //
 // Our master handles one message at a time, so it needs no locks. With a thread per worker, finding a task and marking it as taken must
 // happen under one lock, or two workers could claim it. The same goes for recording a completion. But never hold that lock while waiting

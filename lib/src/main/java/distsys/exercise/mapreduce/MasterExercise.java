@@ -39,10 +39,11 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 24, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 200, length = 8, nodes = {2, 3, 5}))
 @Stage(id = "assign", title = "Assign tasks", in = MasterStages.class, seeds = 2, checks = {"smallJob", "oneAtATime", "noneIdle"},
         task = "Write `receive`, `done` and `next`. Give every free worker one waiting task. Reduce tasks wait until all map "
-                + "tasks are completed. When all parts are completed, send the user `Finished`. Nothing fails yet; ignore `Alive`.",
+                + "tasks are completed. When all parts are completed, send the user `Finished`. Ignore messages not listed here.",
         calls = {"Submit(maps, parts): the job, from the user; tasks are numbered from 0",
                 "Started(): the sender is a free worker; it may arrive before Submit",
                 "Done(task): the sender has completed this MapTask or ReduceTask",
+                "free.pollFirst(): takes a worker out of free, and returns it",
                 "new MapTask(number, parts): a task to send to a worker",
                 "new ReduceTask(part, mapped, \"out-\" + part): a task that appends its result to that file",
                 "send(user, new Finished()): ends the job"})
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Order;
                 + "tasks, and its running task and completed map tasks must be redone. On `Failed`, free the sender.",
         calls = {"Alive(): a worker's heartbeat, every five seconds",
                 "after(seconds(20), new Silent(worker)): starts or restarts that timer",
+                "mapped.values().removeIf(worker::equals): removes all of that worker's entries",
                 "Failed(task): the sender could not fetch a region, and gave up its reduce task"})
 @Stage(id = "files", title = "Complete files", in = MasterStages.class, seeds = 1, checks = {"halfWritten"},
         task = "A worker can crash with its file half written. Give every execution of a reduce task a new temporary file name. "

@@ -1,0 +1,19 @@
+class Index implements Job<String> {
+    public List<Pair<String>> map(String name, String text) {
+        return Stream.of(text.split(" ")).map(word -> new Pair<>(word, name)).toList();
+    }
+
+    public List<String> reduce(String word, List<String> documents) {
+        var names = new TreeSet<>(documents);
+        if (names.size() < 2) return List.of();
+        return new ArrayList<>(names);
+    }
+
+    public List<String> combine(String word, List<String> documents) {
+        return List.of(documents.get(0));
+    }
+
+    public int partition(String word, int parts) {
+        return word.charAt(0) % parts;
+    }
+}
