@@ -4,15 +4,15 @@ class Careful extends Node<Reply> {
 
     Careful(int additions) { left = additions; }
 
-    @Override protected void start() { attempt(0); }    // a guess: if it is wrong, the answer tells
+    @Override protected void start() { attempt(0); }    // a guess: the response will correct it
 
-    /** A new attempt, with a new ticket: if the number still is `seen`, make it one more. */
+    /** A new attempt, with a new ticket: if the number is still `seen`, add one. */
     void attempt(int seen) {
         attempt = new Cas(attempt == null ? 1 : attempt.ticket() + 1, seen, seen + 1);
         ask();
     }
 
-    /** Sends the attempt to the store, and sets the alarm; an alarm already set is set anew. */
+    /** Sends the attempt to the store, and starts or restarts the alarm. */
     void ask() {
         send(members().getFirst(), attempt);
         after(ms(100), new Alarm());
@@ -29,7 +29,7 @@ class Careful extends Node<Reply> {
             case Alarm() -> {
                 ask();          // the same ticket: right whether request or answer was lost
             }
-            case Value _, Written _ -> {}
+            case Value _, Written _ -> {}    // ignore other replies
         }
     }
 }

@@ -6,15 +6,20 @@ class Gossiper extends Node<Sync> {
     @Override protected void receive(NodeId from, Sync msg) {
         switch (msg) {
             case Round() -> { call(); after(seconds(1), new Round()); }
-            case Write(String key, Object value) -> { write(key, value); send(from, new Answer(read(key))); }
+            case Write(String key, Object value) -> {
+                write(key, value);
+                send(from, new Answer(read(key)));
+            }
             case Read(String key) -> send(from, new Answer(read(key)));
-            case Digest(var theirs) -> compare(from, theirs);
+            case Digest(var theirs) -> compare(from, theirs);      // stage 2
             case Items(var theirs, var wanted) -> take(from, theirs, wanted);
             case Answer _ -> { }
         }
     }
 
-    Object read(String key) { return items.containsKey(key) ? items.get(key).value() : null; }
+    Object read(String key) {
+        return items.containsKey(key) ? items.get(key).value() : null;
+    }
 
     void call() {
         var versions = new TreeMap<String, Item.Version>();

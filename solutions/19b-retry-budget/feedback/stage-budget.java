@@ -1,0 +1,15 @@
+class MyPolicy implements OverloadPolicy {
+    int savings;                                   // change or add fields as you like
+
+    @Override public void succeeded() {
+        savings = Math.min(100, savings + 1);      // in tenths of a retry
+    }
+    @Override public long failed(int attempt, double random) {
+        if (attempt >= 3 || savings < 10) return GIVE_UP;
+        savings -= 10;
+        return 100;
+    }
+    @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
+        return (ahead + 1) * serviceTime <= timeLeft;
+    }
+}
