@@ -1,6 +1,7 @@
 class Index implements Job<String> {
     public List<Pair<String>> map(String name, String text) {
-        return Arrays.stream(text.split(" ")).map(word -> new Pair<>(word, name)).toList();
+        return Arrays.stream(text.split(" "))
+                .map(word -> new Pair<>(word, name)).toList();
     }
 
     public List<String> reduce(String word, List<String> documents) {
@@ -9,7 +10,8 @@ class Index implements Job<String> {
     }
 
     public List<String> combine(String word, List<String> documents) {
-        return List.copyOf(new TreeSet<>(documents));                       // not reduce: another machine may have the second document
+        // Unlike reduce, keep a single name: another document may have the word.
+        return List.copyOf(new TreeSet<>(documents));
     }
 
     public int partition(String word, int parts) {

@@ -1,14 +1,14 @@
 class MyMaster extends Node<Object> {
-    record Silent(NodeId worker) {}                                         // your timers are records of yours
-    record Late(NodeId worker) {}
+    record Silent(NodeId worker) {}                          // a timer, for stage 2
+    record Late(NodeId worker) {}                            // a timer, for stage 5
 
     NodeId user;
-    int maps, parts, files;
-    final TreeSet<NodeId> free = new TreeSet<>();                           // workers that have nothing to do
-    final Map<NodeId, Task> busy = new TreeMap<>();                         // by worker: what it does
-    final Set<NodeId> late = new TreeSet<>();                               // those of the busy whose task takes long
-    final Map<Integer, NodeId> mapped = new TreeMap<>();                    // by finished map task: who has what came of it
-    final Set<Integer> reduced = new TreeSet<>();                           // parts of which the result is there
+    int maps, parts, files;                                  // files: for stage 3
+    final TreeSet<NodeId> free = new TreeSet<>();            // workers without a task
+    final Map<NodeId, Task> busy = new TreeMap<>();          // worker → its task
+    final Set<NodeId> late = new TreeSet<>();                // for stage 5
+    final Map<Integer, NodeId> mapped = new TreeMap<>();     // completed map → worker
+    final Set<Integer> reduced = new TreeSet<>();            // completed parts
 
     @Override protected void receive(NodeId from, Object message) {
         switch (message) {
@@ -18,7 +18,7 @@ class MyMaster extends Node<Object> {
                 this.parts = parts;
             }
             case Started() -> {
-                lost(from);                                                 // it may have been here before
+                lost(from);                                                 // it may have restarted
                 free.add(from);
                 after(seconds(20), new Silent(from));
             }
@@ -35,7 +35,7 @@ class MyMaster extends Node<Object> {
             }
             case Done(ReduceTask task) -> {
                 done(from);
-                if (reduced.add(task.part())) {                             // of two that did it the first one counts
+                if (reduced.add(task.part())) {                             // the first result counts
                     send(user, new Rename(task.file(), "out-" + task.part()));
                     if (reduced.size() == parts) send(user, new Finished());
                 }
@@ -53,7 +53,7 @@ class MyMaster extends Node<Object> {
         }
     }
 
-    /** This worker no longer does what it did, and is free. */
+    /** This worker's task has ended, so it is free. */
     void done(NodeId worker) {
         busy.remove(worker);
         late.remove(worker);
@@ -61,18 +61,18 @@ class MyMaster extends Node<Object> {
         free.add(worker);
     }
 
-    /** This worker is dead. */
+    /** Stage 2: forgets a dead worker, and all that was lost with it. */
     void lost(NodeId worker) {
         done(worker);
         free.remove(worker);
         mapped.values().removeIf(worker::equals);                           // that was on its disk
     }
 
-    /** Something that a free worker can do now; null if there is nothing. */
+    /** A waiting task that can start now, or null if there is none. */
     Task next() {
         var taken = new TreeSet<String>();
         busy.forEach((worker, task) -> {
-            if (late.contains(worker)) return;                              // somebody else may try, too
+            if (late.contains(worker)) return;                              // its task needs a backup
             taken.add(switch (task) {
                 case MapTask map -> "map " + map.number();
                 case ReduceTask reduce -> "reduce " + reduce.part();

@@ -3,7 +3,7 @@ class MyController extends Controller {
     java.time.Duration heard = ms(0);   // when the primary's last heartbeat arrived
     int epoch = 1;
     boolean fencing;   // true until the new epoch has a primary
-    final Map<NodeId, Integer> ends = new TreeMap<>();   // the answers to this epoch's fence
+    final Map<NodeId, Integer> ends = new TreeMap<>();   // this epoch's replies
 
     @Override protected void alive(NodeId server) {
         if (server.equals(primary)) heard = now();
