@@ -104,7 +104,7 @@ reveal("Two clients add one, ten times each. The smallest possible number?",
 
 // %% [markdown]
 // Twenty additions should give 20, but none of these runs gets there. More than half end at 12 or 13, and the worst of this sample ends at
-// 9. Section 4 shows one that ends at 2. Yet each client, tested alone, is correct. Where did the additions go?
+// 9. Section 4 constructs a much rarer run that ends at 2. Yet each client, tested alone, is correct. Where did the additions go?
 //
 // <!-- end of reveal -->
 //
@@ -117,7 +117,7 @@ reveal("Two clients add one, ten times each. The smallest possible number?",
 // Here are the store and the client<!-- in a notebook -->; run the cell to define them<!-- on the page: -->. A `NodeId` is a node's
 // address, and `members()` lists the cluster's addresses. `send(to, message)` sends a message and returns without waiting. Messages are
 // Java records such as `Write(int value)`, and `case Write(int value)` picks that kind and unpacks it. A `Node<Object>` accepts every kind.
-// The course's library defines `Read`, `Value`, `Write` and `Written`.
+// (In a `case`, `_` stands for a value that we don't need.) The course's library defines `Read`, `Value`, `Write` and `Written`.
 
 // %%
 record Add() {}                                    // a request for section 3
@@ -164,7 +164,7 @@ class CounterClient extends Node<Object> {
 //
 // The cell builds a `cluster` of one store `with` two clients, and `names` them. **Latency** is the time that something takes: here, each
 // message takes a `constant` `ms(1)`, one millisecond. `run()` runs the cluster until nothing is left to do, whereas `run(seconds(2))`
-// would stop after two seconds. Afterwards, `node(0)` is the first node.
+// would stop after two seconds. Afterwards, `node(0)` is the first node, and `nodes()` lists them all.
 //
 // `view()` animates the run under a `title`. Press **Play**. Each card is a node with its fields.
 
@@ -209,9 +209,9 @@ grade("00-first-cell", MyCount.class)
 // %% [markdown]
 // ## 3 · Break it, then change it
 //
-// **Break it.** In section 2's animation of Ann, Bob and the store, step with **←** or **→** until a message is in flight. Click the
-// message and choose **Lose it**. The same program runs again with this *fault*, our word for anything that goes wrong in a machine or the
-// network. What happens to the client that was waiting for a response?
+// **Break it.** In section 2's animation of Ann, Bob and the store, step with **←** or **→** until a message is *in flight*: sent, but not
+// yet received. Click the message and choose **Lose it**. The same program runs again with this *fault*, our word for anything that goes
+// wrong in a machine or the network. What happens to the client that was waiting for a response?
 //
 // <details><summary>What you should see</summary>
 //
@@ -347,8 +347,8 @@ refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without
 // Longer exercises come in *stages*, each with a short task and a quick check. A check tests *properties*, statements that must be true in
 // every run, and shows you a run that breaks one. It calls the store n0, and the clients n1, n2 and so on.
 //
-// **Stage 1: responses.** The network is reliable for now. In the first gap, subtract a successful addition from `left`. Whether or not it
-// succeeded, call `attempt(value)` if there are more to make. Leave the second gap as it is.
+// **Stage 1: responses.** For now, every message arrives exactly once. In the first gap, subtract a successful addition from `left`.
+// Whether or not it succeeded, call `attempt(value)` if there are more to make. Leave the second gap as it is.
 
 // %%
 class Careful extends Node<Reply> {
@@ -461,7 +461,8 @@ reveal("Which caller times out?",
 // **Step back to 50 ms** with the slider: Bob's request has arrived, the office's counter `answered` is 2, and the answer is on its way.
 // Ten milliseconds later that answer is lost. Bob gives up at 80 ms. What does he know? He cannot conclude that the office is down, or that
 // his request was lost. He knows only that *no answer came*: his request may or may not have taken effect. A timeout says "I do not know",
-// and much of this course is about coping with that uncertainty.
+// and much of this course is about coping with that uncertainty. A longer timeout gives up on fewer slow responses, but takes longer to
+// react to a real failure. Unless delays have a known limit, no timeout is long enough to tell the two apart.
 //
 // A **crash** stops a node and erases its fields and timers, while the other nodes carry on. Such *partial failure* is what sets a
 // distributed system apart from a single program. Let's try it with a shorter way to write a caller. `client` adds a node that runs
@@ -498,8 +499,9 @@ repeated.spaceTime().withoutFields().simple()
         .title("Bob asks twice, but the store adds only once").subtitle("#1 is the ticket")
 
 // %% [markdown]
-// Your class `Careful` needs a similar test, because messages can now arrive twice, and in any order. Ignore a response unless the client
-// is still waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions left.
+// Your class `Careful` must likewise recognize repeated *responses*, because messages can now arrive twice, and in any order. Ignore a
+// response unless the client is still waiting for it: it must have the current ticket, `attempt.ticket()`, and there must be additions
+// left.
 
 // %%
 grade("00-lossless", Careful.class)

@@ -73,7 +73,7 @@ String seenBy(Run<?> run) {
 
 // %% [markdown]
 // In each of three runs, something different goes wrong at 350 ms. A crashes; or its messages become a minute late; or a network partition
-// isolates it. Our helper `seenBy` lists all that the watcher observes.
+// isolates it. `fault` adds a given `Fault` to a run, and our helper `seenBy` lists all that the watcher observes.
 
 // %%
 var watch = cluster(1, () -> new HeartbeatWatcher(ms(200)))
@@ -192,7 +192,7 @@ reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) 
         : "it depends on what you may assume")
 
 // %% [markdown]
-// With bounded delays, wrong verdicts end at 100 ms, which is 50 ms each way. With unbounded delays, waiting ten times as long
+// With bounded delays, wrong verdicts end at 100 ms, which is 50 ms each way. With our Pareto delays, waiting ten times as long
 // cuts them to about a tenth, but no timeout eliminates them.
 //
 // <!-- end of reveal -->
@@ -377,8 +377,8 @@ grade("14-detector", MyDetector.class)
 // the first.
 //
 // Our assumptions about network, processes and timing together form the **system model**, and a protocol promises nothing outside its
-// model. Most replicated databases choose fair loss, crash-recovery and partial synchrony. Tolerating Byzantine failures takes more servers
-// and messages, and pays mainly where their owners don't trust each other.
+// model. Most databases that run on several servers choose fair loss, crash-recovery and partial synchrony. Tolerating Byzantine failures
+// takes more servers and messages, and pays mainly where their owners don't trust each other.
 //
 // ## 5 · Wait forever, or be wrong
 //
@@ -585,11 +585,13 @@ showStore(oneDown)                                 // helper: the cluster view
 // %% [markdown]
 // With three down, the store stops, but gives no wrong answer. The same happens on the smaller side of a partition, since only one side can
 // have a majority. That is the price of quorums, along with 2*f* + 1 copies and a round trip to a majority for every read and write.
-// Databases such as etcd use quorums to protect their data, and heartbeats to decide which servers to stop waiting for.
+// Databases such as etcd use quorums to protect their data, and heartbeats to decide when to replace the server that coordinates the
+// writes.
 //
-// **What our model leaves out.** There is one write, and the read begins after it. Clients neither fail nor resend lost messages. Above
-// all, at most *f* replicas fail. If each of three is down 1% of the time, two are down together about 3 × 1% × 1% = 0.03% of the time, but
-// only if they fail independently. Replicas with the same bug or power supply fail together.
+// **What our model leaves out.** There is one write, and the read begins after it. Overlap alone is not enough for reads *during* a write:
+// one could return 42, and a later one 0. Clients neither fail nor resend lost messages. Above all, at most *f* replicas fail. If each of
+// three is down 1% of the time, two are down together about 3 × 1% × 1% = 0.03% of the time, but only if they fail independently. Replicas
+// with the same bug or power supply fail together.
 
 // %% tags=["check"]
 {
@@ -602,7 +604,7 @@ showStore(oneDown)                                 // helper: the cluster view
 // %% [markdown]
 // ## What to remember
 //
-// 1. **A timeout is a guess,** unless delays have a known bound. It trades false alarms against detection time.
+// 1. **A timeout is a guess,** unless delays have a known bound and no message is lost. It trades false alarms against detection time.
 // 2. **A protocol is correct only within its model** of network, processes and timing. Keep its safety independent of timeouts.
 // 3. **Quorums overlap,** so 2*f* + 1 replicas can do without any *f*, and need not know whether those are dead or slow.
 //

@@ -88,7 +88,8 @@ bobFirstChart(0, 5, 8, 10, 15, 20, 30, 40)             // 500 runs for each skew
 // Can we synchronize clocks that well? With **NTP**, the Network Time Protocol, a client asks a time server for the time. It measures the
 // round trip, minus the time that the server held the request, and assumes that the reply took half of that. If the round trip took 20 ms
 // and the reply says 500, it is now about 510. But the two directions need not be equally fast, so that can be wrong by up to half the
-// round trip. Over the internet, this leaves errors of milliseconds, while a message within a data centre can take just 0.05 ms.
+// round trip. Over the internet, this leaves errors of milliseconds, while a message within a *data centre*, a building full of servers,
+// can take just 0.05 ms.
 //
 // ## 2 · A clock that goes backwards
 //

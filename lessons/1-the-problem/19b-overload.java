@@ -16,8 +16,9 @@ lesson("19b-overload", "0.1")
 queueOf(miniature(Database::new)).title("The network was repaired at 5 s, yet every query expires before its turn")
 
 // %% [markdown]
-// These queries are waiting for a database. It can serve five a second, and users ask for only four. Yet the queue keeps growing, and each
-// query *expires* before it reaches the front: its sender stops waiting for it. Press **Play** to see how that began.
+// These *queries*, or requests for data, are waiting for a database. It can serve five a second, and users ask for only four. Yet the queue
+// keeps growing, and each query *expires* before it reaches the front: its sender stops waiting for it. Press **Play** to see how that
+// began.
 //
 // Every machine here is healthy. You will cause this outage with one line of well-meant code, and find out which remedies can end it.
 //

@@ -87,8 +87,8 @@ blocks(retried).title("Ann and Bob append one record each. Both succeed, yet the
 // %% [markdown]
 // ## 1 · Cut the file into chunks
 //
-// Google's files were huge and relatively few. Programs such as web crawlers appended records to them, one per web page, and other programs
-// read them from beginning to end. Bytes per second mattered more than quick responses.
+// Google's files were huge and relatively few. Programs such as *web crawlers*, which download web pages, appended one record per page, and
+// other programs read them from beginning to end. Bytes per second mattered more than quick responses.
 //
 // Replication alone cannot store such a file, because every replica would have to hold all of it. So we divide the data and put the parts,
 // or *shards*, on different machines, which is called **sharding**. Each added machine then brings more space and more speed.
@@ -315,8 +315,8 @@ grade("20-append", MyPrimary.class)
 //
 // Chunkservers send the master regular heartbeats. Suppose that the primary falls silent. As
 // [lesson 14](../1-the-problem/14-failure-modes.ipynb) showed, the master cannot tell whether it has crashed or is only cut off. Let's
-// replace it anyway. Our master, `Appointer`, appoints cs1 for the time `validFor`, here a whole hour, and appoints cs2 at the time
-// `successorAt`. It drops cs1 from the chunk's replicas, so cs2 waits only for cs3.
+// replace it anyway. `fileWithMaster` is `file` with a master of our choice. Ours, `Appointer`, appoints cs1 for the time `validFor`, here
+// a whole hour, and appoints cs2 at the time `successorAt`. It drops cs1 from the chunk's replicas, so cs2 waits only for cs3.
 
 // %%
 Run<?> failover(Duration validFor, Duration successorAt) {

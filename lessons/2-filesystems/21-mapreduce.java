@@ -3,7 +3,7 @@
 //
 // **How can a thousand machines share one job, when some of them are slow and others die?**
 //
-// Counting the words in a file takes a few lines of code, but counting them in a terabyte within a minute takes a distributed system.
+// Counting the words in a file takes a few lines of code, but counting them in a terabyte within minutes takes a distributed system.
 // Google's MapReduce was that system, written once for all such jobs.
 
 // %% tags=["setup"]
@@ -154,8 +154,8 @@ grade("21-index", Index.class)
 // do with a network partition.
 //
 // Both of our splits contain "tea". If their map tasks sent it to different reduce tasks, we would get two partial counts. So a key belongs
-// to part `hash(key) mod R`. Every machine computes the same hash, and equal keys meet without any coordination. Our helper `shuffle` runs
-// a job and draws where its pairs go.
+// to part `hash(key) mod R`. A *hash* is a number computed from the key, like Java's `hashCode()`. Every machine computes the same one, and
+// equal keys meet without any coordination. Our helper `shuffle` runs a job and draws where its pairs go.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: which pairs each map task sends to each reduce task
@@ -189,8 +189,8 @@ String listed(List<? extends Pair<?>> pairs) {
 shuffle(new Count(), twoSplits, 2)                 // R = 2; try 3
 
 // %% [markdown]
-// Each arrow is a **region**: the pairs that one map task has for one part. The shuffle moves M × R regions. Reduce task 0 groups its pairs
-// into (tea, [1, 1, 1]), which `reduce` turns into 3.
+// Each arrow is a **region**: the pairs that one map task has for one part. The shuffle moves M × R regions, each sent when its reduce task
+// fetches it. Reduce task 0 groups its pairs into (tea, [1, 1, 1]), which `reduce` turns into 3.
 //
 // ### One job, step by step
 //
@@ -223,9 +223,10 @@ sketch("Input and output are in GFS, but regions are on a worker’s own disk", 
 // GFS files, so the master runs a map task on a machine that holds a copy of its split, or failing that on one nearby. Most input then
 // never crosses the network. For the same reason, regions stay on the local disk: they are needed only briefly, and can be recomputed.
 //
-// **Many small tasks.** M and R should be much larger than the number of workers; Google often used M = 200,000 and R = 5,000 on 2,000
-// machines. A fast worker then simply takes more tasks than a slow one, and a dead worker's tasks can be spread over all the others. The
-// limit is the master, which makes M + R assignments and tracks M × R regions in memory.
+// **Many small tasks.** M should be much larger than the number of workers, and R a small multiple of it, since each part becomes a file;
+// Google often used M = 200,000 and R = 5,000 on 2,000 machines. A fast worker then simply takes more tasks than a slow one, and a dead
+// worker's tasks can be spread over all the others. The limit is the master, which makes M + R assignments and tracks M × R regions in
+// memory.
 //
 // ## 3 · The last five tasks
 //
@@ -261,8 +262,8 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
         : extra < 0.7 * needed ? "about 44 %" : "100 %: each task is done twice")
 
 // %% [markdown]
-// One task is done twice, and the sort takes about a third less time: only the straggler's task was late enough to be repeated. Its backup
-// task is the blue bar that ends last.
+// One task is done twice, and the sort takes about a third less time (without backups it takes 56% longer, against the paper's 44%): only
+// the straggler's task was late enough to be repeated. Its backup task is the blue bar that ends last.
 //
 // <!-- end of reveal -->
 //
@@ -271,7 +272,8 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
 //
 // A backup task cures a slow *machine*, but not a large *task*. All the values of one key go to one reduce task, so a very frequent key
 // makes that task slow wherever it runs. This imbalance is called **data skew** (unrelated to clock skew). One remedy is to spread that
-// key's values over several keys, such as "the-0" to "the-9", and merge their results in a second job.
+// key's values over several keys, such as "the-0" to "the-9", and merge their results in a second job, if they can be merged. Compute the
+// suffix from the input, not at random; section 4 shows why. A join must also copy the customer's record to each of those keys.
 //
 // ## 4 · Why repeating a task is safe
 //
@@ -335,7 +337,7 @@ raffled
 // A prize can end up with two winners, or with none. No run on one machine could end like this, whichever tickets it drew. Say that the
 // first execution of a map task draws a ticket in part 0, and reduce task 0 fetches it. The worker dies, and the second execution draws a
 // ticket in part 1, which reduce task 1 fetches. Now both tickets have won. Each output file matches *some* sequential run, but different
-// files match different runs.
+// files may match different runs.
 //
 // The fix is to make `map` deterministic, so that the same input always gives the same output.
 
@@ -352,7 +354,8 @@ fair
 // 1. All executions of a map task read the same split, so they produce the same regions.
 // 2. A reduce task takes exactly one complete region per map task. By step 1, its input does not depend on which executions it read.
 // 3. So all executions of a reduce task produce the same file, and the final name refers to one complete copy of it. (Regions may arrive in
-//    any order, so either `reduce` must ignore the order of its values, or the worker must fix one. Ours orders them by map task.)
+//    any order, so either `reduce` must ignore the order of its values, or the worker must fix one. Ours orders them by map task, but your
+//    job should not rely on that.)
 //
 // **The result is therefore the same as that of a sequential run without failures.** A function may be *called* many times, but its output
 // *counts* once. Side effects are not covered: a `map` that sends an e-mail may send it twice.

@@ -340,11 +340,13 @@ picture(stuck)
 //
 // So the master must know which *worker* has died. As in [lesson 14](../1-the-problem/14-failure-modes.ipynb), each worker sends a regular
 // heartbeat, and the master times out when these stop. That is why, in the opening picture, w1 crashes at 22 s but nothing is redone until
-// 40 s. A shorter timeout would recover sooner, but would more often mistake a delay for a crash, and throw away good work.
+// 40 s: the timeout of 20 s counts from its last heartbeat, at 20 s. A shorter timeout would recover sooner, but would more often mistake a
+// delay for a crash, and throw away good work.
 //
 // ### Stage 2: dead workers
 //
-// Workers now crash and stay down. A live one sends `Alive()` every five seconds.
+// Workers now crash and stay down. (A crash in the middle of writing a file needs more care, which we leave to stage 3.) A live one sends
+// `Alive()` every five seconds.
 //
 // - On every message from a worker (`Started`, `Alive`, `Done` or `Failed`), call `after(seconds(20), new Silent(from))`. Setting a timer
 //   with an equal message restarts it, so `Silent` arrives only after 20 seconds of silence.
@@ -418,8 +420,9 @@ grade("22-master", MyMaster.class)
 // ## 4 · Back from the dead
 //
 // The timeout can be wrong in both directions. It misses a worker that restarts within 20 seconds: the heartbeats resume, so your master
-// would keep relying on a task and on map output that the worker has lost. The only clue is a second `Started`. The timeout also fires for
-// a healthy worker that a network partition has cut off. If the master never took such workers back, it could run out of them.
+// would keep relying on a task and on map output that the worker has lost. In our protocol, the only clue is a second `Started`. The
+// timeout also fires for a healthy worker that a network partition has cut off. If the master never took such workers back, it could run
+// out of them.
 //
 // This recording of our solution has both. w1 restarts at 12 s, and w3 cannot reach the master from 3 s to 28 s.
 
@@ -437,8 +440,8 @@ picture(returned).bar("w3", seconds(3), seconds(28), "cut off from the master").
 //
 // ### Stage 4: workers return
 //
-// Workers may now restart or be cut off, any number of times. All of them may be away for a while, but at least one comes back. Redo only
-// what was lost.
+// Workers may now restart or be cut off, any number of times. All of them may be away for a while, but at least one comes back. Redo a
+// completed map task only if its worker has restarted or timed out.
 //
 // | message | meaning | what the master does |
 // |---|---|---|
@@ -519,7 +522,8 @@ grade("22-master", MyMaster.class)
 // ### Why the result is right
 //
 // This is the safety property. We assume, as in lesson 21, that `map` and `reduce` are deterministic: the same input always gives the same
-// output.
+// output. Otherwise two reduce tasks could read different executions of one map task, and lose or duplicate a record. Side effects, such as
+// sending an e-mail, may happen twice in any case.
 //
 // 1. A reduce worker produces output only once it has one region from each map task. All executions of a map task produce the same
 //    regions, so it does not matter which ones it fetched. Out-of-date locations can make it fail, but cannot make it wrong.
@@ -544,8 +548,9 @@ grade("22-master", MyMaster.class)
 // In the paper, a reduce worker can fetch regions while other map tasks still run, and it renames its file itself.
 //
 // A partition too brief for the timeout can lose a message unnoticed. A backup task makes up for a lost task or `Done` if another worker is
-// free, but nothing makes up for a lost `Started`. And the master must not crash, because its state is only in memory. To resume a job, it
-// would have to save the job, `mapped`, `reduced` and its file counter.
+// free, but our master cannot make up for a lost `Started`. It could if every heartbeat carried a number that changes with each restart.
+// And the master must not crash, because its state is only in memory. To resume a job, it would have to save the job, `mapped`, `reduced`
+// and its file counter.
 //
 // Our master handles one message at a time, so it needs no locks. With a thread per worker, finding a task and marking it as taken must
 // happen under one lock, or two workers could claim it. The same goes for recording a completion. But never hold that lock while waiting
@@ -554,7 +559,8 @@ grade("22-master", MyMaster.class)
 // ## What to remember
 //
 // 1. **Track where results are, not just that they exist.** Output on a worker's disk dies with that worker.
-// 2. **Run at least once, publish once.** Private files and an atomic rename make a second execution harmless.
+// 2. **Run at least once, publish once.** Private files and an atomic rename make it harmless to repeat a deterministic task that has no
+//    side effects.
 // 3. **Let timeouts affect only speed.** The master cannot know whether a worker is dead, so the result must not depend on its guess.
 //
 // Test yourself:

@@ -113,7 +113,8 @@ reach(badDay(Mailing::new), badDay(Gossiping::new))     // draws both runs
 // is newer, and the higher site id wins a tie, as with the Lamport clocks of [lesson 15](../1-the-problem/15-time-and-clocks.ipynb). The
 // library's `Item.Version` is such a pair.
 //
-// Here is push-pull for a database with a single key. Every value that arrives goes through `merge`.
+// Here is push-pull for a database with a single key. Every value that arrives goes through `merge`. `group()` lists the sites, and
+// `random().pick` chooses one element of a list.
 
 // %%
 class Site extends Node<Object> {
@@ -158,7 +159,7 @@ class Site extends Node<Object> {
 
 // %% [markdown]
 // First see what happens if a site believes whatever it heard last. A client writes *milk*, and five seconds later replaces it with
-// *tea*. We run this without rule 1 and with it.
+// *tea*. Our helper `write` sends each value at the given time. We run this without rule 1 and with it.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: write(client, second, site, value) writes at that time; ending(run) is a title; held(run) draws each site's value over time

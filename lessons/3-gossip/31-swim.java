@@ -269,8 +269,8 @@ whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 // ## 4 · A slow node needs time to answer
 //
 // Gossip also spreads mistakes. Our false positive rate of 0.77% sounds small, but ten nodes make 600 probes a minute, so four or
-// five of them fail. And a node that pauses, as in a long garbage collection, answers no helper either. Below, n3 freezes from 2 s to 5
-// s.
+// five of them fail. And a node that pauses, as in a long garbage collection, answers no helper either. `Options` holds the settings of a
+// `Swim`. Below, n3 freezes from 2 s to 5 s.
 
 // %%
 Cluster<Swim> frozen(int size, Supplier<Swim> node) {

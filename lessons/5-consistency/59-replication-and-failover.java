@@ -118,8 +118,8 @@ SpaceTime drawWrite(Run<Node<?>> run) {
 
 // %% [markdown]
 // Our server extends `Member`, a helper that knows the other nodes: it provides `client()`, `controller()` and `toOtherServers(message)`.
-// The primary appends each `Write` and ships its whole log. A backup stores the log and replies `Have`. After the first such reply, the
-// primary tells the client `Done`.
+// A server's `Role` says whether it is the primary or a backup. The primary appends each `Write` and ships its whole log. A backup stores
+// the log and replies `Have`. After the first such reply, the primary tells the client `Done`.
 
 // %%
 class LogServer extends Member {
@@ -173,17 +173,18 @@ ruleSwitch(1, () -> oneWrite(LogServer::new)
 // | **semi-synchronous** | any one backup | one backup has every acknowledged write, but we must find out which | writes continue |
 // | **synchronous** | every backup | every backup has every acknowledged write | all writes wait |
 //
-// Asynchronous replication is the fastest, and a common default. Ours is semi-synchronous, so any one server can fail without taking an
-// acknowledged write with it. The other backup may be behind; that delay is its **replication lag**. If Ann reads from that backup, she may
-// not see her own write, so she should read from the primary or wait until the backup has caught up. Even the primary should show readers
-// only writes that a backup has, since the others may still vanish.
+// The names vary: PostgreSQL says *synchronous* even if it waits for just one backup. Asynchronous replication is the fastest, and a common
+// default. Ours is semi-synchronous, so any one server can fail without taking an acknowledged write with it. The other backup may be
+// behind; that delay is its **replication lag**. If Ann reads from that backup, she may not see her own write, so she should read from the
+// primary or wait until the backup has caught up. Even the primary should show readers only writes that a backup has, since the others may
+// still vanish.
 //
 // ## 3 · Which primary should a backup obey?
 //
 // After a failover, a backup may hear from both the old primary and the new one. Epochs tell them apart, because the controller gives each
 // new primary the next number. A server refuses any message from an earlier epoch. A message from a later epoch makes it adopt that epoch
-// and, if it was the primary, *step down* to become a backup. So merely announcing a new epoch to a server shuts the old primary out. Such
-// an announcement is called a *fence*; we will need it in section 5.
+// and, if it was the primary, *step down* to become a backup. So merely announcing a new epoch to a server makes that server refuse the old
+// primary. Such an announcement is called a *fence*; we will need it in section 5.
 
 // %%
 interface FailoverMessages extends WriteMessages {
@@ -280,9 +281,10 @@ ClusterView watch(Run<Node<?>> run) {
 }
 
 // %% [markdown]
-// The simplest controller just promotes the next server. Its helper class, `BaseController`, calls `failOver` when no heartbeat has come
-// for `timeout` ms; `promote` sends `Promote` and tells Ann. `shop` puts together a controller, three replicas and Ann, who writes A, B, …
-// at the given times.
+// Why have a controller? A backup cannot tell a dead primary from a broken link, so if it promoted itself, there could be two primaries.
+// Two nodes alone cannot settle that; it takes a third to decide. The simplest controller just promotes the next server. Its helper class,
+// `BaseController`, calls `failOver` when no heartbeat has come for `timeout` ms; `promote` sends `Promote` and tells Ann. `shop` puts
+// together a controller, three replicas and Ann, who writes A, B, … at the given times.
 
 // %%
 class Hasty extends BaseController {
@@ -400,9 +402,10 @@ drawFailover(cutOff(() -> new Hasty(300), 100, 295))   // draws the time around 
 // - **B is lost because the old primary kept working.** When B reached n3, n2 was already the primary, but n3 had not yet heard of epoch 2.
 //   Two servers acted as primary, which is called **split brain**.
 //
-// Why doesn't n2 just add the missing writes afterwards? Because the two primaries may have made conflicting decisions. If B created order
-// number 17, n2 may already have given that number to another customer. So our servers simply discard such writes. In practice, someone
-// has to recover them and settle the conflicts by hand.
+// Promoting n3 would have avoided both broken promises here, but choosing well is not enough: an old primary that can reach the *other*
+// backup can still get writes acknowledged. And why doesn't n2 just add the missing writes afterwards? Because the two primaries may have
+// made conflicting decisions. If B created order number 17, n2 may already have given that number to another customer. So our servers
+// simply discard such writes. In practice, someone has to recover them and settle the conflicts by hand.
 //
 // ## 5 · With the fence
 //
@@ -559,7 +562,8 @@ grade("59-failover", MyController.class)
 //   retries, and the servers need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb). The request ids must be
 //   in the log, so that the new primary knows them too.
 // - **It does not stop stale reads.** If Ann reads from n1 after the failover, no backup is involved, so none can object. To prevent
-//   that, a primary can ask a backup before each answer whether its epoch is still current.
+//   that, a primary can ask a backup before each answer whether its epoch is still current. (One is enough here; in general, it must hear
+//   from as many as a write needs.)
 // - **It does not choose the timeout.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
 //   slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
 // - **It does not keep the service up at any price.** If a backup is unreachable as well, the controller must wait. And if the controller

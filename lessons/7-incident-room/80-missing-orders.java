@@ -1,8 +1,8 @@
 // %% [markdown] tags=["edition:3"]
 // # 80 · Orders are missing
 //
-// So far you have seen everything: each message, each field, and the list of faults. An engineer on call sees an alert, a few charts and
-// some logs, while users wait. The obvious action often makes things worse.
+// So far you have seen everything: each message, each field, and the list of faults. An engineer *on call*, whose turn it is to handle
+// failures, sees an automatic alert, a few charts and some logs, while users wait. The obvious action often makes things worse.
 //
 // In the incident room you are that engineer. This short incident shows you around, and seven harder ones follow. Each is modelled on a
 // public report, which you get to see afterwards.
@@ -35,7 +35,8 @@ incident("80-missing-orders").architecture()
 // ## 2 · You are on call
 //
 // To open the room, put your name between the empty quotes and run this code in the lesson. Your name chooses the cause, so your neighbour
-// may have a different one. Then work in this order:
+// may have a different one. The *dashboard* that appears has charts of *metrics*, the numbers that nodes report about themselves. Then work
+// in this order:
 //
 // 1. **Look.** It costs no time. Find the moment at which the charts change, and which nodes differ from the others. Metrics are messages
 //    too, so a gap is evidence: that node was down or cut off. Open **Logs**; in this incident, search for `reason`, then for `error`. A
