@@ -1,15 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 44 · Raft election
 //
-// Kubernetes keeps its state on several etcd servers. When the one in charge dies, the others elect a new one before anyone is paged.
-// They use Raft, whose election fits in about 70 lines that you will read, run and break on this page.
+// **How can servers choose a leader by themselves, when they cannot tell a dead one from a slow one?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 15–30 min · the paper 60 min |
-// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): timeouts and quorums |
-// | **You can then** | write down how Raft elects a leader; explain which rule prevents which disaster; choose timeouts for a network |
-// | **Its model** | network: delays, loses, partitions · processes: crash and restart with their disk · timing: matters only for progress |
+// Kubernetes keeps its state in a database called etcd, whose servers replace a dead leader before anyone is paged.
+// They use Raft, whose election fits in about 70 lines that you will read, run and break on this page.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -19,17 +14,8 @@ import distsys.run.explore.*;
 
 lesson("44-raft-election", "0.1")
 
-// %% [markdown]
-// ## 1 · Five healthy servers, and no leader
-//
-// Five servers keep copies of a database. One of them, the **leader**, decides the order of all writes, and keeps telling the others that
-// it is alive. A server that has not heard from a leader for 150 to 300 ms becomes a candidate: it votes for itself and asks the others for
-// their votes. Three votes win. Let's watch that happen, and then crash the winner.
-//
-// `Raft` is the course's complete implementation. Collapsed cells only draw and measure: run them, but you need not read them.
-
 // %% jupyter={"source_hidden": true}
-// Helper: whoLed(run), a title that names the leaders of a run
+// Drawing: five servers replace a crashed leader; whoLed(run) makes a title that names the leaders of a run
 String whoLed(Run<?> run) {
     var leaders = run.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.node().name()).toList();
     if (leaders.isEmpty()) return "No server ever becomes the leader in this run";
@@ -37,18 +23,33 @@ String whoLed(Run<?> run) {
     if (leaders.size() > 4) return "A leader is elected " + leaders.size() + " times";
     return "Elected as leader: " + String.join(", then ", leaders);
 }
-
-// %%
 var usual = cluster(5, Raft::new).latency(constant(ms(2)))
         .crash(s -> s.role() == Role.LEADER, ms(500)).run(ms(900));
 usual.timeline("role", "currentTerm").title(whoLed(usual))
 
 // %% [markdown]
+// Five servers keep copies of a database. One of them, the **leader**, decides the order of all writes, and keeps telling the others that
+// it is alive. A server that has not heard from a leader for 150 to 300 ms becomes a candidate: it votes for itself and asks the others for
+// their votes. Three votes win.
+//
 // Each row is a server, and each numbered *term* begins with one election. The first server to time out wins within a few milliseconds.
 // When it crashes, another takes over in the same way.
 //
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 20–35 min · the paper 60 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): timeouts and quorums · [59](../5-consistency/59-replication-and-failover.ipynb): logs and failover |
+// | **You can then** | say what consensus is; write down how Raft elects a leader; explain which rule prevents which disaster |
+// | **Its model** | network: delays, loses, partitions · processes: crash and restart with their disk · timing: matters only for progress |
+
+// %% [markdown]
+// ## 1 · Five healthy servers, and no leader
+//
 // "150 to 300 ms" looks sloppy, so let's make every timeout exactly 150 ms. No server crashes, and every message arrives after 2 ms. Ten
 // seconds should be plenty.
+//
+// `Raft` is the course's complete implementation, and `Options.PAPER` holds the settings of the paper that introduced it. `timeline` draws
+// the named fields over time, `between` picks the period, and our helper `whoLed` writes the title.
 
 // %%
 var stuck = cluster(5, () -> new Raft(
@@ -65,14 +66,20 @@ stuck.timeline("role", "currentTerm").between(ms(0), ms(900)).title(whoLed(stuck
 //
 // ### What the leader is for
 //
-// To survive a crash, a database keeps copies of its data on several servers. The copies stay identical if every server applies the same
-// deterministic commands in the same order. Such a system is a **replicated state machine**. The ordered list of commands is its **log**.
+// Recall the replicated state machine of [lesson 59](../5-consistency/59-replication-and-failover.ipynb): copies stay identical if they
+// apply the same deterministic commands in the same order. The list of commands is the log, and each item in it is an **entry**.
 //
 // The hard part is the order. If one client sends `x = 1` while another sends `x = 2`, two servers may receive them in opposite orders.
-// So Raft lets one server, the **leader**, decide. Log entries flow only from the leader to the others, its **followers**. A new command is
-// **committed**, which means final, once the leader that received it has stored it on a **majority**: more than half of all servers, the
-// usual kind of *quorum* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). Entries left by an earlier leader need a further rule, in
-// [lesson 45](45-raft-log.ipynb). So five servers can keep working while two are down.
+// They must agree on which comes first. This is the problem of **consensus**: servers propose values, and each must decide on one, once and
+// for all.
+//
+// - **Agreement:** no two servers decide differently.
+// - **Validity:** the decided value is one that was proposed.
+// - **Termination:** every server that does not crash eventually decides.
+//
+// Raft reaches consensus on each position in the log. It lets the leader choose the order, and entries flow only from the leader to the
+// others, its **followers**. A new command is *committed*, which means final, once the leader that received it has stored it on a majority:
+// more than half of all servers. So five servers can keep working while two are down, and 2*f* + 1 while *f* are.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write through a Raft cluster
@@ -85,16 +92,15 @@ oneWrite.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply").titl
         .note("ClientReply", "A majority has the entry, so it is committed. The leader applies it and responds.").diagram()
 
 // %% [markdown]
-// Raft was designed to be easier to understand than Paxos, so it divides the problem into parts: electing a leader, replicating the log
-// (lesson 45), and keeping committed commands safe. Our question is who takes over when the leader fails. We cannot ask a supervisor, which
+// Copying entries is the subject of lesson 45. Our question is who takes over when the leader fails. Lesson 59 asked a controller, but that
 // could fail too. Nor can we tell a crashed leader from a slow one: all that we observe is silence. So the others must be able to replace a
 // leader that may still be running, without its consent.
 //
 // ### Terms, roles and messages
 //
-// To tell a replaced leader from its successor, Raft numbers the elections. A **term** begins with an election and lasts until the next
-// one; if the vote splits, the term has no leader. Each server remembers the highest term it has seen and puts it in every message. That
-// makes terms a logical clock, with which servers recognize old news:
+// To tell a replaced leader from its successor, Raft numbers the elections, like the epochs of lesson 59. A **term** begins with an
+// election and lasts until the next one; if the vote splits, the term has no leader. Each server remembers the highest term it has seen and
+// puts it in every message. That makes terms a logical clock, with which servers recognize old news:
 //
 // - A message from an **earlier term** is rejected, because its sender is out of date.
 // - A message from a **later term** makes the receiver adopt that term and become a follower, whatever it was before.
@@ -123,7 +129,7 @@ StateGraph.from(Role.FOLLOWER, role -> changesFrom(role)).label(role -> role.nam
 // 1. Every server starts as a follower and sets its election timeout to a random time between 150 and 300 ms.
 // 2. One times out first. It increments its term, becomes a candidate and votes for itself. It saves the term and its vote to disk, draws a
 //    new timeout, and sends `RequestVote` to all the others.
-// 3. Each server has one vote per term, which goes to the first candidate that asks. (Section 8 adds a condition on the candidate's log.)
+// 3. Each server has one vote per term, which goes to the first candidate that asks. (Section 5 adds a condition on the candidate's log.)
 //    It saves the term and its vote to disk, replies `Vote`, and restarts its own timer to give the candidate time.
 // 4. With votes from a majority of all servers, the candidate becomes the leader, and sends heartbeats immediately.
 // 5. Each heartbeat restarts the followers' timers. If the heartbeats stop, we are back at step 2.
@@ -131,11 +137,40 @@ StateGraph.from(Role.FOLLOWER, role -> changesFrom(role)).label(role -> role.nam
 // A candidate that does not win stops in one of three ways. A heartbeat of its own term shows that a rival has won, so it becomes a
 // follower. A message from a later term has the same effect. Or its timeout elapses, and it tries again in the next term.
 //
-// Press **Play**. The ring around a server is its election timer. When there is a leader, click it to crash it.
+// Press **Play**. The ring around a server is its election timer. When there is a leader, click it to crash it. The complete `Raft` uses
+// the paper's names: a vote is a `RequestVoteReply`, and a heartbeat is an `AppendEntries` without entries.
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Drawing: an election among five servers
 cluster(5, Raft::new).seed(1).run(seconds(1)).view(Views.RAFT)
         .request("RequestVote").title("An election, step by step")
+
+// %% [markdown]
+// ### Your turn: the vote
+//
+// Write what a server does when a candidate asks for its vote. There are three stages; until the last, our code makes the decisions that
+// you have not reached. `mine` is the server's `Ballot`, which is all that it keeps on disk about elections: `term()` is the latest term it
+// has seen, and `votedFor()` is its vote in that term, or null. Return the ballot **as it is after the request**: either `mine` or a `new
+// Ballot(term, votedFor)`. The server saves it and then replies.
+//
+// **Stage 1: terms.** The candidate's term is `asked.term()`. A later term is adopted, and the old vote does not carry over into it. A
+// request from an earlier term changes nothing. You need not grant votes yet, and can ignore `last`.
+
+// %%
+class MyVote implements VoteRule {
+    public Ballot vote(Ballot mine, Last last, Request asked) {
+        // BEGIN SOLUTION
+        if (asked.term() < mine.term()) return mine;
+        Ballot now = asked.term() > mine.term() ? new Ballot(asked.term(), null) : mine;
+        boolean isUpToDate = asked.last().term() > last.term()
+                || asked.last().term() == last.term() && asked.last().index() >= last.index();
+        return now.votedFor() == null && isUpToDate ? new Ballot(now.term(), asked.candidate()) : now;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("44-vote", MyVote.class)
 
 // %% [markdown]
 // ### Why a term cannot have two leaders
@@ -154,6 +189,10 @@ cluster(5, Raft::new).seed(1).run(seconds(1)).view(Views.RAFT)
 //
 // ### Why there is usually a leader
 //
+// Random timeouts break the tie of section 1. Usually one server wakes up first, and its request arrives while the others still have their
+// votes, so the election costs one round trip to each server. If the vote splits anyway, each candidate draws a *new* timeout, and the
+// collision is unlikely to repeat.
+//
 // Getting a leader at all, a *liveness* property, does depend on timing. A majority must be up and connected. For a leader to be
 // elected quickly and to last, we also want the following, where ≪ means "is much less than":
 //
@@ -165,81 +204,9 @@ cluster(5, Raft::new).seed(1).run(seconds(1)).view(Views.RAFT)
 // timeout must be tiny compared with the average time between one server's failures. Only the timeout is ours to choose, and there is
 // plenty of room: a broadcast typically takes 0.5 to 20 ms, and a server runs for months. If we choose badly, the cluster is unavailable
 // more often, but it is never unsafe.
-//
-// ## 3 · Now you are the network
-//
-// n0 has timed out and asked the other two for their votes. Choose what happens next by clicking a step; **Back** undoes it. You may also
-// trigger one more timeout, on any server. Can you make a server other than n0 win? A diamond marks a state in which several servers can
-// still win. The game ends as soon as only one can, which it reports as "only n0 can be decided", for example.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the game's messages, states and steps in words
-String inWords(String message) {
-    String term = message.replaceAll(".*?term=(\\d+).*", "$1");
-    if (message.startsWith("RequestVote(")) return "vote for me in term " + term;
-    if (message.startsWith("AppendEntries(")) return "I lead term " + term;
-    return (message.contains("=true") ? "yes" : "no") + ", in term " + term;
-}
-String position(State<Raft> state) {
-    var lines = new ArrayList<String>();
-    for (int i = 0; i < state.size(); i++) {
-        Raft server = state.node(i);
-        String vote = server.votedFor() == null ? "" : ", voted for " + server.votedFor();
-        lines.add(state.id(i) + " " + server.role().name().toLowerCase() + ", term " + server.term() + vote);
-    }
-    for (Envelope e : state.messages()) lines.add(e.from() + "→" + e.to() + " " + inWords(Canon.text(e.message())));
-    return String.join("\n", lines);
-}
-String move(Label step) {
-    return step.node() + (step.from() == null ? " times out" : " hears from " + step.from() + ": " + inWords(step.payload()));
-}
-
-// %% jupyter={"source_hidden": true}
-// The game: every order of messages and timeouts, until a server wins
-NodeId winner(State<Raft> state) {
-    for (int i = 0; i < state.size(); i++) if (state.node(i).role() == Role.LEADER) return state.id(i);
-    return null;
-}
-var orders = explore(3, Raft::new).timeouts(2).within(state -> winner(state) == null).space();
-var canWin = orders.valence(state -> winner(state));
-int n0HasAsked = orders.steps(0).getFirst().to();
-Walk.of(orders, n0HasAsked, state -> position(state), (state, edge) -> move(edge.label()), canWin)
-        .title("n0 has asked first. Make another server win")
-        .subtitle("3 servers, one more timeout; messages arrive in the order you choose")
 
 // %% [markdown]
-// <details><summary>One way to win</summary>
-//
-// Let n1 time out before n0's request reaches it, and deliver n1's request to n2 before n0's. Asking first does not win an election;
-// reaching a majority first does.
-// </details>
-//
-// ## 4 · Write down the algorithm
-//
-// Here are two more visualizations of elections: [The Secret Lives of Data](http://thesecretlivesofdata.com/raft/), a guided tour, and the
-// [Runway model](https://runway.systems/?model=github.com/ongardie/runway-model-raft), which lets you stop servers yourself.
-
-// %% [markdown] tags=["written:44-pseudocode"]
-// **Use these visualizations to create pseudocode of the algorithm.** Draw on the runs above, the election that you steered yourself, and
-// the two linked visualizations. Leave the log out; write only
-// how a leader is elected. Twenty lines are enough. Cover what a server remembers, and what it does *when its timeout elapses*, *when it is
-// asked for a vote*, *when a vote arrives*, and *when it hears from a leader*.
-//
-// <details><summary>Five points yours should cover. Write yours first.</summary>
-//
-// Our version is the class `Server` in section 5 of the lesson.
-//
-// **Score yourself**, one point for each of these:
-//
-// 1. A server that has not heard from a leader for a random time begins a new term and votes for itself.
-// 2. Each server has one vote per term, gives it to the first suitable candidate that asks, and remembers it after a crash.
-// 3. A candidate needs votes from a majority of all servers, not just a majority of those that reply.
-// 4. A server that learns of a later term adopts it and becomes a follower, even if it was a candidate or the leader.
-// 5. The leader's heartbeats reset every server's timeout, and each new timeout is random.
-// </details>
-
-// %% [markdown]
-// ## 5 · The protocol in Java
+// ## 3 · The protocol in Java
 //
 // **First, the messages and the state.** A timer is a message that a server sends to itself: `after` sets it, or restarts it. A crash
 // erases a server's fields but not what it has synced to disk, and a restart calls `start` again.
@@ -274,7 +241,8 @@ abstract class ServerBase extends Node<Object> {
 
 // %% [markdown]
 // **Second, the behaviour.** `receive` compares terms and picks a handler; the last four methods are steps 2 to 5. `size()` is the number
-// of servers, and heartbeats go out three times per minimum timeout. Later you will switch off the lines marked `RULE`.
+// of servers, `broadcast` sends a message to all the others, and heartbeats go out three times per minimum timeout. Later you will switch
+// off the lines marked `RULE`.
 
 // %%
 class Server extends ServerBase {
@@ -333,6 +301,8 @@ class Server extends ServerBase {
 // must step down. And we do not resend a request that gets no reply.
 //
 // ### The leader crashes
+//
+// We don't know in advance who will lead, so we give `crash` a condition that picks the server.
 
 // %%
 int crashAt = 400, downFor = 400;                   // ms
@@ -364,10 +334,11 @@ cutOff.timeline("role", "term").title(whoLed(cutOff))
 // lesson 45.) *Try it:* how short must the partition be to go unnoticed?
 
 // %% [markdown]
-// ## 6 · Break a rule
+// ## 4 · Break a rule
 //
-// A few good runs prove little. The **model checker** `explore` tries *every* order of messages, timeouts and crashes, within limits that
-// we set, and tests election safety after each step.
+// A few good runs prove little. The model checker `explore` tries *every* order of messages, timeouts and crashes, within limits that
+// we set, and tests election safety after each step. Here the limits are two timers that fire, one crash and one restart; `verdict` shows
+// the result.
 
 // %%
 boolean oneLeaderPerTerm(List<Server> servers) {
@@ -397,7 +368,7 @@ search(Forgetful::new).verdict()
 // restart as a follower.
 //
 // Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card: you get every
-// line that wrote the field, and the crash that erased it. `search(Forgetful::new).debug("one leader per term")` opens the same view.
+// line that wrote the field, and the crash that erased it.
 //
 // **Now you.** `ruleSwitch` runs the search twice: with one `RULE` line removed from `Server`, and with the class as it is. Choose another
 // rule, guess what will go wrong, and run the cell. Removing one of the five seems harmless: is that rule unnecessary?
@@ -417,7 +388,184 @@ switched
 // </details>
 
 // %% [markdown]
-// ## 7 · Why the timeouts are random
+// ### Stage 2: one vote per term
+//
+// Now grant votes. The server replies yes if the ballot that you return names `asked.candidate()` and has the term of the request. The
+// first candidate to ask in a term gets the vote, which is final for that term. A request from an earlier term gets none. Note that a
+// server can be in a term without having voted in it.
+
+// %%
+grade("44-vote", MyVote.class)
+
+// %% [markdown]
+// ## 5 · Not every server may win
+//
+// With a log, it matters *who* wins. Followers make their logs match the leader's, so a leader that lacked a committed entry would erase
+// it. Let's see that happen, with the complete `Raft` and voters that ignore the logs. n0 is cut off while a client writes `x = 1` through
+// `RaftClient`, which finds the leader for it. `always` stops the run if a leader lacks a committed entry.
+
+// %% jupyter={"source_hidden": true}
+// Helper: lastElection(run) draws the last election of a run
+Shown lastElection(Run<?> run) { return run.view(Views.RAFT).request("RequestVote", -1).title(whoLed(run)); }
+
+// %%
+class Blind extends Raft {                 // any candidate's log will do
+    @Override protected boolean isUpToDate(int a, int b, int c, int d) { return true; }
+}
+Run<?> missedWrite(Supplier<Raft> server) {
+    return cluster(3, server).seed(1).partition(ms(0), ms(1000), 0)
+            .client("client", c -> new RaftClient(c, 3).put("x", 1))
+            .always("leaders have all committed entries", Safety::leaderCompleteness)
+            .run(seconds(2));
+}
+var blind = missedWrite(Blind::new);       // try Raft::new
+lastElection(blind)                        // a helper that draws it
+
+// %% [markdown]
+// Compare the logs on the cards. The client was told that `x = 1` is committed, and n0, which has never seen it, is elected. We stop the
+// run there; next, n0 would overwrite the entry on the other servers.
+//
+// Raft could make the winner fetch what it lacks. It does something simpler, the **election restriction**: `RequestVote` says where the
+// candidate's log ends, and a server refuses a candidate whose log is less **up to date** than its own. Every entry carries the term of the
+// leader that created it. Of two logs, the one whose last entry has the later term is more up to date; if those terms are equal, the longer
+// one is. Length alone would not do, because a leader that is cut off can pile up entries that will never be committed.
+//
+// ### Why the winner has every committed entry
+//
+// In the run above, `x = 1` is committed, so a majority holds it: n1 and n2. A winner needs a majority too, and the two overlap.
+//
+// | | n0 | n1 | n2 |
+// |---|---|---|---|
+// | log | empty | `x = 1` | `x = 1` |
+// | votes for n0? | yes | **no** | **no** |
+// | votes for n1? | yes | yes | yes |
+//
+// The same holds in general. Every majority of voters includes a server that holds the committed entry, and that server refuses a candidate
+// whose log is behind its own. So every later leader has every committed entry, which is called **leader completeness**. Lesson 45 shows
+// when comparing only the *last* entries is enough for this.
+
+// %% [markdown]
+// ### Stage 3: compare logs
+//
+// Add the election restriction. `last` has the `term()` and the `index()` of the server's last entry. The index is its position, counted
+// from 1; both are 0 for an empty log. `asked.last()` has the same for the candidate.
+//
+// Refuse a candidate whose log is less up to date than the server's: it ends in an earlier term, or in the same term but is shorter. A
+// later term is adopted whether or not the candidate gets the vote.
+
+// %%
+grade("44-vote", MyVote.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// - A term has at most one leader, because each server votes once per term, saves that vote, and any two majorities overlap.
+// - A later term overrules an earlier one. A replaced leader may keep running, but it cannot commit new writes.
+// - Voters refuse a candidate whose log is behind theirs, so the winner has every committed entry.
+// - Safety assumes that servers follow the protocol and that disks keep what was synced. Only progress depends on timing.
+//
+// Test yourself:
+//
+// 1. Two of five servers are down. How many votes does a candidate need?
+// 2. Does a cluster of four survive more crashes than a cluster of three?
+// 3. A server refuses a candidate from a later term because of its log. What has changed for the server?
+// 4. One log has nine entries and ends in term 2; another has four and ends in term 3. Which server may vote for the other?
+//
+// <details><summary>Short answers</summary>
+//
+// 1. Three: a majority of all servers, not of those that are up.
+// 2. No. A majority of four is three, so both survive one crash.
+// 3. It has adopted the later term, in which it has not yet voted. If it was a candidate or the leader, it is now a follower.
+// 4. The first may vote for the second, but not the other way round: the last term counts before the length.
+// </details>
+//
+// [The reading](#The-paper) is the Raft paper, whose aim was a consensus algorithm that is easier to understand than its predecessor,
+// Paxos.
+//
+// ## The next problem
+//
+// We have a new leader, but the old one may have crashed halfway through copying an entry. After a few such crashes, no two logs need be
+// alike. **Which entries must the new leader keep, and when may it tell a client that a write is final?** That is the question of lesson
+// 45.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Now you are the network
+//
+// n0 has timed out and asked the other two for their votes. Choose what happens next by clicking a step; **Back** undoes it. You may also
+// trigger one more timeout, on any server. Can you make a server other than n0 win? A diamond marks a state in which several servers can
+// still win. The game ends as soon as only one can, which it reports as "only n0 can be decided", for example.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the game's messages, states and steps in words
+String inWords(String message) {
+    String term = message.replaceAll(".*?term=(\\d+).*", "$1");
+    if (message.startsWith("RequestVote(")) return "vote for me in term " + term;
+    if (message.startsWith("AppendEntries(")) return "I lead term " + term;
+    return (message.contains("=true") ? "yes" : "no") + ", in term " + term;
+}
+String position(State<Raft> state) {
+    var lines = new ArrayList<String>();
+    for (int i = 0; i < state.size(); i++) {
+        Raft server = state.node(i);
+        String vote = server.votedFor() == null ? "" : ", voted for " + server.votedFor();
+        lines.add(state.id(i) + " " + server.role().name().toLowerCase() + ", term " + server.term() + vote);
+    }
+    for (Envelope e : state.messages()) lines.add(e.from() + "→" + e.to() + " " + inWords(Canon.text(e.message())));
+    return String.join("\n", lines);
+}
+String move(Label step) {
+    return step.node() + (step.from() == null ? " times out" : " hears from " + step.from() + ": " + inWords(step.payload()));
+}
+
+// %% jupyter={"source_hidden": true}
+// The game: every order of messages and timeouts, until a server wins
+NodeId winner(State<Raft> state) {
+    for (int i = 0; i < state.size(); i++) if (state.node(i).role() == Role.LEADER) return state.id(i);
+    return null;
+}
+var orders = explore(3, Raft::new).timeouts(2).within(state -> winner(state) == null).space();
+var canWin = orders.valence(state -> winner(state));
+int n0HasAsked = orders.steps(0).getFirst().to();
+Walk.of(orders, n0HasAsked, state -> position(state), (state, edge) -> move(edge.label()), canWin)
+        .title("n0 has asked first. Make another server win")
+        .subtitle("3 servers, one more timeout; messages arrive in the order you choose")
+
+// %% [markdown]
+// <details><summary>One way to win</summary>
+//
+// Let n1 time out before n0's request reaches it, and deliver n1's request to n2 before n0's. Asking first does not win an election;
+// reaching a majority first does.
+// </details>
+//
+// ### Write down the algorithm
+//
+// Here are two more visualizations of elections: [The Secret Lives of Data](http://thesecretlivesofdata.com/raft/), a guided tour, and the
+// [Runway model](https://runway.systems/?model=github.com/ongardie/runway-model-raft), which lets you stop servers yourself.
+
+// %% [markdown] tags=["written:44-pseudocode"]
+// **Use these visualizations to create pseudocode of the algorithm.** Draw on the runs above, the election that you steered yourself, and
+// the two linked visualizations. Leave the log out; write only
+// how a leader is elected. Twenty lines are enough. Cover what a server remembers, and what it does *when its timeout elapses*, *when it is
+// asked for a vote*, *when a vote arrives*, and *when it hears from a leader*.
+//
+// <details><summary>Five points yours should cover. Write yours first.</summary>
+//
+// Our version is the class `Server` in section 3 of the lesson.
+//
+// **Score yourself**, one point for each of these:
+//
+// 1. A server that has not heard from a leader for a random time begins a new term and votes for itself.
+// 2. Each server has one vote per term, gives it to the first suitable candidate that asks, and remembers it after a crash.
+// 3. A candidate needs votes from a majority of all servers, not just a majority of those that reply.
+// 4. A server that learns of a later term adopts it and becomes a follower, even if it was a candidate or the leader.
+// 5. The leader's heartbeats reset every server's timeout, and each new timeout is random.
+// </details>
+
+// %% [markdown]
+// ### Why the timeouts are random
 //
 // None of the five rules makes sure that any server wins. Here is the tie of section 1 again, with three servers. Click a message to lose
 // it, or a server's line to crash it.
@@ -452,7 +600,7 @@ var outage = "Timeouts of 150 to 155 ms instead of 150 ms: "
 predict(outage, "", "still over 10 s", "about 3 s", "about 1 s", "about 0.3 s")
 
 // %% [markdown]
-// ### Measure it
+// #### Measure it
 //
 // As in figure 16 of the Raft paper, we crash the leader many times and time each outage.
 //
@@ -508,87 +656,7 @@ reveal(outage, closestOption(median(outages(150, 155, 2))))
 // sooner, but they violate the timing rule: one slow disk write can then depose a healthy leader. The appendix has the numbers.
 
 // %% [markdown]
-// ## 8 · Not every server may win
-//
-// With a log, it matters *who* wins. Followers make their logs match the leader's, so a leader that lacked a committed entry would erase
-// it. Let's see that happen, with the complete `Raft` and voters that ignore the logs. n0 is cut off while a client writes `x = 1`.
-
-// %%
-class Blind extends Raft {                 // any candidate's log will do
-    @Override protected boolean isUpToDate(int a, int b, int c, int d) { return true; }
-}
-Run<?> missedWrite(Supplier<Raft> server) {
-    return cluster(3, server).seed(1).partition(ms(0), ms(1000), 0)
-            .client("client", c -> new RaftClient(c, 3).put("x", 1))
-            .always("leaders have all committed entries", Safety::leaderCompleteness)
-            .run(seconds(2));
-}
-var blind = missedWrite(Blind::new);       // try Raft::new
-blind.view(Views.RAFT).request("RequestVote", -1).title(whoLed(blind))
-
-// %% [markdown]
-// Compare the logs on the cards. The client was told that `x = 1` is committed, and n0, which has never seen it, is elected. We stop the
-// run there; next, n0 would overwrite the entry on the other servers.
-//
-// Raft could make the winner fetch what it lacks. It does something simpler, the **election restriction**: `RequestVote` says where the
-// candidate's log ends, and a server refuses a candidate whose log is less **up to date** than its own. Every entry carries the term of the
-// leader that created it. Of two logs, the one whose last entry has the later term is more up to date; if those terms are equal, the longer
-// one is. Length alone would not do, because a leader that is cut off can pile up entries that will never be committed.
-//
-// ### Why the winner has every committed entry
-//
-// In the run above, `x = 1` is committed, so a majority holds it: n1 and n2. A winner needs a majority too, and the two overlap.
-//
-// | | n0 | n1 | n2 |
-// |---|---|---|---|
-// | log | empty | `x = 1` | `x = 1` |
-// | votes for n0? | yes | **no** | **no** |
-// | votes for n1? | yes | yes | yes |
-//
-// The same holds in general. Every majority of voters includes a server that holds the committed entry, and that server refuses a candidate
-// whose log is behind its own. So every later leader has every committed entry, which is called **leader completeness**. Lesson 45 proves
-// that comparing only the *last* entries is enough for this.
-//
-// You will now write the vote, with this restriction. In the exercise, a `Ballot` is a server's voting slip: its term and its vote. It has
-// nothing to do with the ballots of Paxos.
-
-// %% [markdown]
-// ## Your turn: the vote (25 min)
-//
-// Write what a server does when a candidate asks for its vote. `mine` is the server's `Ballot`, which holds everything that the server
-// keeps on disk about elections: `term()` is the latest term it has seen, and `votedFor()` is the candidate it voted for in that term, or
-// null. `last` says where the server's log ends: the `term()` and the `index()` of the last entry, both 0 if there is none. The request has
-// `candidate()`, `term()`, and the `last()` of the candidate's log.
-//
-// Return the ballot **as it is after the request has been handled**. The server saves it and then replies to the candidate. The reply is
-// yes if the ballot now names this candidate and has the term of the request.
-//
-// - A later term is adopted, whether or not the candidate gets the vote. A request with an earlier term changes nothing.
-// - There is one vote per term, and it is final.
-// - A candidate whose log is less up to date than the server's does not get the vote. The log whose last entry has the later term is more
-//   up to date; if the terms are equal, the longer log is more up to date.
-// - Otherwise the candidate gets the vote.
-
-// %%
-class MyVote implements VoteRule {
-    public Ballot vote(Ballot mine, Last last, Request asked) {
-        // BEGIN SOLUTION
-        if (asked.term() < mine.term()) return mine;
-        Ballot now = asked.term() > mine.term() ? new Ballot(asked.term(), null) : mine;
-        boolean isUpToDate = asked.last().term() > last.term()
-                || asked.last().term() == last.term() && asked.last().index() >= last.index();
-        return now.votedFor() == null && isUpToDate ? new Ballot(now.term(), asked.candidate()) : now;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("44-vote", MyVote.class)
-
-// %% [markdown]
-// You can run a whole cluster with your rule: `cluster(5, () -> new RuledRaft(new MyVote())).run(seconds(1)).story()`.
-//
-// ## 9 · The server that comes back: pre-vote (further)
+// ### The server that comes back: pre-vote
 //
 // This time we cut off a *follower*. The other four still have their leader, so what harm could it do?
 
@@ -674,7 +742,7 @@ System.out.println("Of " + trials + " runs, the leader is deposed in "
 // rarely: it has to ask before the next heartbeat reaches it.
 
 // %% [markdown]
-// ## The paper
+// ### The paper
 //
 // D. Ongaro, J. Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014; the short version appeared at
 // USENIX ATC 2014. [At USENIX](https://www.usenix.org/node/184041) ·
@@ -704,31 +772,23 @@ System.out.println("Of " + trials + " runs, the leader is deposed in "
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### More questions
 //
-// 1. Two of five servers are down. How many votes does a candidate need?
-// 2. Does a cluster of four survive more crashes than a cluster of three?
-// 3. In section 1 the messages took 2 ms. Would a faster network have prevented the split votes?
-// 4. A candidate asks a server for its vote in a later term, and the server refuses because of its log. What has changed for the server?
-// 5. One server leads term 1 while another leads term 2. Which can commit a new write?
-// 6. One log has nine entries and ends in term 2; another has four and ends in term 3. Which server may vote for the other?
-// 7. Shorter timeouts detect a crash sooner. Why not use 12 to 24 ms?
-// 8. Lesson 40 shows that if messages can take arbitrarily long and one process may crash, no deterministic protocol always reaches
+// 1. In section 1 the messages took 2 ms. Would a faster network have prevented the split votes?
+// 2. One server leads term 1 while another leads term 2. Which can commit a new write?
+// 3. Shorter timeouts detect a crash sooner. Why not use 12 to 24 ms?
+// 4. Lesson 40 shows that if messages can take arbitrarily long and one process may crash, no deterministic protocol always reaches
 //    agreement. What has Raft given up?
 //
 // <details><summary>Short answers</summary>
 //
-// 1. Three: a majority of all servers, not of those that are up.
-// 2. No. A majority of four is three, so both survive one crash.
-// 3. No. All timeouts elapse at the same instant, before any message is sent.
-// 4. It has adopted the later term, in which it has not yet voted. If it was a candidate or the leader, it is now a follower.
-// 5. Only the leader of term 2. A majority has adopted term 2 and rejects term 1.
-// 6. The first may vote for the second, but not the other way round: the last term counts before the length.
-// 7. A brief pause, such as a garbage collection or a slow disk write, would depose a healthy leader.
-// 8. Guaranteed progress. If messages keep taking longer than the timeouts, it may never elect a leader. It never gives up safety.
+// 1. No. All timeouts elapse at the same instant, before any message is sent.
+// 2. Only the leader of term 2. A majority has adopted term 2 and rejects term 1.
+// 3. A brief pause, such as a garbage collection or a slow disk write, would depose a healthy leader.
+// 4. Guaranteed progress. If messages keep taking longer than the timeouts, it may never elect a leader. It never gives up safety.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -738,14 +798,15 @@ System.out.println("Of " + trials + " runs, the leader is deposed in "
 // | election timeout | how long a server waits to hear from a leader before it stands for election; chosen at random each time |
 // | pre-vote | a poll in which a server finds out whether it could win an election, before it begins a new term |
 //
-// ## Further
+// ### Further
 //
 // - D. Ongaro, [*Consensus: Bridging Theory and Practice*](https://github.com/ongardie/dissertation), PhD thesis, Stanford 2014: chapter 3,
 //   and 9.6 for pre-votes.
 // - If timeouts range from T to 2T and a broadcast takes 15 ms, which T gives the shortest median outage? `outages` can tell you.
 // - In `grantVote`, move `save()` below `send`. Which crash does the model checker find?
+// - Run a whole cluster with your rule: `cluster(5, () -> new RuledRaft(new MyVote())).run(seconds(1)).story()`.
 //
-// ## Appendix: the numbers of figure 16 (optional)
+// ### Appendix: the numbers of figure 16
 //
 // The paper's five servers have a broadcast time of about 15 ms. Without randomness, its elections took more than 10 s. With 150–155 ms,
 // the median outage was 287 ms; with 150–200 ms, the worst of 1,000 trials was 513 ms; and with 12–24 ms, the average was 35 ms.

@@ -1,16 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 45 · The Raft log
 //
-// When a Raft cluster tells a client "your write is stored", the write must survive every later crash and election. Yet Raft servers
-// routinely delete entries from their disks, on the word of a leader that never looks at what it is deleting. This lesson shows why
-// that is safe, and when a leader may say "stored".
+// **When may a leader tell a client that its write is final?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 20–40 min · the paper 60 min |
-// | **Needs** | [lesson 44](44-raft-election.ipynb): terms, votes, leaders |
-// | **You can then** | tell which entries of a log may vanish and which never do; state the commit rule, and explain why it is needed; choose among three ways to read |
-// | **Its model** | network: loses, delays and reorders messages, and can be partitioned · processes: crash and come back with their disks · timing: none for safety, except in section 6, where a clock is trusted |
+// Such a write must survive every later crash and election. Yet Raft servers routinely delete entries from their disks, on the word of a
+// leader that never looks at what it is deleting.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -20,103 +14,8 @@ import distsys.run.explore.State;
 
 lesson("45-raft-log", "0.1")
 
-// %% [markdown]
-// ## 1 · Thirteen entries vanish
-//
-// Each server keeps a **log**, a list of clients' commands. An **entry** holds one command and the term of the leader that received it;
-// its position, counted from 1, is its **index**. We draw a log as a row of entries, each shown by its term.
-//
-// On a good day, a write is simple. The leader appends the command to its log and copies it to the followers. Once a majority of the
-// servers has it, the leader tells the client that it is stored. Here the leader of term 2 adds a third entry:
-//
-// ```text
-//           before      the leader appends      a has a copy: 2 of 3, so "stored"
-// leader    1 1         1 1 2                   1 1 2
-// a         1 1         1 1                     1 1 2
-// b         1 1         1 1                     1 1      (b catches up later)
-// ```
-//
-// A leader that crashes halfway leaves the logs unequal. The seven servers below have had a bad week, in which that happened several times.
-// Now the first server wins an election, and a client writes once. (Collapsed cells only draw and measure: you need only run them.)
-
 // %% jupyter={"source_hidden": true}
-// Helper: Strip, one log as a row of boxes
-record Strip(String name, List<Integer> terms, int framed, String note) {
-    String text(int width) {
-        var boxes = IntStream.rangeClosed(1, width).mapToObj(i -> (i == framed ? "[%s]" : " %s ").formatted(term(i)));
-        return "  %-7s%s  %s".formatted(name, boxes.collect(Collectors.joining()), note).stripTrailing();
-    }
-    String term(int index) { return index <= terms.size() ? "" + terms.get(index - 1) : " "; }
-    String html(int width) {
-        String[] colours = {"#fbd5d0", "#cfe8d5", "#ffe9a8", "#cfe3f7", "#f7d3ea", "#ffd6ad", "#dcd6f7", "#c9efef"};
-        var row = new StringBuilder(cell("#fff", "font-weight:600", name));
-        for (int i = 1; i <= width; i++) {
-            String border = i == framed ? "2px solid #1f2430" : i <= terms.size() ? "1px solid #8a919e" : "0";
-            row.append(cell(i <= terms.size() ? colours[terms.get(i - 1) % 8] : "#fff", "text-align:center;border:" + border, term(i)));
-        }
-        return "<tr style='background:#fff;color:#1f2430'>" + row + cell("#fff", "white-space:nowrap", note) + "</tr>";
-    }
-    static String cell(String colour, String style, String text) {
-        return "<td style='background:%s;color:#1f2430;border:0;padding:2px 8px;text-align:left;%s'>%s</td>".formatted(colour, style, text);
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: Panel, several strips under a caption, and Strips, a picture of several panels
-record Panel(String caption, List<Strip> rows) {
-    int width() { return rows.stream().mapToInt(r -> Math.max(r.terms().size(), r.framed())).max().orElse(0); }
-    String text() { return caption + "\n" + rows.stream().map(r -> r.text(width())).collect(Collectors.joining("\n")); }
-    String html() {
-        String indices = IntStream.rangeClosed(1, width()).mapToObj(i -> Strip.cell("#fff", "font-size:11px;text-align:center", "" + i))
-                .collect(Collectors.joining());
-        return "<div style='max-width:100%;overflow-x:auto' tabindex='0'><b>" + caption + "</b><table style='border-collapse:separate;"
-                + "border-spacing:2px;table-layout:auto;margin:0;font-size:14px'><tr style='background:#fff;color:#1f2430'>"
-                + Strip.cell("#fff", "font-size:11px", "index") + indices + "</tr>"
-                + rows.stream().map(r -> r.html(width())).collect(Collectors.joining()) + "</table></div>";
-    }
-}
-record Strips(String title, List<Panel> panels) implements distsys.see.Shown {
-    List<Integer> terms(int panel, int row) { return panels.get(panel).rows().get(row).terms(); }
-    public String text() { return title + "\n\n" + panels.stream().map(Panel::text).collect(Collectors.joining("\n\n")); }
-    public String html() {
-        return new distsys.see.html.HtmlCard("ds-strips").title(title).subtitle("a box is a log entry, and its number is the entry's term")
-                .add("<div style='display:flex;flex-wrap:wrap;gap:16px 32px;margin-top:8px'>"
-                        + panels.stream().map(Panel::html).collect(Collectors.joining()) + "</div>").html();
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the logs of a simulated run as strips; beforeAndAfter(run) counts deleted entries; alignedLogs(run) draws the repair
-final int LAST = -1;   // tells a view to draw the last request
-Panel logsAt(String caption, distsys.trace.Trace trace, long nanos) {
-    var past = trace.events().stream().filter(e -> e.time() <= nanos).toList();
-    var rows = new ArrayList<Strip>();
-    for (NodeId node : past.stream().map(Event::node).filter(Objects::nonNull).distinct().sorted().toList()) {
-        var state = trace.state(node, past.getLast().seq());
-        if (!state.containsKey("log")) continue;
-        var terms = distsys.see.text.Log.of(state.get("log")).entries().stream().map(e -> (int) e.term()).toList();
-        String leads = state.get("role").equals("LEADER") ? "leads term " + state.get("currentTerm") : "";
-        String commit = state.get("commitIndex").equals("0") ? "" : "commit index " + state.get("commitIndex");
-        rows.add(new Strip(node.name(), terms, 0, leads + (leads.isEmpty() || commit.isEmpty() ? "" : ", ") + commit));
-    }
-    return new Panel(caption, rows);
-}
-Strips beforeAndAfter(Run<?> run) {
-    Panel before = logsAt("before", run.trace(), 0), after = logsAt("after", run.trace(), run.trace().end());
-    int gone = 0;
-    for (int s = 0; s < before.rows().size(); s++) {
-        Strip was = before.rows().get(s), is = after.rows().get(s);
-        for (int i = 1; i <= was.terms().size(); i++) if (!was.term(i).equals(is.term(i))) gone++;
-    }
-    return new Strips("Entries deleted from disks: " + gone, List.of(before, after));
-}
-Shown alignedLogs(Run<?> run) {
-    var elected = run.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst();
-    return run.logs("log").terms().asBlocks().at(elected.orElse(ms(0))).title(beforeAndAfter(run).title())
-            .subtitle("the logs before their repair, which deletes the entries that the leader does not have");
-}
-
-// %%
+// Drawing: a new leader repairs the seven logs of figure 7 in the Raft paper
 String[] names = {"leader", "a", "b", "c", "d", "e", "f"};
 String[] logs = {"1 1 1 4 4 5 5 6 6 6",
         "1 1 1 4 4 5 5 6 6", "1 1 1 4", "1 1 1 4 4 5 5 6 6 6 6",
@@ -127,25 +26,39 @@ var repaired = week.client("client", c -> {
     c.pause(ms(240));
     new RaftClient(c, logs.length).put("x", 11);
 }).run(ms(500));
-alignedLogs(repaired)
+repaired.logs("log").terms().asBlocks()
+        .at(repaired.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst().orElse(ms(0)))
+        .title("A new leader is about to delete thirteen entries")
+        .subtitle("the logs before their repair; a number in a block is the term of an entry")
 
 // %% [markdown]
+// Each row is one server's log, its list of clients' commands. An entry holds one command and the term of the leader that received it, and
+// we show only that term. An entry's position, counted from 1, is its **index**.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 25–45 min · the paper 60 min |
+// | **Needs** | [44](44-raft-election.ipynb): terms, votes, leaders |
+// | **You can then** | explain how a leader repairs logs; tell which entries may vanish; state the commit rule, and why it is needed |
+// | **Its model** | network: loses, delays, reorders, partitions · processes: crash and restart with their disk · timing: matters only for progress |
+
+// %% [markdown]
+// ## 1 · Thirteen entries vanish
+//
+// A leader that crashes halfway leaves the logs unequal. The seven servers below have had a bad week, in which that happened several times.
+// Now the first server wins an election, and a client writes once.
+//
 // These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones after index 10, and e and
 // f have both problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. Press **Play**:
 // every log ends up equal to the leader's, and f loses all eight of those entries. Yet no client can have been told that any of the
 // thirteen deleted writes had succeeded.
 //
-// So which entries may vanish, and which never do? Make a guess now; section 4 settles it.
-
-// %%
-var stored = "A majority of the servers has stored an entry. Can it still vanish?";
-predict(stored, "", "no: some server of every later majority has it",
-        "only if disks fail", "yes, even if all disks work")
+// So which entries may vanish, and which never do? We take two sittings: first how entries are copied, and then when they are safe.
 
 // %% [markdown]
 // ## 2 · How it works
 //
-// The service that clients use, here a key-value store, is a **state machine**: a deterministic program whose state depends only on the
+// The service that clients use, here a key-value store, is a state machine: a deterministic program whose state depends only on the
 // commands it has executed. Every server runs a copy. To **apply** an entry is to execute its command on that copy. If all servers apply
 // the same entries in index order, they go through the same states, and any of them can take over.
 //
@@ -183,8 +96,25 @@ predict(stored, "", "no: some server of every later majority has it",
 // 5. **Reply.** The leader sends the result to the client.
 //
 // The followers learn of the commit from `leaderCommit` in the next `AppendEntries`, and then apply the entry too.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the messages of one write
+int size = 3;
+var normal = cluster(size, Raft::new).latency(constant(ms(2))).client("Ann", c -> {
+    c.pause(ms(300));
+    new RaftClient(c, size).put("x", 1);
+}).run(seconds(1));
+normal.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply")
+        .note("ClientRequest", "The leader appends Ann's command to its log.")
+        .note("AppendEntries", "It replicates the entry to the followers.")
+        .note("AppendEntriesReply", "A follower saves the entry, then acknowledges it.")
+        .note("ClientReply", "A majority has it: the leader commits, applies, replies.")
+        .title("One write, from request to reply").diagram()
+
+// %% [markdown]
+// <details><summary>A write, variable by variable</summary>
 //
-// Here is the simple write of section 1 again. Its command, entry 3, changes x from 0 to 1. Follower b is slow, and plays no part.
+// The leader of term 2 has two followers, a and b. Its new entry 3 changes x from 0 to 1. Follower b is slow, and plays no part.
 //
 // | what happens | on the leader | on follower a |
 // |---|---|---|
@@ -196,22 +126,8 @@ predict(stored, "", "no: some server of every later majority has it",
 // | 4. apply, 5. reply | `lastApplied` 3, **x = 1**; tells the client | |
 // | the next heartbeat | sends `leaderCommit` 3 | `commitIndex` 3, `lastApplied` 3, **x = 1** |
 //
-// The next picture shows the messages of a write in a running cluster.
-
-// %%
-int size = 3;
-var normal = cluster(size, Raft::new).latency(constant(ms(2))).client("Ann", c -> {
-    c.pause(ms(300));
-    new RaftClient(c, size).put("x", 1);
-}).run(seconds(1));
-normal.view(Views.RAFT).request("ClientRequest", LAST).until("ClientReply")
-        .note("ClientRequest", "The leader appends Ann's command to its log.")
-        .note("AppendEntries", "It replicates the entry to the followers.")
-        .note("AppendEntriesReply", "A follower saves the entry, then acknowledges it.")
-        .note("ClientReply", "A majority has it: the leader commits, applies, replies.")
-        .title("One write, from request to reply").diagram()
-
-// %% [markdown]
+// </details>
+//
 // A write thus costs one round trip from the leader to the fastest majority, which is Raft's *quorum*. A slow or crashed minority does not
 // delay it. The leader keeps retrying those followers, even after it has replied, until they have every entry.
 //
@@ -230,11 +146,11 @@ boolean isKept(Run<?> run) {
 int writeAt = 300;                                     // ms
 var single = cluster(3, Raft::new).latency(constant(ms(2))).seed(1).client("Ann", c -> {
     c.pause(ms(writeAt));
-    c.tell(c.node(1), new Raft.Put("x", 1));
+    c.tell(c.node(1), new Raft.Put("x", 1));           // send once to n1, the leader
 }).run(seconds(1));
 single.touch().between(ms(writeAt - 2), ms(writeAt + 10))
         .title("What becomes of Ann’s write if a server crashes?")
-        .check("the last leader has the entry", r -> isKept(r))
+        .check("the last leader has the entry", r -> isKept(r))   // a helper
         .measure("replies to Ann", r -> r.sent("Ok"))
 
 // %% [markdown]
@@ -243,7 +159,49 @@ single.touch().between(ms(writeAt - 2), ms(writeAt + 10))
 // If n1 crashes just before it sends the entry to n0, the entry vanishes; just after, it survives. Ann gets no reply in either case.
 // </details>
 //
-// A client that gets no reply cannot tell whether its write will take effect. It has to retry, and lesson 45b shows how to do so safely.
+// A client that gets no reply cannot tell whether its write will take effect. It has to retry, so the state machine needs the duplicate
+// filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb).
+
+// %% [markdown]
+// ### Your turn: the commit rule
+//
+// Our servers elect leaders, replicate entries and apply them; *you* decide what is committed. Both methods return the server's new commit
+// index, which must never fall below the present one, `now.commitIndex()`. There are three stages; until the last, our code handles the
+// cases that you have not reached.
+//
+// **Stage 1: count copies.** Write `leader`, which is called whenever some server has stored an entry. Commit all that a majority has
+// stored. The leader has `now.lastIndex()` entries, and for now it created them all itself. `now.matchIndex()` is a read-only list with one
+// number for each **other** server. Clusters have three to five servers.
+//
+// Try it by hand first: five servers have the leader's log up to entries 9, 7, 7, 4 and 2. How much of it does a majority have?
+
+// %%
+class MyCommit implements CommitRule {
+    public int leader(Leader now) {
+        // BEGIN SOLUTION
+        var stored = new ArrayList<>(now.matchIndex());
+        stored.add(now.lastIndex());
+        Collections.sort(stored);
+        int onMajority = stored.get((stored.size() - 1) / 2);
+        return now.termAt(onMajority) == now.currentTerm() ? Math.max(now.commitIndex(), onMajority) : now.commitIndex();
+        // END SOLUTION
+    }
+
+    public int follower(Follower now) {
+        // BEGIN SOLUTION
+        return Math.max(now.commitIndex(), Math.min(now.leaderCommit(), now.lastNewEntry()));
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("45-commit", MyCommit.class)
+
+// %% [markdown]
+// <details><summary>The example's answer</summary>
+//
+// Up to entry 7, the third of the five numbers in sorted order. Three servers have at least that much.
+// </details>
 //
 // ### The consistency check and log repair
 //
@@ -276,21 +234,11 @@ single.touch().between(ms(writeAt - 2), ms(writeAt + 10))
 //
 // Put the other way round, two logs that differ at one index share no entry at any higher index. You can see this in the first picture.
 //
-// ### Who may lead
-//
-// Repair makes the leader's log win, so a leader that lacked a committed entry would destroy it. Raft does not send a new leader the
-// entries that it lacks. It prevents such a server from being elected, by the **election restriction**: a server votes only for a
-// candidate whose log is at least as **up to date** as its own. Of two logs, the one whose last entry has the later term is more up to
-// date; if those terms are equal, the longer one is. Length alone would not do: f's log is long, but full of abandoned entries.
-//
-// The guarantee that we are after is **leader completeness**: *an entry committed in one term is in the log of the leader of every later
-// term.* Section 4 proves it, once we have seen exactly when a leader may commit.
-//
 // ## 3 · The protocol in Java
 //
-// The runs so far used the library's complete `Raft`. Here is its core, small enough to change. A request is a method call, and *you* are
-// the network: you decide who reaches whom, and a crashed server is one that you leave out for a while. There are no timers or disks, and
-// a server votes only when it first hears of a term, which gives one vote per term. The commit index is left to the exercise.
+// The runs so far used the library's complete `Raft`. Here is its log replication, small enough to change. A request is a method call, and
+// *you* are the network: you decide who reaches whom, and a crashed server is one that you leave out for a while. There are no timers or
+// disks, and a server votes only when it first hears of a term, which gives one vote per term. The commit index is left to the exercise.
 
 // %%
 abstract class ReplicaState {
@@ -319,8 +267,8 @@ abstract class ReplicaState {
 }
 
 // %% [markdown]
-// The behaviour has three parts: the election, the leader's side of replication, and the follower's side. Later you will switch off the
-// lines marked `RULE`.
+// The behaviour has three parts: the election of lesson 44 (`campaign`), the leader's side of replication (`write` to `replicateTo`), and
+// the follower's side (`accept`). Later you will switch off the lines marked `RULE`.
 
 // %%
 class Replica extends ReplicaState {
@@ -378,6 +326,77 @@ class Replica extends ReplicaState {
 }
 
 // %% jupyter={"source_hidden": true}
+// Helper: Strip, one log as a row of boxes
+record Strip(String name, List<Integer> terms, int framed, String note) {
+    String text(int width) {
+        var boxes = IntStream.rangeClosed(1, width).mapToObj(i -> (i == framed ? "[%s]" : " %s ").formatted(term(i)));
+        return "  %-7s%s  %s".formatted(name, boxes.collect(Collectors.joining()), note).stripTrailing();
+    }
+    String term(int index) { return index <= terms.size() ? "" + terms.get(index - 1) : " "; }
+    String html(int width) {
+        String[] colours = {"#fbd5d0", "#cfe8d5", "#ffe9a8", "#cfe3f7", "#f7d3ea", "#ffd6ad", "#dcd6f7", "#c9efef"};
+        var row = new StringBuilder(cell("#fff", "font-weight:600", name));
+        for (int i = 1; i <= width; i++) {
+            String border = i == framed ? "2px solid #1f2430" : i <= terms.size() ? "1px solid #8a919e" : "0";
+            row.append(cell(i <= terms.size() ? colours[terms.get(i - 1) % 8] : "#fff", "text-align:center;border:" + border, term(i)));
+        }
+        return "<tr style='background:#fff;color:#1f2430'>" + row + cell("#fff", "white-space:nowrap", note) + "</tr>";
+    }
+    static String cell(String colour, String style, String text) {
+        return "<td style='background:%s;color:#1f2430;border:0;padding:2px 8px;text-align:left;%s'>%s</td>".formatted(colour, style, text);
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: Panel, several strips under a caption, and Strips, a picture of several panels
+record Panel(String caption, List<Strip> rows) {
+    int width() { return rows.stream().mapToInt(r -> Math.max(r.terms().size(), r.framed())).max().orElse(0); }
+    String text() { return caption + "\n" + rows.stream().map(r -> r.text(width())).collect(Collectors.joining("\n")); }
+    String html() {
+        String indices = IntStream.rangeClosed(1, width()).mapToObj(i -> Strip.cell("#fff", "font-size:11px;text-align:center", "" + i))
+                .collect(Collectors.joining());
+        return "<div style='max-width:100%;overflow-x:auto' tabindex='0'><b>" + caption + "</b><table style='border-collapse:separate;"
+                + "border-spacing:2px;table-layout:auto;margin:0;font-size:14px'><tr style='background:#fff;color:#1f2430'>"
+                + Strip.cell("#fff", "font-size:11px", "index") + indices + "</tr>"
+                + rows.stream().map(r -> r.html(width())).collect(Collectors.joining()) + "</table></div>";
+    }
+}
+record Strips(String title, List<Panel> panels) implements distsys.see.Shown {
+    List<Integer> terms(int panel, int row) { return panels.get(panel).rows().get(row).terms(); }
+    public String text() { return title + "\n\n" + panels.stream().map(Panel::text).collect(Collectors.joining("\n\n")); }
+    public String html() {
+        return new distsys.see.html.HtmlCard("ds-strips").title(title).subtitle("a box is a log entry, and its number is the entry's term")
+                .add("<div style='display:flex;flex-wrap:wrap;gap:16px 32px;margin-top:8px'>"
+                        + panels.stream().map(Panel::html).collect(Collectors.joining()) + "</div>").html();
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the logs of a simulated run as strips; beforeAndAfter(run) counts deleted entries
+Panel logsAt(String caption, distsys.trace.Trace trace, long nanos) {
+    var past = trace.events().stream().filter(e -> e.time() <= nanos).toList();
+    var rows = new ArrayList<Strip>();
+    for (NodeId node : past.stream().map(Event::node).filter(Objects::nonNull).distinct().sorted().toList()) {
+        var state = trace.state(node, past.getLast().seq());
+        if (!state.containsKey("log")) continue;
+        var terms = distsys.see.text.Log.of(state.get("log")).entries().stream().map(e -> (int) e.term()).toList();
+        String leads = state.get("role").equals("LEADER") ? "leads term " + state.get("currentTerm") : "";
+        String commit = state.get("commitIndex").equals("0") ? "" : "commit index " + state.get("commitIndex");
+        rows.add(new Strip(node.name(), terms, 0, leads + (leads.isEmpty() || commit.isEmpty() ? "" : ", ") + commit));
+    }
+    return new Panel(caption, rows);
+}
+Strips beforeAndAfter(Run<?> run) {
+    Panel before = logsAt("before", run.trace(), 0), after = logsAt("after", run.trace(), run.trace().end());
+    int gone = 0;
+    for (int s = 0; s < before.rows().size(); s++) {
+        Strip was = before.rows().get(s), is = after.rows().get(s);
+        for (int i = 1; i <= was.terms().size(); i++) if (!was.term(i).equals(is.term(i))) gone++;
+    }
+    return new Strips("Entries deleted from disks: " + gone, List.of(before, after));
+}
+
+// %% jupyter={"source_hidden": true}
 // Helpers: replicas(names, logs) makes servers with these logs; panel(caption, servers) and withVotes(caption, servers) draw them
 Replica[] replicas(String[] names, String... logs) {
     var all = new Replica[names.length];
@@ -431,7 +450,9 @@ String possibleWinners(Replica[] all) {
 // %% [markdown]
 // ### Repair a log
 //
-// Back to the seven servers. The leader wins term 8, appends one entry and repairs one follower. The slider chooses which.
+// Back to the seven servers. The leader wins term 8, appends one entry and repairs one follower. The slider chooses which. Our helper
+// `replicas` creates servers with the `names` and `logs` of the first picture. `attempts` calls `sendTo` until it succeeds, and returns a
+// picture, of type `Strips`.
 
 // %%
 Strips repair(String follower) {
@@ -448,15 +469,16 @@ knob("follower", List.of("a", "b", "c", "d", "e", "f"), name -> repair(name)).at
 // new entry conflicts with them, which is why the first run needed a client's write.
 //
 // The six repairs take 19 rejections in all. As an optimisation, a follower can report the term of its conflicting entry and the index at
-// which that term begins, or where its log ends, so that the leader skips a whole term at a time. In the library, `withConflictHints(true)`
-// cuts the 19 to 6. The paper's authors doubt that this is needed, because logs seldom differ by much.
+// which that term begins, or where its log ends, so that the leader skips a whole term at a time. That cuts the 19 to 6. The paper's
+// authors doubt that this is needed, because logs seldom differ by much.
 //
 // What if followers skipped the consistency check? `ruleSwitch` repairs e twice: with the line `RULE 3` removed from `Replica`, and with
 // the class as it is.
 
 // %%
 var consistency = ruleSwitch(3, () -> repair("e"))
-        .check("the logs match", r -> endsEqual(r)).show(r -> result(r));
+        .check("the logs match", r -> endsEqual(r))    // helpers: compare the logs
+        .show(r -> result(r));                         // at the end, and draw them
 consistency
 
 // %% [markdown]
@@ -465,10 +487,11 @@ consistency
 //
 // ### Late requests
 //
-// Rules 2 and 4 deal with the past. First, a delayed request reaches S2 after a newer, longer one. Then S1, which does not know that it
-// has been replaced, tries to replicate an entry.
+// Rules 2 and 4 deal with the past. Take three servers, S1 to S3, of which S1 leads. First, a delayed request reaches S2 after a newer,
+// longer one. Then S1, which does not know that it has been replaced, tries to replicate an entry.
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Helper: lateRequests() plays this story on three Replica objects, and draws their logs
 Strips lateRequests() {
     var all = replicas(new String[] {"S1", "S2", "S3"}, "1");
     Replica s1 = all[0], s2 = all[1], s3 = all[2];
@@ -483,17 +506,53 @@ Strips lateRequests() {
     return new Strips("Late requests",
             List.of(first, second, panel("After S1 has tried S3", all)));
 }
-lateRequests()
+
+// %%
+lateRequests()    // a helper: plays this story on three Replica objects
 
 // %% [markdown]
 // S2 keeps entry 3, although the delayed request ends at entry 2. Without rule 4 it would delete an entry that it has acknowledged, and
 // that the leader may have committed. So **a follower deletes only on a conflict**. In the last panel S3 has rejected S1's old term, and
 // S1 has stepped down. Without rule 2, S1 would overwrite entry 4 on S3, which the new leader may also have committed.
 // *Try it:* end the cell with `ruleSwitch(4, () -> lateRequests())`, and then do the same for rule 2.
+
+// %% [markdown]
+// ### Stage 2: the follower
+//
+// A follower does no counting. `follower` is called when it has accepted a request, which carries the leader's commit index,
+// `now.leaderCommit()`. The request shows that the two logs match up to `now.lastNewEntry()`, which is `prevLogIndex` plus the number of
+// entries sent. A request of limited size may stop short of what the leader has committed, and whatever the follower holds beyond that
+// point may be left over from another leader.
+//
+// Commit as much as is safe. Remember that the request may be an old one.
+
+// %%
+grade("45-commit", MyCommit.class)
+
+// %% [markdown]
+// ## A good place for a break
+//
+// You have seen how a leader commits its own entries, and makes every log equal to its own. The second sitting asks what survives when the
+// leader changes.
+//
+// ## 4 · When is an entry committed?
+//
+// ### Who may lead
+//
+// Repair makes the leader's log win, so a leader that lacked a committed entry would destroy it. We need leader completeness: *an entry
+// committed in one term is in the log of the leader of every later term.*
+//
+// That is the purpose of rule 1, the election restriction of [lesson 44](44-raft-election.ipynb): a server votes only for a candidate whose
+// log is at least as up to date as its own. The log whose last entry has the later term is more up to date; if those terms are equal, the
+// longer one is.
 //
 // ### Who could have won?
 //
-// Look at the seven logs of section 1 again, before the election, and apply the election restriction.
+// Here are the seven logs of section 1 again, before the election.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the seven logs
+new Strips("Seven servers, so four votes win", List.of(panel("before the election", replicas(names, logs))))
 
 // %%
 var whoCould = "Besides the leader, which of the servers a to f "
@@ -504,7 +563,8 @@ predict(whoCould, "", "only d, which has the latest term",
 // %% [markdown]
 // ### Count the votes
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Drawing: the votes that each server could get, and the answer to the prediction
 var seven = replicas(names, logs);
 System.out.println(reveal(whoCould, possibleWinners(seven)));
 new Strips("Who could win an election?",
@@ -514,8 +574,6 @@ new Strips("Who could win an election?",
 // A winner need not have the most up-to-date log of all, only one that a majority accepts. Server a can win although it lacks entry 10. If
 // it then writes, entry 10 vanishes. That is allowed: only three of the seven servers had it, so no leader can have committed it. Entries
 // 1 to 9, on the other hand, are in the log of every possible winner.
-//
-// ## 4 · When is an entry committed?
 //
 // ### Figure 8: is a majority enough?
 //
@@ -527,6 +585,11 @@ new Strips("Who could win an election?",
 // - **(c)** S1 restarts and wins term 4. It copies its old entry to S3, so **three of the five servers have it**. It also appends a new
 //   entry, and crashes before sending that one.
 // - **(d)** S5 restarts and stands for election in term 5.
+
+// %%
+var stored = "A majority of the servers has stored an entry. Can it still vanish?";
+predict(stored, "", "no: some server of every later majority has it",
+        "only if disks fail", "yes, even if all disks work")
 
 // %% jupyter={"source_hidden": true}
 // Helper: figure8(copyNewEntry) plays these four steps on five Replica objects, and draws the logs after each
@@ -550,11 +613,12 @@ Strips figure8(boolean copyNewEntry) {
     s1.isLeader = false;                              // it restarts as a follower
     s5.campaign(5, s2, s3, s4); s5.replicateTo(s1, s2, s3, s4);
     var d = panel((copyNewEntry ? "" : "(d) ") + "after S5’s campaign in term 5", all);
-    return new Strips("Figure 8", copyNewEntry ? List.of(c, d) : List.of(a, b, c, d));
+    return new Strips("Figure 8: does S1’s entry at index 2 survive?",
+            copyNewEntry ? List.of(c, d) : List.of(a, b, c, d));
 }
 
 // %%
-figure8(false)
+figure8(false)    // a helper: plays (a) to (d); false: S1 never sends its new entry
 
 // %% jupyter={"source_hidden": true}
 // Helper: whether an entry that a majority has in one panel is on no server in the last
@@ -568,7 +632,8 @@ boolean losesMajorityEntry(Strips story) {
     return false;
 }
 
-// %%
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from that picture
 reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work"
         : "no: some server of every later majority has it")
 
@@ -580,7 +645,9 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
 // 2 and S5's from term 3, so S5 looked more up to date. An entry keeps its original term when it is copied, so nothing in their logs shows
 // that it was copied in term 4.
 //
-// This also suggests the cure. Suppose that S1, before it crashes, gets its new entry from term 4 onto a majority as well:
+// This also suggests the cure. Suppose that S1, before it crashes, gets its new entry from term 4 onto a majority as well, which the paper
+// calls (e). We run that with and without rule 1; the helper `losesMajorityEntry` looks for an entry that a majority had and that is gone
+// at the end.
 
 // %%
 var restriction = ruleSwitch(1, () -> figure8(true))
@@ -594,16 +661,86 @@ restriction
 // > A leader commits an entry by counting copies only if the entry is from **its own term**. Entries from earlier terms are committed
 // > indirectly, when a later entry from the leader's term is.
 //
-// The rule is cautious: a leader does not count copies of an old entry even if every server has it. Raft could instead have let leaders
-// restamp old entries with their own term, as some other protocols do. It does not, so that an entry has the same identity in every log
-// and a new leader has fewer entries to resend.
+// The price is that inherited entries may have to wait for the next write. So in practice a new leader immediately appends a **no-op**, an
+// entry that does nothing, and commits that.
+
+// %% [markdown]
+// ### Stage 3: inherited entries
 //
-// A follower does no counting. It follows `leaderCommit`, but only as far as the request has shown its log to match the leader's, because
-// any entries beyond that point may be left over from another leader.
+// The leader's log may now hold entries from earlier terms. Make `leader` obey the commit rule: counting copies commits only an entry from
+// its own term, `now.currentTerm()`, and with it everything before it. `now.termAt(i)` is the term of entry i, or 0 for index 0. You fail
+// if you commit too much or too little.
+
+// %%
+grade("45-commit", MyCommit.class)
+
+// %% [markdown]
+// ### Why the rule is enough
 //
+// Have we fixed one scenario, or all of them? Suppose that a leader commits an entry E from its own term, and consider each later election
+// in turn. Majorities overlap, so one of the winner's voters has E. The winner's log is at least as up to date as that voter's, which
+// leaves two cases:
+//
+// 1. **Both logs end in the same term,** and the winner's is at least as long. Both are copies of the start of one leader's log, so the
+//    winner has all that the voter has, including E.
+// 2. **The winner's log ends in a later term.** Its last entry then comes from a leader after E's, which we already know to have had E. By
+//    log matching, the winner has E too.
+//
+// Figure 8 slips through case 2: the leader of term 3 came after the entry was created, but before it was counted. The commit rule leaves
+// no term between the two. [The full proof](#The-proof-of-leader-completeness) fills in the details.
+//
+// What clients rely on is **state machine safety**: *no two servers apply different entries at the same index.* It follows directly. A
+// server applies an entry only if some leader has committed it. If two leaders both committed index i, the later one had the earlier one's
+// entry at i, by leader completeness, and never overwrote it. So they committed the same entry.
+//
+// No step mentions time, so these guarantees hold however late messages are. They do assume that servers do not
+// lie and that disks keep what was saved. *Progress* also needs a majority whose messages take much less than an election timeout.
+//
+// ### What a real service adds
+//
+// Reads need care too: a leader that has been replaced without knowing it would serve stale reads. The simplest cure is to put each read in
+// the log, like a write; there are [two cheaper ways](#Three-ways-to-read). Systems such as etcd and CockroachDB also replace the start of
+// a long log with a **snapshot**, a saved copy of the state machine, and can add and remove servers. [Lesson
+// 45b](45b-raft-as-a-service.ipynb) covers both.
+
+// %% [markdown]
+// ## What to remember
+//
+// - A follower accepts entries only after one that it shares with the leader, and deletes only on a conflict. That gives log matching.
+// - A leader commits an entry from its own term once a majority has it, and with it all earlier entries. Only committed entries are
+//   applied.
+// - The commit rule and the election restriction together ensure that every later leader has every committed entry.
+//
+// Test yourself:
+//
+// 1. In section 1, why could none of f's eight lost entries have been committed?
+// 2. Server a wins the election among the seven servers. What happens to entry 10 on the others?
+// 3. The leader of term 4 has the log `1 2 4` and commit index 1. Its four followers match up to 3, 2, 1 and 1. What may it commit?
+// 4. A new leader has received no client request yet. What does it not know, and what kind of entry lets it find out?
+//
+// <details><summary>Short answers</summary>
+//
+// 1. The leader of term 8 lacks them, and by leader completeness it has every entry committed in an earlier term.
+// 2. Once a writes, its new entry replaces entry 10 on every server that it reaches. Only three of seven had it, so it was not committed.
+// 3. Nothing more. Entry 2 is on a majority, but is from term 2. One more copy of entry 3 would commit both.
+// 4. It may not know which of its entries are committed. It finds out by committing a no-op in its own term.
+// </details>
+//
+// [The reading](#The-paper) is the Raft paper's sections on replication and safety.
+//
+// ## The next problem
+//
+// You now know Raft's rules, but in `Replica` a request was a method call whose reply came at once. On a network, a reply can arrive two
+// elections late, and a server can crash between any two steps. **Can you make the rules work together there?** In lab 46 you write your
+// own Raft.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### The proof of leader completeness
 //
-// Have we fixed one scenario, or all of them? The idea is that every later election includes a voter that has the committed entry, and
+// The idea is that every later election includes a voter that has the committed entry, and
 // that no log without the entry looks up to date to that voter.
 //
 // Suppose that the leader of term T creates an entry E and commits it, because a majority has stored and acknowledged E while in
@@ -639,17 +776,16 @@ restriction
 // Step 6 is where the commit rule is needed. In figure 8 (c), the commit would happen in term T = 4, but the voter's log ends in term 2.
 // So L can be 3, and the leader of term 3 was elected *before* the entry was on a majority. Nothing forced it to have the entry.
 //
-// What clients rely on is **state machine safety**: *no two servers apply different entries at the same index.* It follows directly. A
-// server applies an entry only if some leader has committed it. If two leaders both committed index i, the later one had the earlier one's
-// entry at i, by leader completeness, and never overwrote it. So they committed the same entry.
-//
 // That completes the five guarantees in figure 3 of the paper: election safety, a leader that only appends, log matching, leader
-// completeness and state machine safety. No step mentions time, so they hold however late messages are. They do assume that servers do not
-// lie and that disks keep what was saved. *Progress* also needs a majority whose messages take much less than an election timeout.
+// completeness and, as section 4 showed, state machine safety.
+//
+// The commit rule is cautious: a leader does not count copies of an old entry even if every server has it. Raft could instead have let
+// leaders restamp old entries with their own term, as some other protocols do. It does not, so that an entry has the same identity in every
+// log and a new leader has fewer entries to resend.
 //
 // ### Let a model checker find it
 //
-// Would we have thought of figure 8? A **model checker** tries every order of events within given limits. We give it the library's `Raft`
+// Would we have thought of figure 8? A model checker tries every order of events within given limits. We give it the library's `Raft`
 // with one change. The method below is passed a list of how far each server's log matches, the leader's included, and applies the commit
 // rule as if every term were the leader's own.
 
@@ -708,62 +844,7 @@ stepByStep(correct)
 // proof above needs no such limits.
 
 // %% [markdown]
-// ## 5 · Your turn: the commit rule (30 min)
-//
-// The servers already elect leaders, replicate entries and apply them; *you* decide what is committed. Write two methods, each of which
-// returns the server's new commit index.
-//
-// - `leader(now)` is called when an entry has been stored on some server. `now.currentTerm()` is the leader's term, and `now.commitIndex()`
-//   is its commit index so far. The leader's own log has `now.lastIndex()` entries, all saved; `now.termAt(i)` is the term of entry i,
-//   counted from 1. For each **other** server, `now.matchIndex()` contains the index up to which that server is known to have the leader's
-//   log; unlike the list passed to `Counting`, this list does not include the leader.
-// - `follower(now)` is called when the follower has stored the contents of a message from the leader. The message carries the leader's
-//   commit index, `now.leaderCommit()`, and confirms that the follower's log matches the leader's up to `now.lastNewEntry()`. Beyond that
-//   point, the
-//   follower may have more entries that came from a different leader. The message may be an old one; `now.commitIndex()` is what you have
-//   returned so far.
-//
-// The check runs your rule in clusters of three to five servers, while servers crash, links fail and a client writes. It also tries all
-// small cases for these sizes. You fail if you commit too much or too little, or if the commit index ever decreases.
-//
-// **Before you write,** try to answer these questions.
-//
-// 1. Five servers have stored the leader's log up to entries 9, 7, 7, 4 and 2. Up to which entry does a majority have it?
-// 2. That entry is from an older term than the leader's. What can still happen to it?
-// 3. A follower's log extends beyond the part that the message has confirmed. Why must the follower not commit the remaining entries?
-
-// %%
-class MyCommit implements CommitRule {
-    public int leader(Leader now) {
-        // BEGIN SOLUTION
-        var stored = new ArrayList<>(now.matchIndex());
-        stored.add(now.lastIndex());
-        Collections.sort(stored);
-        int onMajority = stored.get((stored.size() - 1) / 2);
-        return now.termAt(onMajority) == now.currentTerm() ? Math.max(now.commitIndex(), onMajority) : now.commitIndex();
-        // END SOLUTION
-    }
-
-    public int follower(Follower now) {
-        // BEGIN SOLUTION
-        return Math.max(now.commitIndex(), Math.min(now.leaderCommit(), now.lastNewEntry()));
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("45-commit", MyCommit.class)
-
-// %% [markdown]
-// <details><summary>Our answers</summary>
-//
-// 1. Up to entry 7, the third of the five numbers in sorted order. Three servers have at least that much.
-// 2. A later leader may replace it, as in figure 8. It is committed together with the first entry of the leader's own term that follows it.
-// 3. Those entries may come from a different leader, and may still be overwritten.
-// </details>
-
-// %% [markdown]
-// ## 6 · Three ways to read
+// ### Three ways to read
 //
 // A read should be **linearizable**: it should seem to take effect at one moment between its request and its reply. In particular, it must
 // reflect every write that was acknowledged before it began; otherwise it is a **stale read**. The simplest way is to read **through the
@@ -775,7 +856,7 @@ grade("45-commit", MyCommit.class)
 // sees. **ReadIndex** removes all three:
 //
 // 1. The leader waits until it has committed an entry from its own term, which brings its commit index up to date. So that it need not
-//    wait for a client's write, every new leader appends a **no-op**, an entry that does nothing.
+//    wait for a client's write, every new leader appends a no-op.
 // 2. It records its current commit index as this read's **read index**.
 // 3. It sends a new round of heartbeats, and waits until a majority has acknowledged them in its term.
 // 4. It waits until its state machine has applied the log **at least up to the read index**.
@@ -851,7 +932,7 @@ check(cutOff(Options.Reads.LEASE,
 // thinks that its lease is still running. This happens with all five seeds that we tried. *Try it:* set the speed to `1.0`, or use
 // `READ_INDEX`, which relies on no clock. With either change, none of the five has a stale read.
 //
-// ## The paper
+// ### The paper
 //
 // D. Ongaro, J. Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014, 18 pages:
 // [author's copy](https://raft.github.io/raft.pdf), [USENIX](https://www.usenix.org/node/184041). Read §5.3 to §5.5, and §8 for reads;
@@ -894,30 +975,24 @@ check(cutOff(Options.Reads.LEASE,
 // </details>
 
 // %% [markdown]
-// ## Seven questions
+// ### More questions
 //
-// 1. In section 1, why could none of f's eight lost entries have been committed?
-// 2. Server a wins the election among the seven servers. What happens to entry 10 on the others?
-// 3. In the run that breaks `Counting`, n0 votes for n1, although n1 lacks what n0 has committed. Why is it allowed to?
-// 4. A follower adopts `leaderCommit` as it is, without limiting it to `lastNewEntry()`. What must be true of the messages for that to go
+// 1. In the run that breaks `Counting`, n0 votes for n1, although n1 lacks what n0 has committed. Why is it allowed to?
+// 2. A follower adopts `leaderCommit` as it is, without limiting it to `lastNewEntry()`. What must be true of the messages for that to go
 //    wrong?
-// 5. A new leader has received no client request yet. What does it not know, and what kind of entry lets it find out?
-// 6. With four servers, how many must store an entry? And with five? What is the fourth server good for?
-// 7. "We use leases, and our clocks are synchronised." Which property of the clocks does the lease need?
+// 3. With four servers, how many must store an entry? And with five? What is the fourth server good for?
+// 4. "We use leases, and our clocks are synchronised." Which property of the clocks does the lease need?
 //
 // <details><summary>Short answers</summary>
 //
-// 1. The leader of term 8 lacks them, and by leader completeness it has every entry committed in an earlier term.
-// 2. Once a writes, its new entry replaces entry 10 on every server that it reaches. Only three of seven had it, so it was not committed.
-// 3. The last entry of n0 is from term 1 and that of n1 is from term 2, and the log with the later term is more up to date.
-// 4. A message must confirm less of the log than the leader has committed, which can happen with an empty heartbeat or a message of
+// 1. The last entry of n0 is from term 1 and that of n1 is from term 2, and the log with the later term is more up to date.
+// 2. A message must confirm less of the log than the leader has committed, which can happen with an empty heartbeat or a message of
 //    limited size. The follower's entries beyond the confirmed part may come from a different leader.
-// 5. It may not know which of its entries are committed. It finds out by committing a no-op in its own term.
-// 6. Three in both cases. Four servers tolerate only one failure, just as three do, so the fourth adds nothing but another copy.
-// 7. They must run at nearly the same speed; what time they show does not matter.
+// 3. Three in both cases. Four servers tolerate only one failure, just as three do, so the fourth adds nothing but another copy.
+// 4. They must run at nearly the same speed; what time they show does not matter.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -933,10 +1008,11 @@ check(cutOff(Options.Reads.LEASE,
 // | ReadIndex | a read for which the leader records its commit index, has a majority confirm that it still leads, and answers once it has applied that index |
 // | leader lease | a period in which no other server can be elected, provided that clocks run at nearly the same speed |
 //
-// ## Further
+// ### Further
 //
 // - D. Ongaro, [*Consensus: Bridging Theory and Practice*](https://github.com/ongardie/dissertation), PhD thesis, Stanford 2014:
 //   clients and reads (chapter 6).
+// - `Options.PAPER.withConflictHints(true)` makes the library's `Raft` skip a whole term after a rejection.
 // - Model-check your own commit rule: `stepByStep(everything(() -> new CommitRuledRaft(new MyCommit())))`.
 // - Open-ended exercise: the library's class `Rules` has a method for each rule on which Raft's safety rests. Override one, as `Counting`
 //   does, and use `everything(…)` to find out what the rule is for. Which rules can you break without a violation within these limits?

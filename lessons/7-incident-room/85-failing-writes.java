@@ -39,8 +39,8 @@ room.dashboard()
 
 // %% [markdown]
 // **Repair.** After your diagnosis, the dashboard shows the code and the goal. Replace the class below with the one that it gives you, and
-// override what you want to change. `room.debrief()` tells you what happened. If the buttons don't work where you are, use [the
-// calls](../../docs/incidents.md).
+// override what you want to change. `room.debrief()` tells you what happened and explains the techniques that you need, so read it first.
+// If the buttons don't work where you are, use [the calls](../../docs/incidents.md).
 
 // %%
 class Repair implements SettingsSoftware {

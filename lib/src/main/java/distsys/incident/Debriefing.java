@@ -29,6 +29,8 @@ record Debriefing(Scenario<?> scenario, long seed, Shift shift) {
         var page = new Page().title("Debriefing").say(culprit.story());
         diagnosis(page, culprit);
         mitigation(page, culprit);
+        if (!scenario.defences().isEmpty()) page.heading("What you need for the repair");
+        scenario.defences().forEach(page::say);
         Postmortem real = scenario.postmortem();
         page.heading("Modelled on a real report").link(real.title(), real.address()).say(real.facts()).say("What we changed: "
                 + real.changes()).heading("Where the course explains it");

@@ -87,5 +87,10 @@ public interface Scenario<S extends Handover> {
 
     Postmortem postmortem();
 
+    /** Paragraphs for the debriefing, on techniques that the repair needs and that would give the diagnosis away if shown earlier. */
+    default List<String> defences() {
+        return List.of();
+    }
+
     Layout layout();
 }

@@ -12,6 +12,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import org.junit.jupiter.api.DisplayName;
@@ -28,6 +29,20 @@ import org.junit.jupiter.api.Order;
                 + "rejects candidates that lack it. An older entry has no such protection until one of the leader's term follows. "
                 + "A follower knows that its log is right only as far as the message has shown.",
         visible = @Runs(seeds = 20, length = 4, nodes = {3, 4, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
+@Stage(id = "count", title = "Count copies", in = CommitStages.class, seeds = 1, checks = {"count"},
+        task = "In `leader`, return the highest index that a majority of all servers has stored, counting the leader. The commit index "
+                + "never decreases. For now, the leader created every entry in its log.",
+        calls = {"now.lastIndex(): the length of the leader's log", "now.commitIndex(): the commit index so far",
+                "now.matchIndex(): a read-only list of how far each other server has the leader's log"})
+@Stage(id = "follower", title = "The follower", in = CommitStages.class, seeds = 1, checks = {"follow"},
+        task = "In `follower`, commit every entry that the leader has committed and that is known to match the leader's log. The "
+                + "request may be an old one, but the commit index never decreases.",
+        calls = {"now.leaderCommit(): the leader's commit index, from the request",
+                "now.lastNewEntry(): the index up to which this request shows the logs to match"})
+@Stage(id = "inherited", title = "Inherited entries", in = CommitStages.class, seeds = 1, checks = {"inherit"},
+        task = "The log may now hold entries of earlier leaders. In `leader`, count copies only for entries from the leader's own term. "
+                + "Committing one of those commits everything before it.",
+        calls = {"now.currentTerm(): the leader's term", "now.termAt(i): the term of entry i, counted from 1; 0 for index 0"})
 public final class CommitExercise implements Exercise {
 
     /** The terms of longer logs are not listed. */
@@ -161,14 +176,14 @@ public final class CommitExercise implements Exercise {
         trials.ifNever("was your rule asked").andOnce(trial -> Commits.everyCase(trial, breach)).each(trial -> Commits.run(trial, breach));
     }
 
-    private static String words(Leader now, int next) {
+    static String words(Leader now, int next) {
         String log = now.terms().size() <= LONG ? now.terms().toString() : now.terms().size() + " entries, of the terms "
                 + now.terms().stream().distinct().toList();
         return "The leader of term " + now.currentTerm() + " had committed up to entry " + now.commitIndex() + ". The terms of its log: "
                 + log + "; matchIndex of the others: " + now.matchIndex() + ". Your rule returned " + next + ".";
     }
 
-    private static String words(Follower now, int next) {
+    static String words(Follower now, int next) {
         return "The follower had committed up to entry " + now.commitIndex() + ". A message said leaderCommit " + now.leaderCommit()
                 + ", and showed its log to be the leader's up to entry " + now.lastNewEntry() + ". Your rule returned " + next + ".";
     }

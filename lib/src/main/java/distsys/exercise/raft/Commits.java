@@ -75,7 +75,10 @@ final class Commits {
 
     /** Small logs and small numbers, all of them, and some long logs: a case that runs of a cluster seldom show is not overlooked. */
     static void everyCase(Trial<CommitRule> trial, Breach breach) {
-        CommitRule rule = trial.make();
+        everyCase(trial, trial.make(), breach);
+    }
+
+    static void everyCase(Trial<CommitRule> trial, CommitRule rule, Breach breach) {
         for (int servers = 3; servers <= 5; servers++) {
             for (List<Integer> terms : LOGS) {
                 for (List<Integer> matches : matches(servers - 1, terms.size())) {

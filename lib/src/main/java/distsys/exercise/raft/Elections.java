@@ -44,7 +44,7 @@ final class Elections {
                     + ". According to your rule, " + voter + " is then in term " + next.term() + " and has " + who(next) + ".";
         }
 
-        private static String who(Ballot ballot) {
+        static String who(Ballot ballot) {
             return ballot.votedFor() == null ? "not voted" : "voted for " + ballot.votedFor().name();
         }
 
@@ -83,7 +83,7 @@ final class Elections {
     private Elections() {}
 
     /** A server with the learner's rule under the eyes of the check; where it errs in what is not judged now, the right vote counts. */
-    private static final class Voter extends RuledRaft {
+    static final class Voter extends RuledRaft {
         private final transient Consumer<Vote> eye;
 
         /** A server that starts again has a new rule: what it must not forget is on its ballot. */
@@ -98,7 +98,7 @@ final class Elections {
         }
     }
 
-    private static Vote checked(Vote vote, Function<Vote, Violation> breach) {
+    static Vote checked(Vote vote, Function<Vote, Violation> breach) {
         if (vote.next() == null) {
             throw broken("There is no ballot.", "Your rule returned null. If nothing changes, return the ballot as it was.");
         }

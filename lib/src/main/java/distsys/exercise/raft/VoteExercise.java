@@ -13,6 +13,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
@@ -30,6 +31,20 @@ import org.junit.jupiter.api.Order;
         explanation = "There is one vote per term, and any two majorities share a server, so a term has at most one leader. That server "
                 + "also rejects a candidate that lacks what it has stored, so a leader has everything that is committed.",
         visible = @Runs(seeds = 20, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
+@Stage(id = "terms", title = "Terms", in = VoteStages.class, seeds = 1, checks = {"terms"},
+        task = "In `vote`, return the server's ballot after the request. A later term is adopted, and the old vote does not carry over. "
+                + "An earlier term changes nothing. You need not grant votes yet.",
+        calls = {"mine.term(), mine.votedFor(): the server's term, and its vote in that term or null",
+                "asked.term(): the candidate's term", "new Ballot(term, votedFor): a ballot"})
+@Stage(id = "one-vote", title = "One vote per term", in = VoteStages.class, seeds = 1, checks = {"firstCandidate"},
+        task = "Grant votes, by returning a ballot that names the candidate. The first candidate to ask in a term gets the vote, which "
+                + "is final for that term. A request from an earlier term gets none.",
+        calls = "asked.candidate(): the server that asks")
+@Stage(id = "logs", title = "Compare logs", in = VoteStages.class, seeds = 1, checks = {"logs"},
+        task = "Refuse a candidate whose log is less up to date than the server's: compare the last entries' terms, and then the lengths. "
+                + "A later term is adopted even if you refuse.",
+        calls = {"last.term(), last.index(): the term and position of the server's last entry; both 0 for an empty log",
+                "asked.last(): the same for the candidate"})
 public final class VoteExercise implements Exercise {
 
     private static final String VOTED = "did your rule give a vote";
@@ -126,7 +141,7 @@ public final class VoteExercise implements Exercise {
         trials.ifNever(VOTED).andOnce(trial -> Elections.everyRequest(trial, breach)).each(trial -> Elections.judge(trial, breach));
     }
 
-    private static boolean isUpToDate(Last candidate, Last voter) {
+    static boolean isUpToDate(Last candidate, Last voter) {
         return candidate.term() != voter.term() ? candidate.term() > voter.term() : candidate.index() >= voter.index();
     }
 

@@ -161,6 +161,24 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
         return tally.below(90, 40);
     }
 
+    @Override public List<String> defences() {
+        return List.of("Basic Raft stays safe when a link works in only one direction, but it can stop making progress. Your repair must "
+                + "survive all three faults in the goal, not only the one that you met. Two standard extensions help.",
+                "Pre-vote deals with a follower that cannot receive. Such a server keeps starting new terms, and each one deposes the "
+                + "leader. With pre-vote, it first polls the others: would you vote for me? A poll changes no term and no vote. The "
+                + "server starts a term only if a majority, counting itself, says yes, so one that hears no replies never does. Here, "
+                + "supportersNeeded(…) sets how many must say yes. Usually, a server also ignores polls if it has recently heard from a "
+                + "leader, which listens(…) decides.",
+                "Check quorum deals with a leader that cannot receive. It commits nothing, yet its heartbeats prevent an election. With "
+                + "check quorum, a leader steps down unless it has recently heard from a majority, counting itself. Its heartbeats stop, "
+                + "and the others elect a successor. Here, keepsLeading(…) decides. One silent follower must not make the leader resign.",
+                "Both must tolerate a network that is only slow. If a packet can take 1 s, a round trip can take 2 s, and a leader that "
+                + "gives up much sooner resigns needlessly. You can also lengthen the followers' wait, in electionTimeout(…). But every "
+                + "wait prolongs a real outage.",
+                "To see them run, follow the links below: lesson 44 has pre-vote under “Going further”, and lesson 47 has both under "
+                + "“Keeping a leader”.");
+    }
+
     @Override public Postmortem postmortem() {
         return new Postmortem("Cloudflare, 2 November 2020", "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
                 "A switch kept some of its protocols running but stopped forwarding some packets. One of three etcd servers could no "

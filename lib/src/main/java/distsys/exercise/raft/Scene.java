@@ -1,0 +1,45 @@
+package distsys.exercise.raft;
+
+import static java.time.Duration.ofMillis;
+
+import distsys.algo.raft.Raft;
+import distsys.algo.raft.Role;
+import distsys.judge.grade.Trial;
+import distsys.model.Node;
+import distsys.run.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The short runs of three servers that a learner watches after a stage. */
+record Scene(Trial<?> trial, Supplier<Node<?>> server, boolean hasWriter) {
+
+    private static final int SERVERS = 3;
+    private static final Duration SETTLED = ofMillis(500), END = ofMillis(1_200);
+
+    /** Returns the nodes as they are at the end. */
+    List<Node<?>> withoutFaults() {
+        return run(SETTLED, List.of());
+    }
+
+    void leaderCrashes() {
+        List<Fault> crashes = new ArrayList<>();
+        for (Node<?> node : withoutFaults()) {
+            if (node instanceof Raft raft && raft.role() == Role.LEADER) crashes.add(new Fault.Crash(SETTLED, null, raft.self().index()));
+        }
+        run(END, crashes);
+        trial.showLast();
+    }
+
+    void serverFallsBehind() {
+        run(END, List.of(new Fault.Partition(Duration.ZERO, SETTLED, List.of(0))));
+    }
+
+    private List<Node<?>> run(Duration until, List<Fault> faults) {
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(SERVERS, server));
+        if (hasWriter) nodes.add(() -> new Elections.Writer(SERVERS));
+        return trial.<Node<?>>run(SERVERS, trial.settings().withFaults(faults).withUntil(until), nodes).nodes();
+    }
+}

@@ -1,0 +1,76 @@
+package distsys.exercise.raft;
+
+import static distsys.judge.grade.Violation.broken;
+
+import distsys.algo.raft.VoteRule;
+import distsys.algo.raft.VoteRule.Ballot;
+import distsys.exercise.raft.Elections.Vote;
+import distsys.judge.grade.Property;
+import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.DisplayName;
+
+/** The stages' own checks for {@link VoteExercise}: a short run, and then single requests. Each judges only what its stage covers. */
+final class VoteStages {
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Compare three terms: that of `mine`, that of `asked`, and that of the ballot that `vote` returned.",
+            "A server's term never decreases, and a vote belongs to the term in which it was given.",
+            "For an earlier term, return `mine`. For a later one, start from a `Ballot` with that term and a null vote. For the same "
+                    + "term, start from `mine`."})
+    @DisplayName("A server adopts a later term, and ignores an earlier one")
+    void terms(Trials<VoteRule> trials) {
+        check(trials, false, Scene::withoutFaults, VoteStages::wrongTerm);
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "In the report, had the server already voted in the candidate's term?",
+            "A server can be in a term without having voted in it. Once it has voted, its ballot stays the same until a later term.",
+            "In `vote`, settle the term first. The candidate can get the vote only if it asks in that term and `votedFor()` is then "
+                    + "null. Keep nothing in fields."})
+    @DisplayName("Each term's vote goes to the first candidate, and a crashed leader is replaced")
+    void firstCandidate(Trials<VoteRule> trials) {
+        check(trials, false, Scene::leaderCrashes, v -> VoteExercise.isUpToDate(v.asked().last(), v.last()) ? wrongVote(v) : wrongTerm(v));
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Which of the two logs in the report is more up to date? Which term should the server be in afterwards?",
+            "Length matters only if the last terms are equal, and an equal log is good enough. A refusal still adopts a later term.",
+            "Grant a free vote only if `asked.last()` has a higher term than `last`, or the same term and at least the same index. "
+                    + "The first request of a new term needs this test too."})
+    @DisplayName("A server that has missed committed writes cannot win")
+    void logs(Trials<VoteRule> trials) {
+        check(trials, true, Scene::serverFallsBehind, VoteStages::wrongVote);
+    }
+
+    private static void check(Trials<VoteRule> trials, boolean hasWriter, Consumer<Scene> play, Function<Vote, Violation> breach) {
+        trials.each(trial -> {
+            play.accept(new Scene(trial, () -> new Elections.Voter(trial.make(), vote -> Elections.checked(vote, breach)), hasWriter));
+            Elections.everyRequest(trial, breach);
+        });
+    }
+
+    private static Violation wrongTerm(Vote v) {
+        int later = Math.max(v.mine().term(), v.asked().term());
+        if (v.next().term() != later) {
+            return broken("The server is in the wrong term.", v.words()).expected("term " + later, "term " + v.next().term());
+        }
+        if (v.asked().term() < later && !v.next().equals(v.mine())) return broken("An outdated request changed the vote.", v.words());
+        boolean carriesOver = v.mine().term() < later && v.next().votedFor() != null && !v.isGranted();
+        return carriesOver ? broken("An old vote was carried into a new term.", v.words()) : null;
+    }
+
+    private static Violation wrongVote(Vote v) {
+        Violation term = wrongTerm(v);
+        Ballot right = VoteExercise.right(v.mine(), v.last(), v.asked());
+        if (term != null || v.next().equals(right)) return term;
+        String headline;
+        if (right.votedFor() == null) headline = "A candidate with a less up-to-date log got the vote.";
+        else if (right.equals(v.mine())) headline = "A vote was changed within its term.";
+        else headline = "A candidate was refused without a reason.";
+        return broken(headline, v.words()).expected(Vote.who(right), Vote.who(v.next()));
+    }
+}
