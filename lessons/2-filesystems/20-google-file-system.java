@@ -849,8 +849,9 @@ results(primaryCutOff().run())
 
 // %%
 Cluster<Node<?>> powerCut() {
-    return primaryCutOff().crash(0, seconds(70), seconds(75))
-            .crash(2, seconds(70), seconds(100)).crash(3, seconds(70), seconds(100));
+    Duration off = seconds(70), on = off.plusSeconds(30);
+    return primaryCutOff().crash(0, off, off.plusSeconds(5))
+            .crash(2, off, on).crash(3, off, on);
 }
 results(powerCut().run())
 
@@ -1309,11 +1310,14 @@ class Appending extends Tester {
     protected void next() { append("one file", next(1)); }
 }
 
+// %% jupyter={"source_hidden": true}
+// Helper: two rates as text
+String both(double[] rate) { return "%.1f → %.1f".formatted(rate[0], rate[1]); }
+
 // %%
 double[] rates(Supplier<FileClient> client) {
     return new double[] {throughput(1, client), throughput(16, client)};
 }
-String both(double[] rate) { return "%.1f → %.1f".formatted(rate[0], rate[1]); }
 double[] reads = rates(Reading::new), writes = rates(Writing::new),
         appends = rates(Appending::new);
 comparison("Figure 3: total MB/s with one client → with many")

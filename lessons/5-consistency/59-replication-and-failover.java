@@ -110,6 +110,7 @@ Cluster<Node<?>> fiveNodes(Supplier<? extends Member> controller, Supplier<? ext
 Cluster<Node<?>> oneWrite(Supplier<Member> server) {
     return fiveNodes(Member::new, server, 0).latency(constant(ms(10)));
 }
+Fault slowLink(Duration extra) { return new Fault.Lag(ms(0), ms(40), List.of(1), List.of(3), extra); }
 SpaceTime drawWrite(Run<Node<?>> run) {
     return run.spaceTime().simple().rows("Ann", "n1", "n2", "n3").withoutFields().subtitle("n1 is the primary")
             .title(run.sent("Done") == 0 ? "Ann is promised nothing"
@@ -146,9 +147,8 @@ class LogServer extends Member {
 }
 
 // %%
-// Ann sends one write to three such servers; messages from n1 to n3 take 7 ms longer
-drawWrite(oneWrite(LogServer::new)
-        .fault(new Fault.Lag(ms(0), ms(40), List.of(1), List.of(3), ms(7))).run())
+// Ann sends one write to three such servers; slowLink delays messages from n1 to n3
+drawWrite(oneWrite(LogServer::new).fault(slowLink(ms(7))).run())
 
 // %% [markdown]
 // ## 2 · When is a write safe?

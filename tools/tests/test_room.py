@@ -44,7 +44,7 @@ class Room(unittest.TestCase):
         self.assertEqual(set(LESSONS) - read - WITHOUT_TEXTS, set())
         for number, text in LESSONS.items():
             with self.subTest(number):
-                self.assertRegex(text, r"questions|written:|grade\(")
+                self.assertRegex(text, r"[Qq]uestions|written:|grade\(")
 
 
 if __name__ == "__main__":
