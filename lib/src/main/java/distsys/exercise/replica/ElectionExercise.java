@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Order;
                 + "nothing of what was agreed on before. That is part B.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 3, nodes = {3, 5}))
 @Stage(id = "candidates", title = "Candidates", in = ElectionStages.class, checks = {"campaigns"}, seeds = 2,
+        shows = "Your isolated servers campaign in term after term",
         task = "Write `begin`, `resetElectionTimer` and `startElection`, so that a server that hears nothing starts one election after "
                 + "another. The servers are isolated in this stage, so leave the other stubs alone.",
         calls = {
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Order;
                 "random().nextInt(150): a number from 0 to 149",
                 "send(to, message): sends a message; others() lists the other servers, and id() is this one"})
 @Stage(id = "votes", title = "A first leader", in = ElectionStages.class, checks = {"announces", "elects", "oneLeader"}, seeds = 4,
+        shows = "Your servers elect their first leader",
         task = "Write `adoptTerm`, `onRequestVote` and `onVote`. A candidate with votes from a majority becomes the leader and calls "
                 + "`leads(currentTerm)`. It sends no heartbeats yet, so it will soon be replaced.",
         calls = {
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.Order;
                 "servers().size(): the number of servers; a majority is more than half",
                 "leads(currentTerm): announces the win. Without it, the checks see no leader"})
 @Stage(id = "heartbeats", title = "Heartbeats", in = ElectionStages.class, checks = {"failsOver", "keepsLeader"}, seeds = 2,
+        shows = "Your leader crashes, and another takes over",
         task = "Write `sendHeartbeats` and `onAppendEntries`, so that a leader stays until it crashes. In `onVote`, the winner stops "
                 + "its election timer and sends its first heartbeats at once. Followers need not reply yet.",
         calls = {
@@ -56,12 +59,13 @@ import org.junit.jupiter.api.Order;
                 "after(ms(50), new Heartbeat()): calls sendHeartbeats() once more, 50 ms later",
                 "cancel(new ElectionTimeout()): stops the election timer"})
 @Stage(id = "step-down", title = "Stepping down", in = ElectionStages.class, checks = {"stepsDown", "again"}, seeds = 2,
+        shows = "Your old leader returns and steps down",
         task = "An isolated leader does not know that it has been replaced. Refuse its heartbeats, so that it learns the later term, "
                 + "and restart its election timer when it steps down. Then all of part A is checked.",
         calls = {
                 "onAppendEntries(from, m): rule 1. Answer an earlier term with Appended(currentTerm, false, 0), and do nothing else",
                 "onAppended(from, m): make it empty; hear has already adopted the reply's term",
-                "adoptTerm(later): rule 4. If this server was the leader, restart its election timer"})
+                "adoptTerm(later): rules 4 and 5. Only if this server was the leader, restart its election timer"})
 public final class ElectionExercise implements Exercise {
 
     /** A heartbeat every 50 ms and its answer are 40. */

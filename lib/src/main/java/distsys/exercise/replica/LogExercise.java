@@ -11,6 +11,7 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Order;
                 + "That is part C.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
 @Stage(id = "send", title = "Send entries", in = LogStages.class, checks = {"sends"}, seeds = 2,
+        shows = "Your leader sends a note to every follower",
         task = "Write `lastIndex`, `entry`, `termAt`, `propose` and `replicate`, so that a client's note travels from the leader to "
                 + "every follower. The followers can ignore it for now.",
         calls = {
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Order;
                 "sendHeartbeats(): now calls replicate for each follower",
                 "List.copyOf(log.subList(from, to)): copies part of the log; a message must not share your list"})
 @Stage(id = "commit", title = "Commit", in = LogStages.class, checks = {"commits", "needsMajority", "few"}, seeds = 2,
+        shows = "Your cluster commits a note and answers the client",
         task = "Followers append and acknowledge entries. The leader commits what a majority has, and its next message tells the "
                 + "followers. The leader never changes in this stage, so logs cannot conflict yet.",
         calls = {
@@ -51,6 +54,7 @@ import org.junit.jupiter.api.Order;
                 "commitUpTo(index): raises commitIndex one step at a time, and commits each entry",
                 "commit(index, command): applies an entry's command and answers the client. Call it once per index, in order"})
 @Stage(id = "repair", title = "Repair logs", in = LogStages.class, checks = {"repairs"}, seeds = 2,
+        shows = "An old leader returns, and your cluster repairs its log",
         task = "A server returns with entries missing, or with entries that were never committed. Make it refuse what does not fit its "
                 + "log. The leader steps back until the logs agree, and the follower replaces the rest.",
         calls = {
@@ -61,6 +65,7 @@ import org.junit.jupiter.api.Order;
                 "onAppended(from, m): on a refusal, lower nextIndex to m.index() + 1, but never below matchIndex + 1, and replicate "
                         + "again"})
 @Stage(id = "restriction", title = "Safe elections", in = LogStages.class, checks = {"keepsCommitted", "repair"}, seeds = 2,
+        shows = "The server that missed a note does not get to erase it",
         task = "A leader can now overwrite its followers, so a server that lacks a committed note must never win. Vote only for a "
                 + "candidate whose log is at least as up to date as yours.",
         calls = {
@@ -69,6 +74,7 @@ import org.junit.jupiter.api.Order;
                         + "least as high",
                 "resetElectionTimer(): rule 5. Refusing a vote must not reset a running timer, not even through adoptTerm"})
 @Stage(id = "figure-8", title = "Figure 8", in = LogStages.class, checks = {"figure8"}, seeds = 2,
+        shows = "Figure 8: only an uncommitted entry can be overwritten",
         task = "An entry from an earlier term can be on a majority and still be overwritten. Run the check first to see whether your "
                 + "cluster loses one, and then complete rule 11. All of part B is checked.",
         calls = {
@@ -78,6 +84,10 @@ public final class LogExercise implements Exercise {
 
     /** Characters of a message that says only that a leader is there. */
     private static final int SHORT = 250;
+
+    @Override public Description view() {
+        return RaftViews.LOG;
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {

@@ -10,6 +10,7 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Order;
                 + "log grows for ever, and is read from the beginning after each crash. That is part D.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
 @Stage(id = "votes", title = "Remember votes", in = PersistenceStages.class, checks = {"remembersVotes"}, seeds = 2,
+        shows = "A voter restarts, and still no term has two leaders",
         task = "A restarted server has lost its fields, so it could vote twice. Write `save`, and call it whenever `currentTerm` or "
                 + "`votedFor` changes, before you send anything. Read both back in `begin`.",
         calls = {
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Order;
                 "disk().read(\"state\", otherwise): the stored value, or otherwise on the first start",
                 "save(): rule 13. Call it in adoptTerm, startElection and onRequestVote"})
 @Stage(id = "log", title = "Remember the log", in = PersistenceStages.class, checks = {"survivesBlackout", "agree", "inOrder"}, seeds = 2,
+        shows = "All your servers crash, and the note survives",
         task = "Add the log to what you save and restore, so that notes survive even if every server crashes at once. Save entries "
                 + "before you send, count or acknowledge them.",
         calls = {
@@ -40,6 +43,7 @@ import org.junit.jupiter.api.Order;
                 "begin(): rule 15. Restore the entries with log.addAll(…), but leave commitIndex at 0; the leader will say what is "
                         + "committed"})
 @Stage(id = "idle", title = "Idle disks", in = PersistenceStages.class, checks = {"few"}, seeds = 2,
+        shows = "After the last note, heartbeats go on and the disks rest",
         task = "Syncs are slow, so an ordinary heartbeat must not cause one. Save only when the term, the vote or the log may have "
                 + "changed. Then all of part C is checked.",
         calls = {
@@ -49,6 +53,10 @@ public final class PersistenceExercise implements Exercise {
 
     /** Some write down how far they have committed, too; nobody needs to at each heartbeat. */
     private static final int SYNCS = 2;
+
+    @Override public Description view() {
+        return RaftViews.PERSISTENCE;
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {

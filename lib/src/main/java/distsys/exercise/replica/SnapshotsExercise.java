@@ -11,6 +11,7 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Order;
                 + "of its servers (§6). Lab 60 puts a store on it.",
         visible = @Runs(seeds = 8, length = 2, nodes = {3, 5}), submission = @Runs(seeds = 40, length = 3, nodes = {3, 5}))
 @Stage(id = "compact", title = "Compact the log", in = SnapshotsStages.class, checks = {"compacts", "bounded"}, seeds = 2,
+        shows = "Your servers replace old entries by a snapshot",
         task = "Override `compact`, which replaces the entries up to an index by a snapshot. Your list then begins after "
                 + "`snapshotIndex`, so adjust every place that turns an index into a list position.",
         calls = {
@@ -36,12 +38,14 @@ import org.junit.jupiter.api.Order;
                 "onAppendEntries(from, m): rule 17. A prevLogIndex below snapshotIndex counts as matching; skip entries up to "
                         + "snapshotIndex"})
 @Stage(id = "restart", title = "Restore a snapshot", in = SnapshotsStages.class, checks = {"restores"}, seeds = 1,
+        shows = "Your servers restart from their snapshots",
         task = "A restarted server can no longer replay its log from index 1. In `begin`, read the snapshot back and hand it to the "
                 + "service.",
         calls = {
                 "begin(): rule 16. Restore the three snapshot fields, and start commitIndex at snapshotIndex",
                 "install(snapshotIndex, snapshot): makes the service continue from the snapshot. Call it only if there is one"})
 @Stage(id = "install", title = "Send snapshots", in = SnapshotsStages.class, checks = {"installs"}, seeds = 1,
+        shows = "A lagging server catches up from a snapshot",
         task = "A lagging follower may need entries that the leader has dropped. Send it the snapshot instead, and write "
                 + "`onInstallSnapshot`. Then all of part D is checked.",
         calls = {
@@ -55,6 +59,10 @@ public final class SnapshotsExercise implements Exercise {
 
     /** Characters: a snapshot of forty notes, and more entries behind it than are ever open in these runs. */
     private static final int ROOM = 1_800;
+
+    @Override public Description view() {
+        return RaftViews.SNAPSHOTS;
+    }
 
     @Order(1)
     @Property(kind = Kind.BUDGET, points = 3, rules = {

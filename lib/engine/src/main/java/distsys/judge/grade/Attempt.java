@@ -122,7 +122,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     /** The run that a passed stage ends with. */
     CheckedRun workingRun(int index) {
         String[] checks = answer.stages.get(index).checks();
-        return CheckedRun.passing(answer, checks.length > 0 ? checks[0] : shown.finding().key(), "Your code at work");
+        return CheckedRun.passing(answer, checks.length > 0 ? checks[0] : shown.finding().key(), answer.stages.get(index).shows());
     }
 
     /** Uncovers one more hint, and returns all that are uncovered as text. */

@@ -33,6 +33,9 @@ public @interface Stage {
      */
     String[] checks();
 
+    /** The title of the run that is shown on passing: what to watch for. It must hold for any answer that passes. */
+    String shows() default "Your code at work";
+
     /** Other classes than the exercise's own in which to look for the checks. */
     Class<?>[] in() default {};
 
