@@ -1,17 +1,10 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 46 · Lab: Raft, built by you
 //
-// Raft's rules fit on one page, yet few first implementations are right: a missing comparison can survive hundreds of test runs and then
-// lose data. In this lab you write all of it, from elections to snapshots, and a simulator hunts for your mistakes. We begin with a short
-// version that looks right and is not. Then you build the real one in four parts and fifteen short stages, each of which ends with your own
-// cluster doing something new.
+// **Can you write a Raft that never loses what it has promised to keep?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercises 600–900 min · the paper 60 min for §5, 20 min for §7 |
-// | **Needs** | [lesson 44](44-raft-election.ipynb): terms and votes; for part B also [lesson 45](45-raft-log.ipynb): which entries of a log may vanish |
-// | **You can then** | write Raft, and explain for each of its rules what goes wrong without it; find a mistake from a ten-line description of the run that shows it |
-// | **Its model** | network: delays, loses, reorders and duplicates messages, and can be partitioned · processes: crash, from part C on they come back with their disk · timing: none for safety, timeouts for progress |
+// Raft's rules fit on one page, yet a missing comparison can survive hundreds of test runs and then lose data. You will build it in twelve
+// short stages, while a simulator hunts for your mistakes.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -20,338 +13,70 @@ import distsys.algo.replica.Replica.*;
 
 lesson("46-lab-raft", "0.1")
 
+// %% tags=["recorded"]
+// Recorded: a simplified Raft loses a note
+notes(day(Plausible::new, s -> s.leads).seed(147).run())
+
 // %% [markdown]
-// ## 1 · Tea, then coffee
+// This is a recording of a simplified Raft that looks right. Three servers keep a list of notes. Ann adds *tea*, and is told that it is
+// saved. The leader, n2, has copied it to n1 (`Replicate`), but not to the isolated n0. Then n2 crashes, and n0 wins and commits *coffee*
+// in the same position. Your class must keep the promise that this one breaks: **no two servers ever apply different commands at the same
+// index.**
 //
-// Three servers keep a list of notes. Here is an attempt to keep their lists identical, in about fifty lines. A server that has heard
-// nothing for a while begins a new *term*, a numbered election, and asks the others for their votes; each server has one vote per term. The
-// winner sends its whole list to the others every 50 ms. As soon as a second server has the list, a majority (two of three) holds it, so
-// the leader *commits* the new notes, which declares them final, and the client is told. Read the code as a reviewer would. What is wrong?
-
-// %%
-class Plausible extends Replica<Object> {
-    record Timeout() {}
-    record RequestVote(int term) {}
-    record Vote(int term) {}
-    record Replicate(int term, List<Object> log, int committed) {}
-    record Ack(int term, int length) {}
-
-    int term, committed;
-    boolean leads;
-    List<Object> log = new ArrayList<>();
-
-    @Override protected void begin() { resetTimer(); }
-
-    @Override protected int propose(Object command) {    // a client's note arrives
-        if (!leads) return 0;
-        log.add(command);
-        return log.size();
-    }
-    @Override protected void hear(NodeId from, Object msg) {
-        switch (msg) {
-            case Timeout _ when leads -> replicate();
-            case Timeout _ -> { term++; sendToOthers(new RequestVote(term)); }
-            case RequestVote m when m.term() > term -> {
-                follow(m.term());
-                send(from, new Vote(term));
-            }
-            case Vote m when m.term() == term && !leads -> {
-                leads = true;                            // its own vote makes two
-                leads(term);
-                replicate();
-            }
-            case Replicate m when m.term() >= term -> {
-                follow(m.term());
-                log = new ArrayList<>(m.log());
-                commitUpTo(m.committed());
-                send(from, new Ack(term, log.size()));
-            }
-            case Ack m when m.term() == term && leads -> commitUpTo(m.length());
-            default -> {}
-        }
-    }
-    void follow(int newTerm) { term = newTerm; leads = false; resetTimer(); }
-    void replicate() { sendToOthers(new Replicate(term, List.copyOf(log), committed)); }
-    void sendToOthers(Object msg) {
-        for (NodeId other : others()) send(other, msg);
-        resetTimer();
-    }
-    void resetTimer() {
-        after(ms(leads ? 50 : 150 + random().nextInt(150)), new Timeout());
-    }
-    void commitUpTo(int index) {
-        while (committed < index) commit(++committed, log.get(committed - 1));
-    }
-}
+// | | |
+// |---|---|
+// | **Time** | @reading · exercises 240–480 min · the paper 60 min |
+// | **Needs** | [44](44-raft-election.ipynb): terms and votes · [45](45-raft-log.ipynb): the log and the commit rule |
+// | **You can then** | write Raft's elections, replication and persistence; say what goes wrong without each rule; trace a failing run to its cause |
+// | **Its model** | network: delays, loses, reorders and duplicates messages, and can be partitioned · processes: crash, and in part C restart with their disk · timing: none for safety, timeouts for progress |
 
 // %% [markdown]
-// Ann adds the note *tea* at 400 ms, and the note *coffee* at 800 ms. In the meantime one server is isolated for a while, and then the
-// leader crashes. Here is one such day in the life of the cluster; each seed gives another. (Run the collapsed cells, but you need not read
-// them.)
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the client ann(servers), the invariant sameOrder(nodes), and counting the days that go wrong
-Consumer<Client> ann(int servers) {
-    return client -> {
-        for (String drink : List.of("tea", "coffee")) {
-            client.pause(ms(400));
-            for (int i = 0; i < servers; i++) client.tell(client.node(i), new Note(1, drink));      // only the leader acts on it
-        }
-    };
-}
-/** Whether, of any two lists of notes, one is a prefix of the other. */
-boolean sameOrder(List<? extends Node<?>> nodes) {
-    var lists = nodes.stream().filter(n -> n instanceof Replica<?>).map(n -> ((Replica<?>) n).notes()).toList();
-    return lists.stream().allMatch(a -> lists.stream().allMatch(b -> a.size() > b.size() || b.subList(0, a.size()).equals(a)));
-}
-long badDays(Cluster<?> day) { return IntStream.rangeClosed(1, 50).filter(s -> day.withoutFields().seed(s).run().failed()).count(); }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the two pictures of a day
-RunStory notes(Run<?> run) {
-    var lists = run.nodes().stream().filter(n -> n instanceof Replica<?> r && !r.notes().isEmpty())
-            .map(n -> ((Replica<?>) n).notes().toString()).distinct().collect(Collectors.joining(" and "));
-    var lost = run.trace().ofKind(Kind.DROP).stream().flatMap(e -> Stream.of(e.seq(), e.cause())).collect(Collectors.toSet());
-    var story = run.spaceTime().without(e -> lost.contains(e.seq())).story().between(ms(390), seconds(2)).show("Noted").logs("notes")
-            .colour("leads").naming("leads", "leader").naming("not leads", "follower").withoutNumbers().quotes(q -> "")
-            .subtitle("lost messages are not drawn");
-    if (run.failed()) story = story.relabel("disagreement");
-    var promise = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Noted")).findFirst();
-    if (promise.isPresent()) story = story.mark(promise.get().seq(), "Ann is told: saved");
-    return run.failed() ? story.title("The servers have committed different notes: " + lists)
-            : story.title("In this run the servers agree");
-}
-boolean hasTea(Run<?> run) { return run.node(1) instanceof Plausible server && server.log.toString().contains("tea"); }
-Object ending(Run<?> run) {
-    Duration end = Duration.ofNanos(run.trace().end());
-    return run.touch().between(end.minusMillis(160), end.plusMillis(10)).hide("Timeout").fields("notes")
-            .title("Could one more crash have changed the outcome?").check("the tea is still in n1’s log", r -> hasTea(r));
-}
-
-// %%
-<N extends Replica<?>> Cluster<?> day(Supplier<N> server, Predicate<N> leads) {
-    Duration cut = ms(300), healed = cut.plus(ms(200));
-    return cluster(3, server).partition(cut, healed, 0).crash(leads, healed)
-            .client("Ann", ann(3)).until(seconds(2))
-            .always("all servers have the same notes", nodes -> sameOrder(nodes));
-}
-var bad = day(Plausible::new, s -> s.leads).seed(147).run();
-notes(bad)
-
-// %% [markdown]
-// Each row is a node, and below are the notes that each server has committed. The table follows each server's `log`:
+// ## 1 · The plan
 //
-// | what happens | n0 | n1 | n2 |
+// You write one class, in three parts. Take one part per sitting. A stage adds at most about 25 lines; allow 15 to 40 minutes for it, most
+// of them for thinking and debugging.
+//
+// | part | stages | rules | your cluster then |
 // |---|---|---|---|
-// | n2 leads, and copies *tea* while n0 is isolated. It commits, and **Ann is told that the tea is saved** | | tea | tea |
-// | n2 crashes. n1 votes for n0, and then copies n0's empty list | | | down |
-// | n0 commits *coffee* as the first note, although n1 has committed *tea* there | coffee | coffee | down |
+// | A, a leader | 4 | 1–5 | replaces a leader that has crashed or is isolated |
+// | B, a log | 5 | 6–12 | applies the same commands on every server |
+// | C, a memory | 3 | 13–15 | keeps them even if all servers crash at once |
 //
-// Could one more crash have saved the tea? In the next picture, click a server's line to crash it.
-
-// %%
-ending(bad)
-
-// %% [markdown]
-// <details><summary>Answer</summary>
+// Each rule appears in the stage that needs it. The lab has its own rule numbers, which the hints use too. Try to write the code from the
+// rule; the check lists the steps for each method if you want more. When a stage passes, press **Play** to watch your servers.
 //
-// Yes. If n0 is down from 700 to 720 ms, n1 times out first and wins the election. The tea survives, but only by luck.
-// </details>
-//
-// We want a rule instead of luck. Which one is missing? If you come straight from lesson 44, work it out from the table. If you have
-// done lesson 45, this is a review question: answer it without looking back.
-
-// %%
-var missing = "Two servers have tea, one does not, and that one leads next. "
-        + "What would have prevented it?";
-predict(missing, "", "more than one vote per server and term",
-        "a heartbeat every 10 ms",
-        "votes only for servers whose log is at least as up to date", "a disk")
-
-// %% jupyter={"source_hidden": true}
-// Helpers: Plausible with each of the four changes
-class ManyVotes extends Plausible {
-    @Override protected void hear(NodeId from, Object msg) {
-        if (msg instanceof RequestVote m && m.term() == term) send(from, new Vote(term)); else super.hear(from, msg);
-    }
-}
-class FastHeartbeats extends Plausible {
-    @Override void resetTimer() { if (leads) after(ms(10), new Timeout()); else super.resetTimer(); }
-}
-class ComparesLogs extends Plausible {               // the later last term wins, and then the longer list
-    record WithEnd(Object msg, int lastTerm, int length) {}
-    int lastTerm;                                    // in which my last note was added
-    @Override protected int propose(Object command) { if (leads) lastTerm = term; return super.propose(command); }
-    @Override void sendToOthers(Object msg) { super.sendToOthers(new WithEnd(msg, lastTerm, log.size())); }
-    @Override protected void hear(NodeId from, Object msg) {
-        if (!(msg instanceof WithEnd end)) { super.hear(from, msg); return; }
-        boolean behind = end.lastTerm() < lastTerm || end.lastTerm() == lastTerm && end.length() < log.size();
-        if (end.msg() instanceof Replicate m && m.term() >= term) lastTerm = end.lastTerm();
-        if (!(behind && end.msg() instanceof RequestVote request)) super.hear(from, end.msg());
-        else if (request.term() > term) { term = request.term(); leads = false; }
-    }
-}
-class UsesDisk extends Plausible {
-    @Override protected void begin() { log.addAll(disk().read("log", List.of())); super.begin(); }
-    @Override protected void hear(NodeId from, Object msg) { super.hear(from, msg); disk().write("log", List.copyOf(log)); disk().sync(); }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: 50 days with each change
-Map<String, Long> tryEachChange() {
-    var counts = new LinkedHashMap<String, Long>();
-    counts.put("more than one vote per server and term", badDays(day(ManyVotes::new, s -> s.leads)));
-    counts.put("a heartbeat every 10 ms", badDays(day(FastHeartbeats::new, s -> s.leads)));
-    counts.put("votes only for servers whose log is at least as up to date", badDays(day(ComparesLogs::new, s -> s.leads)));
-    counts.put("a disk", badDays(day(UsesDisk::new, s -> s.leads)));
-    return counts;
-}
-
-// %%
-var changes = tryEachChange();
-changes.forEach((change, n) -> System.out.println(n + " bad days of 50: " + change));
-reveal(missing,
-        Collections.min(changes.entrySet(), Map.Entry.comparingByValue()).getKey())
-
-// %% tags=["check"]
-{
-    assert bad.events().stream().anyMatch(e -> e.kind() == Kind.DELIVER && e.payload().equals("Noted(number=1, index=1)")) : "Ann is told";
-    assert ((Plausible) bad.node(0)).notes().equals(List.of("coffee")) && ((Plausible) bad.node(1)).notes().equals(List.of("tea"))
-            : "notes";
-    assert ((Plausible) bad.node(1)).log.toString().contains("coffee") : "n1's list";
-    assert bad.events().stream().anyMatch(e -> e.kind() == Kind.CRASH && e.node().name().equals("n2")) : "n2 crashes";
-    var lucky = bad.crashing("n0", ms(700), ms(720));
-    assert !hasTea(bad) && hasTea(lucky) && !lucky.failed() && ((Plausible) lucky.node(1)).leads : "luck";
-    changes.forEach((change, n) -> { assert change.startsWith("votes only") ? n == 0 : n > 12 : changes; });
-}
+// **If you are stuck,** ask for a hint, and then for a solution, if your copy of the course offers them. A solution is the whole class up
+// to that stage, so you can go on from it. <!-- in a notebook -->Paste it over your class.<!-- on the page: To skip a part, choose its last
+// stage, then **Show a solution** and **Use this solution**. -->
 
 // %% [markdown]
-// Followers copy the leader's list, so whatever the leader lacks is lost, however quickly or durably the others stored it. The election has
-// to keep such a server from winning.
+// ## 2 · Your turn: Raft
 //
-// <!-- end of reveal -->
-//
-// The right rule fixes these runs, but not the class: a late `Replicate`, for one, can still shorten a follower's list after it has
-// acknowledged a longer one.
-//
-// Other mistakes are harder to spot. A student on MIT’s distributed systems course [wrote](https://ctsai.me/blog/20240705) about one that
-// showed up in 3 of 500 runs and took weeks to find. To expose such mistakes, this lab's checks break links and stop servers at just the
-// wrong moments. If any runs go wrong, the checks describe the shortest one in about ten lines. So run the checks early.
-
-// %% [markdown]
-// ## 2 · How it works
-//
-// Servers that apply the same commands in the same order end in the same state. This is **state machine replication**, and Raft supplies
-// the order. Each server keeps a **log** of **entries**, whose positions, the **indexes**, count from 1. One server, the **leader**,
-// appends commands to its log and copies them to the others, the **followers**. An entry is **committed** once no failure can remove it,
-// and only then is it **applied**: handed to the service. A **majority** is more than half of all servers, whether they are up or not.
-//
-// Your class must keep one promise: **no two servers ever apply different commands at the same index.** Messages may be lost, late,
-// reordered or duplicated, and servers may crash, but they do not lie. Here is the library's Raft handling one command:
-
-// %% jupyter={"source_hidden": true}
-// Helper: oneWrite(servers), the library's Raft as a diagram
-ClusterView oneWrite(int servers) {
-    return cluster(servers, distsys.algo.raft.Raft::new).seed(1).latency(constant(ms(3))).client("client", c -> {
-                c.pause(ms(400));
-                new distsys.algo.raft.RaftClient(c, servers).put("note", "tea");
-            }).run(ms(600)).view().label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "AppendEntries")
-            .label("AppendEntriesReply", "success").label("ClientRequest", "tea").label("ClientReply", "done")
-            .colour("role").badge("term {currentTerm}").log("log", "{command.operation.value}", "commitIndex").rows("commitIndex")
-            .routine("AppendEntries entries=[]").timers("Election").request("ClientRequest", -1).until("ClientReply")
-            .note("ClientRequest", "The leader appends the client’s command to its log and saves it.")
-            .note("AppendEntries", "It sends the entry to each follower, which checks that it fits, and saves it.")
-            .note("AppendEntriesReply", "Followers acknowledge. Once a majority has the entry, the leader commits and applies it.")
-            .note("ClientReply", "The client is answered. Followers learn of the commit from the leader’s next message.")
-            .title("One command, from request to commit").subtitle("cluster of " + servers).diagram();
-}
-
-// %%
-oneWrite(3)
-
-// %% [markdown]
-// ### State and messages
-//
-// Time is divided into numbered **terms**. Each begins with an election, in which a **candidate** asks for votes, and has at most one
-// leader. An entry consists of a command and the term in which a leader created it. Treat index 0 as an entry of term 0 that every log has.
-//
-// | a server keeps | meaning | on disk? |
-// |---|---|---|
-// | `currentTerm` | the latest term that it has seen; 0 at first | yes |
-// | `votedFor` | its vote in that term, if any | yes |
-// | `log` | its entries | yes |
-// | `role` | follower, candidate or leader; a server always starts as a follower | no |
-// | `votes` | as a candidate: the servers that have voted for it in this term | no |
-// | `commitIndex` | the last index that it knows to be committed | no |
-// | `nextIndex` | as leader, per follower: where to start sending. A *guess*, which may be too high | no |
-// | `matchIndex` | as leader, per follower: how far the two logs are known to be identical. *Knowledge*, never too high | no |
-//
-// The paper also has `lastApplied`, the last index applied. You can do without it if you apply each entry as `commitIndex` passes it.
-//
-// Every message, including every reply, carries the sender's term, and:
-//
-// | message | contents | reply |
-// |---|---|---|
-// | `RequestVote` | the index and term of the candidate's last entry | granted or refused |
-// | `AppendEntries` | entries; the index and term of the entry before them (`prevLogIndex`, `prevLogTerm`); the leader's `commitIndex` (`leaderCommit`) | success or refusal, and an index |
-// | `InstallSnapshot` | a snapshot; the index and term of the last entry that it covers | success, and that index |
-//
-// An `AppendEntries` without entries is a **heartbeat**. The paper's replies have no index, because its remote procedure calls pair each
-// reply with its request. Our messages are not paired, so a reply must say what it refers to.
-//
-// ### The plan
-//
-// Raft is eighteen rules. You will meet them in four groups, each just before the part in which you write it.
-//
-// | part | idea | what it guarantees |
-// |---|---|---|
-// | A, rules 1–5 | one vote per server and term; a majority wins | a term has at most one leader |
-// | B, rules 6–12 | followers copy the leader's log; a server that lacks a committed entry cannot win | all servers apply the same commands |
-// | C, rules 13–15 | save first, then speak | both still hold after a restart |
-// | D, rules 16–18 | replace old entries by their result | the log stays short |
-//
-// The lab leaves out changes of membership, and the detection of retried requests (see [lesson 45b](45b-raft-as-a-service.ipynb)).
-// It also sends a snapshot as one message instead of in chunks.
-
-// %% [markdown]
-// ## 3 · Your turn: Raft
-//
-// You write one class, in four parts. Each part has three to five **stages** of at most about 25 lines. The check tells you what the
-// current stage needs, tests it, and shows your servers at work. If you are stuck, ask it for a hint.
-//
-// | part | asks for | read | takes about |
-// |---|---|---|---|
-// | A, a leader | elections; `propose` is not called yet | §5.1, §5.2 | 70 min |
-// | B, a log | the same commands on every server, even if some servers crash for good | §5.3, §5.4 | 3 hours |
-// | C, a memory | servers that come back with their disk | figure 2, *persistent state* | 1 hour |
-// | D, a short log | snapshots; you override `compact`, too | §7, figure 13 | 2 hours |
-//
-// The paper is D. Ongaro, J. Ousterhout,
-// [*In search of an understandable consensus algorithm (extended version)*](https://raft.github.io/raft.pdf). Keep its figure 2 to hand: it
-// summarizes parts A to C on one page.
-//
-// Your class extends `Replica`, which takes care of the *service* on top of Raft: it handles the clients' requests, sends the responses,
-// and keeps the list of notes.
-//
-// The skeleton below has Raft's messages, and a stub for each method. Write only the methods of the current stage, and leave the other
-// stubs as they are. The checks look only at what your servers do, so you may also use a design of your own.
-//
-// `Replica` calls `begin()` when the server starts, and `hear(from, msg)` when a message arrives or a timer fires. For part A, you need:
+// Your class extends `Replica`, a node that contains the *service*: it talks to the clients and keeps the list of notes. It calls `begin()`
+// when the server starts, and `hear(from, msg)` when another server's message arrives or a timer fires. The skeleton has the messages, the
+// fields, `hear`, and a stub for every other method. Leave each stub alone until its stage.
 //
 // | call | what it does |
 // |---|---|
-// | `leads(term)` | announces that this server has won this term. **Without this call, the checks see no leader** |
-// | `send(to, msg)` | sends a message |
 // | `id()`, `others()`, `servers()` | this server, the other servers, and all of them; `peers()` and `members()` would include clients |
+// | `send(to, msg)` | sends a message |
 // | `after(ms(50), msg)`, `cancel(msg)` | sets or stops a timer. Setting a timer with an equal message restarts it |
 // | `random().nextInt(150)` | draws a number from 0 to 149 |
-// | `log("…")` | adds a line to the pictures |
+// | `log("…")` | adds a line to the pictures; it has nothing to do with Raft's log |
 //
 // The checks use three, four or five servers. Messages mostly take 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. One server’s
 // clock may run twice as fast. Election timeouts of 150 to 300 ms and a heartbeat every 50 ms work well.
 //
-// **Part A requires** at most one leader per term, and a leader within 2 s whenever a majority can be reached. While nothing goes wrong,
-// the leader stays, and there are at most 50 messages per second for each follower, replies included.
+// **Part A, stage 1: candidates.** A term is a numbered period that begins with an election. `currentTerm` is the latest one that a server
+// has seen, `votedFor` is its vote in that term, and `votes` holds the servers that have voted for it. We begin with rule 2, since nothing
+// happens until a timer fires.
+//
+// **Rule 2. When the election timeout expires, become a candidate.** Increment the term, vote for yourself, forget all earlier votes, and
+// send `RequestVote`. If the timeout expires again, repeat. Draw every timeout at random. *Why:* servers that time out together split the
+// vote, and with equal timeouts they can keep doing so.
+//
+// Write `resetElectionTimer`, `startElection`, and `begin`, which starts the timer. The check isolates every server, so you will see their
+// terms climb while nobody wins.
 
 // %%
 class MyRaft extends Replica<MyRaft.Msg> {
@@ -603,7 +328,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // END SOLUTION
     }
 
-    // ---- Part D: a short log
+    // ---- Part D (optional): a short log
 
     record InstallSnapshot(int term, int index, int lastTerm, Object snapshot)
             implements Rpc {}
@@ -643,48 +368,82 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 }
 
+// %%
+grade("46-raft-election", MyRaft.class)
+
 // %% [markdown]
-// ## 4 · Elections
+// ## 3 · Elections
 //
-// ### Rules 1 to 5
+// ### Part A, stage 2: a first leader
 //
-// 1. **Compare terms first, in every request and every reply.** On seeing a later term, adopt it, clear `votedFor`, become a follower, and
-//    then handle the message. Refuse a request from an earlier term, and drop a reply from one. *Why:* a replaced leader does not know that
-//    it has been replaced. The term in your refusal tells it.
-// 2. **When the election timeout expires, become a candidate.** Increment the term, vote for yourself, forget all earlier votes, and send
-//    `RequestVote`. If the timeout expires again, repeat. Draw every timeout at random. *Why:* servers that time out together split the
-//    vote, and with equal timeouts they can keep doing so.
-// 3. **Vote for at most one candidate per term.** A candidate with votes from a majority becomes the leader. Count voters, not messages.
-//    *Why:* any two majorities share a server, and that server voted only once, so a term has at most one leader (**election safety**).
-// 4. **A leader sends heartbeats**, immediately and then at intervals well below the election timeout. Its election timer is off until it
-//    steps down. A candidate that hears from the leader of its own term becomes a follower, but keeps `votedFor`. *Why:* followers take
-//    silence for a crash; and a server that cleared its vote without entering a new term could vote twice.
-// 5. **Reset a running election timer on three occasions only:** you begin an election, you grant a vote, or you hear from the leader of
-//    the current term, even if you refuse its entries. *Why:* if refused requests for votes reset it too, a server that cannot win could
-//    keep those that can from ever trying.
+// Now the requests arrive, some of them late and some twice.
 //
-// ### Part A: a leader
+// **Rule 1. Compare terms first, in every request and every reply.** On seeing a later term, adopt it, clear `votedFor`, become a follower,
+// and then handle the message. Refuse a request from an earlier term, and drop a reply from one. *Why:* a replaced leader does not know
+// that it has been replaced. The term in your refusal tells it.
 //
-// Answer these three questions first. Five minutes spent on them can save an hour of debugging.
+// **Rule 3. Vote for at most one candidate per term.** A candidate with votes from a majority becomes the leader. Count voters, not
+// messages. *Why:* any two majorities share a server, and that server voted only once, so a term has at most one leader (election safety).
 //
-// 1. Which three events reset the election timeout? And which events look as if they should reset it, but do not?
-// 2. A server in term 3 receives a message from term 5. What does it do before it looks at the type of the message?
-// 3. A leader comes back after being isolated. Which of its timers must stop, and which must restart?
+// Write `adoptTerm`, which `hear` already calls on seeing a later term. Then write `onRequestVote`, which always replies with a `Vote`, and
+// resets the election timer if it grants one. In `onVote`, a candidate that has more than half of *all* servers, up or not, must **call
+// `leads(currentTerm)`**: that is how the checks know who won. You will see your first leader.
+
+// %%
+grade("46-raft-election", MyRaft.class)
+
+// %% [markdown]
+// ### From a failure report to a fix
 //
-// <details><summary>Short answers</summary>
+// Sooner or later a check will fail, so let's practise on someone else's mistake. This report is about five servers:
 //
-// 1. A message from the leader of *this* term, a vote that your server *grants*, and the start of its own election campaign. A vote request
-//    that it refuses does not reset the timeout, nor does a message from a leader of an earlier term. · 2. It adopts term 5, forgets which
-//    server it voted for in term 3, and becomes a follower. Only then does it handle the message, as a server in term 5. · 3. Its heartbeat
-//    timer stops, and its election timer restarts.
-// </details>
+// ```text
+// A server leads without a majority.
+// At 652 ms n0 won term 3. Of five servers, n0 and n1 could hear each other at first,
+// and n0 and n2 after 600 ms: never three.
+//     0 ms  cut: n0 n1 / n2 / n3 / n4
+//   600 ms  cut: n0 n2 / n1 / n3 / n4
+//   652 ms  n0 leads term 3, after n2 said Vote(term=3)
+// ```
 //
-// | stage | you write | your cluster then |
-// |---|---|---|
-// | 1. Candidates | `begin`, `resetElectionTimer`, `startElection` (rule 2) | holds one election after another |
-// | 2. A first leader | `adoptTerm`, `onRequestVote`, `onVote`, which calls `leads` (rules 1, 3, 5) | elects leaders, each soon replaced because it is silent |
-// | 3. Heartbeats | `sendHeartbeats`, `onAppendEntries` (rules 4, 5) | keeps its leader, and replaces one that crashes |
-// | 4. Stepping down | refusals, and the timers of a replaced leader (rules 1, 4) | takes an old leader back as a follower |
+// A report is a claim and then the run that shows it. A `cut` line lists the groups that can still talk. Read it backwards:
+//
+// 1. **Start at the last line.** n0 became the leader on receiving n2's vote. So its count had reached three of five.
+// 2. **Work out what the count should have been.** Since 600 ms, n0 could hear only n2. With its own vote, that makes two.
+// 3. **Look for the difference in the earlier lines.** The only other server that n0 ever heard was n1, before 600 ms, in earlier
+//    elections.
+// 4. **Find the rule, and then the code.** Rule 2 says to forget all earlier votes, but nothing ever empties `votes`.
+//
+// If the lines are not enough, add `log("votes " + votes)` to your class and step through the picture that comes with a failed check.
+
+// %% [markdown]
+// ### Part A, stage 3: heartbeats
+//
+// Your leader is silent, so its followers soon replace it. A heartbeat is an `AppendEntries` without entries.
+//
+// **Rule 4. A leader sends heartbeats**, immediately and then at intervals well below the election timeout. Its election timer is off until
+// it steps down. A candidate that hears from the leader of its own term becomes a follower, but keeps `votedFor`. *Why:* followers take
+// silence for a crash; and a server that cleared its vote without entering a new term could vote twice.
+//
+// **Rule 5. Reset a running election timer on three occasions only:** you begin an election, you grant a vote, or you hear from the leader
+// of the current term, even if you refuse its entries. *Why:* if refused requests for votes reset it too, a server that cannot win could
+// keep those that can from ever trying.
+//
+// Write `sendHeartbeats`, which repeats by setting a `Heartbeat` timer for as long as the server leads, and call it on winning. Write
+// `onAppendEntries`; it need not reply yet. Your leader will now stay until the check crashes it, and then another will take over.
+
+// %%
+grade("46-raft-election", MyRaft.class)
+
+// %% [markdown]
+// ### Part A, stage 4: stepping down
+//
+// An isolated leader keeps sending heartbeats after the others have replaced it. Finish rules 1 and 4: refuse such a heartbeat with an
+// `Appended` whose `success` is false. `hear` already handles the reply's term, so make `onAppended` empty. Then consider the old leader's
+// two timers: which must stop, and which must start again? You will see it return as a follower.
+//
+// **Part A requires** at most one leader per term, and a leader within 2 s whenever a majority can be reached. While nothing goes wrong,
+// the leader stays, and there are at most 50 messages per second for each follower, replies included.
 
 // %%
 grade("46-raft-election", MyRaft.class)
@@ -692,8 +451,26 @@ grade("46-raft-election", MyRaft.class)
 // %% [markdown]
 // ### Watch your own servers
 //
-// Here is your class on five servers; the server that leads at 500 ms crashes. After every step, the simulator checks that *no two servers
-// lead the same term*, and ends the run if that rule is violated. It works from stage 2 on. Move the slider to follow the run.
+// Here is your class on five servers; the one that leads at 500 ms crashes. The run ends early if two servers lead the same term. The
+// helper `titled` draws each server's role over time. Try another seed, and then add `.latency(uniform(ms(200), ms(400)))`. Which do slow
+// messages cost you, safety or liveness?
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the client ann(servers), the invariant sameOrder(nodes), and counting the days that go wrong
+Consumer<Client> ann(int servers) {
+    return client -> {
+        for (String drink : List.of("tea", "coffee")) {
+            client.pause(ms(400));
+            for (int i = 0; i < servers; i++) client.tell(client.node(i), new Note(1, drink));      // only the leader acts on it
+        }
+    };
+}
+/** Whether, of any two lists of notes, one is a prefix of the other. */
+boolean sameOrder(List<? extends Node<?>> nodes) {
+    var lists = nodes.stream().filter(n -> n instanceof Replica<?>).map(n -> ((Replica<?>) n).notes()).toList();
+    return lists.stream().allMatch(a -> lists.stream().allMatch(b -> a.size() > b.size() || b.subList(0, a.size()).equals(a)));
+}
+long badDays(Cluster<?> day) { return IntStream.rangeClosed(1, 50).filter(s -> day.withoutFields().seed(s).run().failed()).count(); }
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the invariant oneLeaderPerTerm(servers), titled(run, title), and score(name, day)
@@ -718,13 +495,581 @@ var five = cluster(5, MyRaft::new).seed(1)
 titled(five.run(seconds(1)), "In this run, no term has two leaders")
 
 // %% [markdown]
-// Other seeds give other elections. Change the seed, the latency or the faults: `.latency(uniform(ms(1), ms(60)))`,
-// `.partition(ms(300), ms(600), 0, 1)`. All the options for a cluster are described in [cluster.md](../../docs/cluster.md).
+// <details><summary>Answer</summary>
 //
-// ### From a failure report to a fix
+// Liveness. A candidate times out before its votes return, so nobody wins. No delay can give a term two leaders.
+// </details>
 //
-// Your first checks will probably fail, so let's practise on someone else's code. `Plausible` wins with one vote besides its own, which is
-// a majority only of three. Its author now tries to support any number of servers:
+// ## 4 · Replication and commitment
+//
+// ### Part B, stage 1: send entries
+//
+// A log entry holds a command and the term in which a leader created it. Indexes count from 1, but Java's lists count from 0, so write
+// `lastIndex`, `entry` and `termAt` first, and use them everywhere. Treat index 0 as an entry of term 0 that every log has.
+//
+// | name | meaning |
+// |---|---|
+// | `nextIndex` | per follower, where the leader starts sending. A *guess*, which may be too high |
+// | `matchIndex` | per follower, how far its log is known to equal the leader's. *Knowledge*, never too high |
+// | `prevLogIndex`, `prevLogTerm` | the index and term of the entry just before those in a message |
+// | `commitIndex` | the last index that a server knows to be committed. The leader sends its own as `leaderCommit` |
+//
+// **Rule 6. A leader only appends to its log.** It sends each follower the entries from `nextIndex` on, with each heartbeat if they are
+// still unacknowledged. After *every* election it sets `nextIndex` just past its last entry, and `matchIndex` to 0. *Why:* what it knew in
+// an earlier term may have been overwritten since.
+//
+// Write `replicate`, which sends one follower its `AppendEntries`, and use it for heartbeats too. Send a copy of the entries,
+// `List.copyOf(log.subList(…))`, because your list will change. `Replica` calls `propose(command)` when a client's note arrives: a leader
+// appends it, replicates it and returns its index, and any other server returns 0. You will see the note travel to every follower.
+
+// %%
+grade("46-raft-log", MyRaft.class)
+
+// %% [markdown]
+// ### Part B, stage 2: commit
+//
+// The client is still waiting. In this stage the leader never changes, so a follower just appends the entries that it lacks; remember that
+// they can arrive twice. It replies with `Appended`, whose `index` says what is being acknowledged, since replies can overtake each other.
+//
+// **Rule 9. Acknowledge only what this message has verified:** `prevLogIndex` plus the number of its entries. The leader raises
+// `matchIndex` to that index and `nextIndex` to the one after; a late acknowledgement lowers neither. *Why:* the rest of the follower's log
+// may be left over from another leader, and the leader's own log may have grown since it sent the message. A server ignores an
+// acknowledgement unless it is still the leader, in the term in which it sent the entries.
+//
+// **Rule 11, first half. A leader commits an index only when a majority, counting itself, has it.** Go by `matchIndex`. *Why:* every later
+// election then involves a server that has the entry.
+//
+// **Rule 12. A follower that accepts a message commits up to `leaderCommit`, but not beyond the index that it acknowledges.** `commitIndex`
+// never falls, and every server applies each index once, in order. *Why:* beyond that index, its entries may not be the leader's.
+//
+// Extend `onAppendEntries`, and write `onAppended`, `advanceCommitIndex` (rule 11) and `commitUpTo`. To apply an entry, on any server, call
+// `commit(index, command)`; the service then adds the note and answers the client. This is the longest stage, and it ends with your first
+// replicated write.
+
+// %%
+grade("46-raft-log", MyRaft.class)
+
+// %% [markdown]
+// ### Part B, stage 3: repair logs
+//
+// Now leaders change, and an old one returns with entries that nobody else has. Your follower would take them for the new leader's, and
+// apply the wrong notes.
+//
+// **Rule 7. The consistency check: a follower refuses `AppendEntries` unless its entry at `prevLogIndex` exists and has `prevLogTerm`.**
+// This applies to heartbeats too. After a refusal the leader lowers `nextIndex`, never below `matchIndex` + 1, and tries again. *Why:*
+// every entry is then accepted on top of the same predecessor, so two logs that share an entry are identical up to it (log matching).
+//
+// **Rule 8. A follower deletes only on a conflict**, which is an entry with the same index as a new one but another term. It deletes that
+// entry and all after it, and then appends what it lacks. *Why:* the message may be an old one. Cutting the log off where the message ends
+// would delete entries that the follower has acknowledged since, and that the leader has counted.
+//
+// A refusal needs an index too, since it may arrive late or twice. Let it name the last index at which the logs could still match: the
+// smaller of `prevLogIndex` − 1 and the follower's last index. The leader lowers `nextIndex` to just past that, so a duplicate is harmless.
+//
+// For example, with each entry written as its term, the leader has `1 1 3 4` and a follower has `1 1 2 2 2`:
+//
+// | `prevLogIndex`, `prevLogTerm` | entries sent | the follower | its log afterwards |
+// |---|---|---|---|
+// | 3, 3 | `4` | refuses: its entry 3 has term 2 | `1 1 2 2 2` |
+// | 2, 1 | `3 4` | finds a conflict at index 3; acknowledges index 4 | `1 1 3 4` |
+//
+// Extend `onAppendEntries` and `onAppended`. You will see the old leader's entries being replaced.
+
+// %%
+grade("46-raft-log", MyRaft.class)
+
+// %% [markdown]
+// ### Part B, stage 4: safe elections
+//
+// Your leaders can now overwrite their followers, and any server can become the leader. That is how Ann lost her tea. Run the check before
+// you change anything, and watch your own cluster lose a note.
+//
+// **Rule 10. The election restriction: vote only for a candidate whose log is at least as up to date as yours.** The log whose last entry
+// has the later term is more up to date; if those terms are equal, the longer one is. *Why:* a committed entry is on a majority, so a
+// candidate that lacks it needs a vote from a server that has it, and is refused. Length alone is not enough, because an isolated leader
+// can pile up entries that no other server has.
+//
+// Extend `startElection` and `onRequestVote`. You will see a candidate with an outdated log being turned down.
+
+// %%
+grade("46-raft-log", MyRaft.class)
+
+// %% [markdown]
+// ### Safe, but stuck
+//
+// Now that some candidates cannot win, rule 5 matters. Here is a recording of our solution with one harmless-looking change: `adoptTerm`
+// always resets the election timer. n0 was isolated when the tea was committed, and its clock runs fast. It returns just as the leader
+// crashes.
+
+// %% tags=["recorded"]
+// Recorded: our solution, but every later term resets the election timer
+Run<?> outdatedCandidate(Supplier<MyRaft> server) {
+    var fastClock = new distsys.run.Fault.ClockDrift(ms(0), 0, 1);
+    return cluster(3, server).seed(1).latency(constant(ms(3))).fault(fastClock).partition(ms(0), ms(500), 0)
+            .crash(s -> s.role == MyRaft.Role.LEADER, ms(500)).client("Ann", ann(3)).run(seconds(2));
+}
+class Resetting extends MyRaft {
+    @Override void adoptTerm(int later) { super.adoptTerm(later); resetElectionTimer(); }
+}
+var stalled = outdatedCandidate(Resetting::new);
+{
+    ToLongFunction<Run<?>> wins = r -> r.events().stream().filter(e -> String.valueOf(e.payload()).contains("leads term")).count();
+    assert stalled.sent("Noted") == 1 && wins.applyAsLong(stalled) == 1 : "no second leader";
+    assert wins.applyAsLong(outdatedCandidate(MyRaft::new)) > 1 : "rule 5 ends the stall";
+}
+stalled.timeline("role").rows("n0", "n1", "n2").title("Two of three servers are up and connected, yet neither becomes the leader")
+
+// %% [markdown]
+// n0 asks again and again, and is refused each time. The other survivor could win, but each request resets its timer, so it never tries. No
+// note is lost, and no new one is saved. That is why the checks test liveness as well as safety.
+//
+// ### Part B, stage 5: figure 8
+//
+// One hole remains, the one from [lesson 45](45-raft-log.ipynb) and figure 8 of the Raft paper. A leader copies an entry from an earlier
+// term to a majority, and crashes. A server whose last entry has a later term than that entry can still win by rule 10, and overwrite it.
+// Run the check first: it steers your cluster into this very scenario.
+//
+// **Rule 11, second half. A leader counts copies only of entries from its own term.** Earlier entries are committed along with them. *Why:*
+// once a majority has an entry of the current term, no server that lacks it is up to date enough to win.
+//
+// Change `advanceCommitIndex`, and run the check again. Inherited entries may now have to wait for the next command. Production systems
+// append an empty entry on winning; you need not. You will see the old entry stay uncommitted, so overwriting it breaks no promise.
+//
+// **Part B requires** that all servers commit the same commands, even if some crash for good. While a majority can be reached, a note is
+// committed on every reachable server within 2 s, and a server that does not lead, or no longer leads, says so. While there are no new
+// requests, part A's limit on messages still holds, and messages average at most 250 characters.
+
+// %%
+grade("46-raft-log", MyRaft.class)
+
+// %% [markdown]
+// ## 5 · Persistence
+//
+// ### Part C, stage 1: remember votes
+//
+// So far, a crashed server stayed down. Now it restarts as a new object with fresh fields. It votes, crashes, is back a millisecond later,
+// and votes for someone else: the term has two leaders.
+//
+// **Rule 13. Save and sync `currentTerm`, `votedFor` and the log before you send anything that depends on them.** A leader saves an entry
+// before it counts its own copy. *Why:* a server that forgets its vote can vote twice. One that forgets its term can accept entries from a
+// replaced leader. One that forgets an acknowledged entry turns the leader's majority into a minority.
+//
+// **Rule 14. Save related values in a single write, and only when they have changed.** *Why:* a crash between two writes can leave the old
+// term with a cleared vote, so the server could vote in that term again. And syncs are slow, so an ordinary heartbeat should not cause one.
+// Deleting or replacing an entry is a change too.
+//
+// Write `save` for the term and the vote, with `disk().write(key, value)` and `disk().sync()`, and call it wherever they change. Restore
+// them in `begin` with `disk().read(key, otherwise)`. Declare a record for the value; its fields may be `null`. You will see a restarted
+// server remember its vote.
+
+// %%
+grade("46-raft-persistence", MyRaft.class)
+
+// %% [markdown]
+// ### Part C, stage 2: remember the log
+//
+// If all servers crash at once, every note is still lost. Add a copy of the log to your record, restore it in `begin`, and apply rule 13 in
+// the two methods that change the log.
+//
+// **Rule 15. Restart as a follower, with a running election timer and a `commitIndex` of 0.** *Why:* an entry on disk need not be
+// committed. The leader will say which ones are, and applying them again rebuilds the service, which lost its state in the crash.
+//
+// You will see the whole cluster go down and come back with its entries.
+
+// %%
+grade("46-raft-persistence", MyRaft.class)
+
+// %% [markdown]
+// ### Part C, stage 3: idle disks
+//
+// Does your follower save on every `AppendEntries`? Then it syncs twenty times a second with nothing to save. Finish rule 14, but beware: a
+// log can change and keep its length. If you have done this already, the stage passes as it is.
+//
+// **Part C requires** that the guarantees of parts A and B survive restarts, although a server may crash between any two lines of your
+// code. While there are no new requests, each server calls `disk().sync()` at most twice per second.
+
+// %%
+grade("46-raft-persistence", MyRaft.class)
+
+// %% [markdown]
+// ### Pull the plug
+//
+// Here is your finished Raft in a power cut. The client `ann` sends *tea* at 400 ms and *coffee* at 800 ms, without retries. In between,
+// all servers crash. `sameOrder` checks the promise, and `outcome` draws the run with each server's notes. Then make the power cut last 400
+// ms: the coffee finds no leader, and the tea is missing too. Is it lost?
+
+// %% jupyter={"source_hidden": true}
+// Helpers: allDown(from, length), three of your servers that crash together; and outcome(run)
+Cluster<?> allDown(Duration from, Duration length) {
+    Duration back = from.plus(length);
+    return cluster(3, MyRaft::new).crash(0, from, back).crash(1, from, back).crash(2, from, back);
+}
+RunStory outcome(Run<?> run) {
+    if (run.failed() || run.sent("Noted") == 0) return run.story();
+    return run.story().title("The notes that each server has applied since the power cut").logs("notes").show("Noted")
+            .hide("AppendEntries", "Appended", "RequestVote", "Vote").withoutNumbers().quotes(q -> "");
+}
+
+// %%
+var powerCut = allDown(ms(450), ms(50))                  // when, and for how long
+        .client("Ann", ann(3)).seed(1)
+        .always("one order of notes", servers -> sameOrder(servers));
+outcome(powerCut.run(ms(1400)))
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// No, it is in every log. But `commitIndex` restarts at 0, and the tea is from an earlier term, so by rule 11 it is applied again only with
+// the next command. An empty entry on winning would end that wait.
+// </details>
+//
+// For comparison, here is a recording of our solution in the short power cut. Both notes end up on all three servers.
+
+// %% tags=["recorded"]
+// Recorded: our solution in the power cut
+var survived = allDown(ms(450), ms(50)).client("Ann", ann(3)).seed(1).run(ms(1400));
+{
+    var longer = allDown(ms(450), ms(400)).client("Ann", ann(3)).seed(1).run(ms(1400));
+    for (int i = 0; i < 3; i++) {
+        assert ((MyRaft) survived.node(i)).notes().equals(List.of("tea", "coffee")) : "both notes";
+        assert longer.node(i) instanceof MyRaft s && s.notes().isEmpty() && s.log.size() == 1 : "the tea waits in the log";
+    }
+    assert cluster(5, MyRaft::new).latency(uniform(ms(200), ms(400))).run(seconds(1)).sent("AppendEntries") == 0 : "nobody wins";
+}
+outcome(survived)
+
+// %% [markdown]
+// ## 6 · What the checks see
+//
+// When a check fails, this table may lead you from the symptom to the rule.
+//
+// | symptom | likely cause | rule |
+// |---|---|---|
+// | two leaders in one term | a duplicate or old vote is counted; a vote is cleared within a term, or is not saved | 1–4, 13 |
+// | no leader for a long time | one timeout is drawn and reused; refused vote requests reset the timer; a former leader has no timer | 2, 4, 5 |
+// | an old leader carries on | terms are compared in requests but not in replies | 1 |
+// | an acknowledged note vanishes | logs are compared by length; a late message cuts the log; an old term's entry is committed by counting | 8, 10, 11 |
+// | servers apply different notes | heartbeats skip the consistency check; a follower acknowledges or commits its whole log | 7, 9, 12 |
+// | it fails only after a restart | the reply is sent before the sync; entries read from disk are taken as committed | 13, 15 |
+//
+// Passing is evidence, not proof, because a check sees only some of the possible runs. The argument for all runs goes like this. Rules 1 to
+// 4 give a term at most one leader. Rules 6 to 9 make its followers' logs match its own. Rules 10 and 11 put every committed entry into
+// every later leader's log, and by rule 12 servers apply nothing else. Rules 13 to 15 make a restarted server no worse than a slow one.
+//
+// A write costs one round trip to a majority, and a sync on each of those servers. A production Raft, such as the one in the etcd database,
+// appends to a file instead of rewriting its log, and syncs many entries at once. It can also change its set of servers, and replace old
+// entries by a copy of the service's state. You can add that last feature in the optional [part D](#Snapshots).
+//
+// ## What to remember
+//
+// - Any message may be late or a duplicate. Check its term first, and believe only what it proves.
+// - A vote or an acknowledgement is a promise, so sync before you send it.
+// - Safety never depends on timers, but liveness does: one reset too many can stall a cluster.
+//
+// Test yourself, and then turn to [the reading](#The-reading).
+//
+// 1. A follower has entries 1 to 6 when a late message from its leader brings entries 3 and 4. What does it keep, and what does it
+//    acknowledge?
+// 2. A candidate in term 5 hears from the leader of term 5. Why must it not call `adoptTerm`?
+// 3. Why does `votedFor` belong on the disk, but not `commitIndex`?
+// 4. `propose` has returned index 7. Will that command be applied at index 7?
+//
+// <details><summary>Answers</summary>
+//
+// 1. It keeps all six, since nothing conflicts. It acknowledges index 4, which is all that this message verifies.
+// 2. That would clear `votedFor`, so it could vote a second time in term 5.
+// 3. Others rely on the vote, and nobody can tell the server what it was. It learns `commitIndex` again from a leader.
+// 4. Not necessarily. If the leader is replaced first, another command may take that index. So the client is answered only after the
+//    commit.
+// </details>
+//
+// ## The next problem
+//
+// You have written Raft, and in [lab 60](../5-consistency/60-lab-kv.ipynb) you will build a key-value store on it. But first you are on
+// call for somebody else's cluster, whose users cannot save their settings.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Snapshots
+//
+// #### Rules 16 to 18
+//
+// A log cannot grow forever. A **snapshot** is a copy of the service's state after some index, and replaces the entries up to that index
+// (**log compaction**). Each server takes its own. That needs no agreement, because a snapshot covers only committed entries. (In
+// [lesson 50b](../5-consistency/50b-isolation-levels.ipynb), a snapshot serves another purpose: it is the state that a transaction reads.)
+//
+// ```text
+// index             1 ... 8        9    10    11    12
+//               [   snapshot   ] [   ] [   ] [   ] [   ]
+// list position                    0     1     2     3
+// ```
+//
+// 16. **Keep the index and term of the last entry that the snapshot covers, and all entries after it.** Save the snapshot with the
+//     shortened log, or before it. *Why:* rules 7 and 10 still need that index and term, and a crash must not find the entries gone and no
+//     snapshot in their place. After a restart, install the snapshot and start `commitIndex` at its index instead of 0.
+// 17. **A leader sends `InstallSnapshot` to a follower whose `nextIndex` points at a discarded entry.** Conversely, a follower treats
+//     indexes inside its own snapshot as matching. *Why:* those entries are committed, so the current leader had the same ones.
+// 18. **A follower installs a snapshot only if it goes beyond its `commitIndex`.** If its log has the snapshot's last entry, with the same
+//     term, it keeps the entries after that one; otherwise it discards the whole log. It saves, hands the snapshot to the service, and
+//     raises `commitIndex` to the snapshot's index. Then it acknowledges that index, as it also does for an old snapshot. Rule 1 comes
+//     first here too. *Why:* a late snapshot must not move the service backwards, no entry inside a snapshot may be applied again, and
+//     entries that follow a matching one may already have been counted by the leader.
+//
+// For example, a follower has entries 1 to 10 and has committed up to 5, when a snapshot up to index 8 arrives. If its entry 8 has the
+// snapshot's term, it keeps entries 9 and 10; otherwise it keeps none. Either way, the next index that it applies is 9.
+//
+// #### Part D: a short log
+//
+// `Replica` calls `compact(index, snapshot)` during every eighth call to `commit(…)`, before that call returns. Override it: everything up
+// to `index` is in `snapshot`, so the log and the disk can drop those entries. Call `install(index, snapshot)` to make the service continue
+// from a snapshot, whether it comes from the disk or from the leader.
+//
+// **Part D requires** that the disk holds at most 1,800 characters after each `compact(…)`; our clients write 40 notes of one or two
+// characters each. A server must catch up within 2 s, even if it lacks entries that all the others have discarded.
+//
+// 1. Your list holds entries 9 to 12. At which position in the list is entry 10, and in how many places in your code does that matter?
+// 2. A follower needs entry 3, which no server has any more. What does it get, and which entry does it need next?
+// 3. Each new entry is checked against the one before it. What must you remember about entry 8 after you have discarded it?
+//
+// <details><summary>Short answers</summary>
+//
+// 1. At position 1: index − snapshot’s index − 1. If you put that calculation in a method of its own, it matters in only one place. · 2. It
+//    gets the snapshot, which covers entries 1 to 8, and needs entry 9 next. An old snapshot that arrives late must change nothing. · 3.
+//    Its index and its term.
+// </details>
+//
+// | stage | you write | your cluster then |
+// |---|---|---|
+// | 1. Compact the log | `compact`, and indexes that begin after the snapshot (rules 16, 17) | drops old entries as it goes |
+// | 2. Restore a snapshot | reading and installing it in `begin` (rule 16) | restarts without the entries that it dropped |
+// | 3. Send snapshots | the rest of `replicate`, and `onInstallSnapshot` (rules 17, 18) | updates a lagging follower with one message |
+
+// %%
+grade("46-raft-snapshots", MyRaft.class)
+
+// %% [markdown]
+// ### Tea, then coffee
+//
+// Three servers keep a list of notes. Here is an attempt to keep their lists identical, in about fifty lines. A server that has heard
+// nothing for a while begins a new *term*, a numbered election, and asks the others for their votes; each server has one vote per term. The
+// winner sends its whole list to the others every 50 ms. As soon as a second server has the list, a majority (two of three) holds it, so
+// the leader *commits* the new notes, which declares them final, and the client is told. Read the code as a reviewer would. What is wrong?
+
+// %%
+class Plausible extends Replica<Object> {
+    record Timeout() {}
+    record RequestVote(int term) {}
+    record Vote(int term) {}
+    record Replicate(int term, List<Object> log, int committed) {}
+    record Ack(int term, int length) {}
+
+    int term, committed;
+    boolean leads;
+    List<Object> log = new ArrayList<>();
+
+    @Override protected void begin() { resetTimer(); }
+
+    @Override protected int propose(Object command) {    // a client's note arrives
+        if (!leads) return 0;
+        log.add(command);
+        return log.size();
+    }
+    @Override protected void hear(NodeId from, Object msg) {
+        switch (msg) {
+            case Timeout _ when leads -> replicate();
+            case Timeout _ -> { term++; sendToOthers(new RequestVote(term)); }
+            case RequestVote m when m.term() > term -> {
+                follow(m.term());
+                send(from, new Vote(term));
+            }
+            case Vote m when m.term() == term && !leads -> {
+                leads = true;                            // its own vote makes two
+                leads(term);
+                replicate();
+            }
+            case Replicate m when m.term() >= term -> {
+                follow(m.term());
+                log = new ArrayList<>(m.log());
+                commitUpTo(m.committed());
+                send(from, new Ack(term, log.size()));
+            }
+            case Ack m when m.term() == term && leads -> commitUpTo(m.length());
+            default -> {}
+        }
+    }
+    void follow(int newTerm) { term = newTerm; leads = false; resetTimer(); }
+    void replicate() { sendToOthers(new Replicate(term, List.copyOf(log), committed)); }
+    void sendToOthers(Object msg) {
+        for (NodeId other : others()) send(other, msg);
+        resetTimer();
+    }
+    void resetTimer() {
+        after(ms(leads ? 50 : 150 + random().nextInt(150)), new Timeout());
+    }
+    void commitUpTo(int index) {
+        while (committed < index) commit(++committed, log.get(committed - 1));
+    }
+}
+
+// %% [markdown]
+// Ann adds the note *tea* at 400 ms, and the note *coffee* at 800 ms. In the meantime one server is isolated for a while, and then the
+// leader crashes. Here is one such day in the life of the cluster; each seed gives another. (Run the collapsed cells, but you need not read
+// them.)
+
+// %% jupyter={"source_hidden": true}
+// Helpers: the two pictures of a day
+RunStory notes(Run<?> run) {
+    var lists = run.nodes().stream().filter(n -> n instanceof Replica<?> r && !r.notes().isEmpty())
+            .map(n -> ((Replica<?>) n).notes().toString()).distinct().collect(Collectors.joining(" and "));
+    var lost = run.trace().ofKind(Kind.DROP).stream().flatMap(e -> Stream.of(e.seq(), e.cause())).collect(Collectors.toSet());
+    var story = run.spaceTime().without(e -> lost.contains(e.seq())).story().between(ms(390), seconds(2)).show("Noted").logs("notes")
+            .colour("leads").naming("leads", "leader").naming("not leads", "follower").withoutNumbers().quotes(q -> "")
+            .subtitle("lost messages are not drawn");
+    if (run.failed()) story = story.relabel("disagreement");
+    var promise = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Noted")).findFirst();
+    if (promise.isPresent()) story = story.mark(promise.get().seq(), "Ann is told: saved");
+    return run.failed() ? story.title("The servers have committed different notes: " + lists)
+            : story.title("In this run the servers agree");
+}
+boolean hasTea(Run<?> run) { return run.node(1) instanceof Plausible server && server.log.toString().contains("tea"); }
+Object ending(Run<?> run) {
+    Duration end = Duration.ofNanos(run.trace().end());
+    return run.touch().between(end.minusMillis(160), end.plusMillis(10)).hide("Timeout").fields("notes")
+            .title("Could one more crash have changed the outcome?").check("the tea is still in n1’s log", r -> hasTea(r));
+}
+
+// %%
+<N extends Replica<?>> Cluster<?> day(Supplier<N> server, Predicate<N> leads) {
+    Duration cut = ms(300), healed = cut.plus(ms(200));
+    return cluster(3, server).partition(cut, healed, 0).crash(leads, healed)
+            .client("Ann", ann(3)).until(seconds(2))
+            .always("all servers have the same notes", nodes -> sameOrder(nodes));
+}
+var bad = day(Plausible::new, s -> s.leads).seed(147).run();
+notes(bad)
+
+// %% [markdown]
+// Each row is a node, and below are the notes that each server has committed. The table follows each server's `log`:
+//
+// | what happens | n0 | n1 | n2 |
+// |---|---|---|---|
+// | n2 leads, and copies *tea* while n0 is isolated. It commits, and **Ann is told that the tea is saved** | | tea | tea |
+// | n2 crashes. n1 votes for n0, and then copies n0's empty list | | | down |
+// | n0 commits *coffee* as the first note, although n1 has committed *tea* there | coffee | coffee | down |
+//
+// Could one more crash have saved the tea? In the next picture, click a server's line to crash it.
+
+// %%
+ending(bad)
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// Yes. If n0 is down from 700 to 720 ms, n1 times out first and wins the election. The tea survives, but only by luck.
+// </details>
+//
+// We want a rule instead of luck. Which one is missing? This is a review question: answer it without looking back.
+
+// %%
+var missing = "Two servers have tea, one does not, and that one leads next. "
+        + "What would have prevented it?";
+predict(missing, "", "more than one vote per server and term",
+        "a heartbeat every 10 ms",
+        "votes only for servers whose log is at least as up to date", "a disk")
+
+// %% jupyter={"source_hidden": true}
+// Helpers: Plausible with each of the four changes
+class ManyVotes extends Plausible {
+    @Override protected void hear(NodeId from, Object msg) {
+        if (msg instanceof RequestVote m && m.term() == term) send(from, new Vote(term)); else super.hear(from, msg);
+    }
+}
+class FastHeartbeats extends Plausible {
+    @Override void resetTimer() { if (leads) after(ms(10), new Timeout()); else super.resetTimer(); }
+}
+class ComparesLogs extends Plausible {               // the later last term wins, and then the longer list
+    record WithEnd(Object msg, int lastTerm, int length) {}
+    int lastTerm;                                    // in which my last note was added
+    @Override protected int propose(Object command) { if (leads) lastTerm = term; return super.propose(command); }
+    @Override void sendToOthers(Object msg) { super.sendToOthers(new WithEnd(msg, lastTerm, log.size())); }
+    @Override protected void hear(NodeId from, Object msg) {
+        if (!(msg instanceof WithEnd end)) { super.hear(from, msg); return; }
+        boolean behind = end.lastTerm() < lastTerm || end.lastTerm() == lastTerm && end.length() < log.size();
+        if (end.msg() instanceof Replicate m && m.term() >= term) lastTerm = end.lastTerm();
+        if (!(behind && end.msg() instanceof RequestVote request)) super.hear(from, end.msg());
+        else if (request.term() > term) { term = request.term(); leads = false; }
+    }
+}
+class UsesDisk extends Plausible {
+    @Override protected void begin() { log.addAll(disk().read("log", List.of())); super.begin(); }
+    @Override protected void hear(NodeId from, Object msg) { super.hear(from, msg); disk().write("log", List.copyOf(log)); disk().sync(); }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helper: 50 days with each change
+Map<String, Long> tryEachChange() {
+    var counts = new LinkedHashMap<String, Long>();
+    counts.put("more than one vote per server and term", badDays(day(ManyVotes::new, s -> s.leads)));
+    counts.put("a heartbeat every 10 ms", badDays(day(FastHeartbeats::new, s -> s.leads)));
+    counts.put("votes only for servers whose log is at least as up to date", badDays(day(ComparesLogs::new, s -> s.leads)));
+    counts.put("a disk", badDays(day(UsesDisk::new, s -> s.leads)));
+    return counts;
+}
+
+// %%
+var changes = tryEachChange();
+changes.forEach((change, n) -> System.out.println(n + " bad days of 50: " + change));
+reveal(missing,
+        Collections.min(changes.entrySet(), Map.Entry.comparingByValue()).getKey())
+
+// %% tags=["check"]
+{
+    assert bad.events().stream().anyMatch(e -> e.kind() == Kind.DELIVER && e.payload().equals("Noted(number=1, index=1)")) : "Ann is told";
+    assert ((Plausible) bad.node(0)).notes().equals(List.of("coffee")) && ((Plausible) bad.node(1)).notes().equals(List.of("tea"))
+            : "notes";
+    assert ((Plausible) bad.node(1)).log.toString().contains("coffee") : "n1's list";
+    assert bad.events().stream().anyMatch(e -> e.kind() == Kind.CRASH && e.node().name().equals("n2")) : "n2 crashes";
+    var lucky = bad.crashing("n0", ms(700), ms(720));
+    assert !hasTea(bad) && hasTea(lucky) && !lucky.failed() && ((Plausible) lucky.node(1)).leads : "luck";
+    changes.forEach((change, n) -> { assert change.startsWith("votes only") ? n == 0 : n > 12 : changes; });
+}
+
+// %% [markdown]
+// Followers copy the leader's list, so whatever the leader lacks is lost, however quickly or durably the others stored it. The election has
+// to keep such a server from winning.
+//
+// <!-- end of reveal -->
+//
+// The right rule fixes these runs, but not the class: a late `Replicate`, for one, can still shorten a follower's list after it has
+// acknowledged a longer one.
+//
+// Other mistakes are harder to spot. A student on MIT’s distributed systems course [wrote](https://ctsai.me/blog/20240705) about one that
+// showed up in 3 of 500 runs and took weeks to find. To expose such mistakes, this lab's checks break links and stop servers at just the
+// wrong moments. If any runs go wrong, the checks describe the shortest one in about ten lines.
+
+// %% [markdown]
+// Here are the same fifty days, first with `Plausible` and then with your class:
+
+// %%
+score("Plausible", day(Plausible::new, s -> s.leads)) + "\n"
+        + score("MyRaft", day(MyRaft::new, s -> s.role == MyRaft.Role.LEADER))
+
+// %% [markdown]
+// And here are your five servers with Ann as a client. A second rule is checked, too: *of any two lists of notes, one is a prefix of the
+// other*. Your logs are shown side by side below the slider, provided that each log is a list of records with a numeric field `term`.
+
+// %%
+var logs = five.always("one order of notes", servers -> sameOrder(servers))
+        .client("Ann", ann(5)).run(ms(1200));
+titled(logs, "In this run, your servers never disagree about Ann’s notes")
+
+// %% [markdown]
+// ### The code behind the failure report
+//
+// `Plausible` wins with one vote besides its own, which is a majority only of three. Its author now tries to support any number of servers,
+// and gets the report that you read in section 3:
 
 // %% jupyter={"source_hidden": true}
 // Helper: report(server), the first property of the check for part A; it does not count as an attempt of yours
@@ -750,16 +1095,7 @@ var firstReport = report(Counting.class);
 firstReport
 
 // %% [markdown]
-// A report is a claim and then the run that shows it. A `cut` line lists the groups that can still talk. Read it backwards:
-//
-// 1. **Start at the last line.** n0 became the leader on receiving n2's vote. So its count had reached three of five.
-// 2. **Work out what the count should have been.** Since 600 ms, n0 could hear only n2. With its own vote, that makes two.
-// 3. **Look for the difference in the earlier lines.** The only other server that n0 ever heard was n1, before 600 ms, in earlier
-//    elections.
-// 4. **Find the rule, and then the code.** Rule 2 says to forget all earlier votes, but nothing ever empties `votes`.
-//
-// If the lines are not enough, add `log("votes " + votes)` to your class and step through the picture that comes with a failed check. Here
-// is the fix:
+// Nothing ever empties `votes`. Here is the fix:
 
 // %%
 class Recounting extends Counting {
@@ -779,60 +1115,71 @@ secondReport
 }
 
 // %% [markdown]
-// ## 5 · Replication and commitment
+// ### How it works
 //
-// ### Rules 6 to 9: making the logs equal
+// Servers that apply the same commands in the same order end in the same state. This is **state machine replication**, and Raft supplies
+// the order. Each server keeps a **log** of **entries**, whose positions, the **indexes**, count from 1. One server, the **leader**,
+// appends commands to its log and copies them to the others, the **followers**. An entry is **committed** once no failure can remove it,
+// and only then is it **applied**: handed to the service. A **majority** is more than half of all servers, whether they are up or not.
 //
-// `Plausible` sends its whole log every time. Raft sends only the end, so it must check that the beginning is the same. In this example,
-// each entry is written as its term:
+// Your class must keep one promise: **no two servers ever apply different commands at the same index.** Messages may be lost, late,
+// reordered or duplicated, and servers may crash, but they do not lie. Here is the library's Raft handling one command:
+
+// %% jupyter={"source_hidden": true}
+// Helper: oneWrite(servers), the library's Raft as a diagram
+ClusterView oneWrite(int servers) {
+    return cluster(servers, distsys.algo.raft.Raft::new).seed(1).latency(constant(ms(3))).client("client", c -> {
+                c.pause(ms(400));
+                new distsys.algo.raft.RaftClient(c, servers).put("note", "tea");
+            }).run(ms(600)).view().label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "AppendEntries")
+            .label("AppendEntriesReply", "success").label("ClientRequest", "tea").label("ClientReply", "done")
+            .colour("role").badge("term {currentTerm}").log("log", "{command.operation.value}", "commitIndex").rows("commitIndex")
+            .routine("AppendEntries entries=[]").timers("Election").request("ClientRequest", -1).until("ClientReply")
+            .note("ClientRequest", "The leader appends the client’s command to its log and saves it.")
+            .note("AppendEntries", "It sends the entry to each follower, which checks that it fits, and saves it.")
+            .note("AppendEntriesReply", "Followers acknowledge. Once a majority has the entry, the leader commits and applies it.")
+            .note("ClientReply", "The client is answered. Followers learn of the commit from the leader’s next message.")
+            .title("One command, from request to commit").subtitle("cluster of " + servers).diagram();
+}
+
+// %%
+oneWrite(3)
+
+// %% [markdown]
+// #### State and messages
 //
-// ```text
-// index         1   2   3   4   5
-// leader      [ 1 | 1 | 3 | 4 ]
-// follower    [ 1 | 1 | 2 | 2 | 2 ]
-//                   ^       ^
-//    the logs agree         the leader's guess, nextIndex = 4
-//    up to here
-// ```
+// Time is divided into numbered **terms**. Each begins with an election, in which a **candidate** asks for votes, and has at most one
+// leader. An entry consists of a command and the term in which a leader created it. Treat index 0 as an entry of term 0 that every log has.
 //
-// The leader names the entry *before* those that it sends, and steps back until the follower has that entry too:
+// | a server keeps | meaning | on disk? |
+// |---|---|---|
+// | `currentTerm` | the latest term that it has seen; 0 at first | yes |
+// | `votedFor` | its vote in that term, if any | yes |
+// | `log` | its entries | yes |
+// | `role` | follower, candidate or leader; a server always starts as a follower | no |
+// | `votes` | as a candidate: the servers that have voted for it in this term | no |
+// | `commitIndex` | the last index that it knows to be committed | no |
+// | `nextIndex` | as leader, per follower: where to start sending. A *guess*, which may be too high | no |
+// | `matchIndex` | as leader, per follower: how far the two logs are known to be identical. *Knowledge*, never too high | no |
 //
-// | `prevLogIndex`, `prevLogTerm` | entries sent | the follower | its log afterwards |
-// |---|---|---|---|
-// | 3, 3 | `4` | refuses: its entry 3 has term 2 | `1 1 2 2 2` |
-// | 2, 1 | `3 4` | finds a conflict at index 3; acknowledges index 4 | `1 1 3 4` |
+// The paper also has `lastApplied`, the last index applied. You can do without it if you apply each entry as `commitIndex` passes it.
 //
-// 6. **A leader only appends to its log.** It sends each follower the entries from `nextIndex` on, with each heartbeat if they are still
-//    unacknowledged. After *every* election it sets `nextIndex` just past its last entry, and `matchIndex` to 0. *Why:* what it knew in an
-//    earlier term may have been overwritten since.
-// 7. **The consistency check: a follower refuses `AppendEntries` unless its entry at `prevLogIndex` exists and has `prevLogTerm`.** This
-//    applies to heartbeats too. After a refusal the leader lowers `nextIndex`, never below `matchIndex` + 1, and tries again. *Why:* a
-//    term's one leader creates at most one entry per index, so index and term identify an entry. A follower takes an entry only on top of
-//    the same predecessor, which it took on the same condition, and so on back to index 0. So two logs that share an entry are identical up
-//    to that entry (**log matching**).
-// 8. **A follower deletes only on a conflict**, which is an entry with the same index as a new one but another term. It deletes that entry
-//    and all after it, and then appends what it lacks. *Why:* the message may be an old one. Cutting the log off where the message ends
-//    would delete entries that the follower has acknowledged since, and that the leader has counted.
-// 9. **Acknowledge only what this message has verified:** `prevLogIndex` plus the number of its entries. The leader raises `matchIndex` to
-//    that index and `nextIndex` to the one after; a late acknowledgement lowers neither. *Why:* the rest of the follower's log may be left
-//    over from another leader, and the leader's own log may have grown since it sent the message. A server ignores an acknowledgement
-//    unless it is still the leader, in the term in which it sent the entries.
+// Every message, including every reply, carries the sender's term, and:
 //
-// A refusal needs an index too, since it may arrive late or twice. Let it name the last index at which the logs could still match: the
-// smaller of `prevLogIndex` − 1 and the follower's last index. The leader lowers `nextIndex` to just past that, so a duplicate is harmless.
+// | message | contents | reply |
+// |---|---|---|
+// | `RequestVote` | the index and term of the candidate's last entry | granted or refused |
+// | `AppendEntries` | entries; the index and term of the entry before them (`prevLogIndex`, `prevLogTerm`); the leader's `commitIndex` (`leaderCommit`) | success or refusal, and an index |
+// | `InstallSnapshot` | a snapshot; the index and term of the last entry that it covers | success, and that index |
 //
-// ### Rules 10 to 12: never losing a committed entry
+// An `AppendEntries` without entries is a **heartbeat**. The paper's replies have no index, because its remote procedure calls pair each
+// reply with its request. Our messages are not paired, so a reply must say what it refers to.
 //
-// By rule 8, a leader can overwrite its followers' entries. The next two rules make sure that it never overwrites a committed one.
-//
-// 10. **The election restriction: vote only for a candidate whose log is at least as up to date as yours.** The log whose last entry has
-//     the later term is more up to date; if those terms are equal, the longer one is. *Why:* this saves the tea. Length alone is not
-//     enough, because an isolated leader can pile up entries that no other server has.
-// 11. **A leader commits an index when a majority, counting itself, has it and the entry there is from the leader's own term.** All earlier
-//     entries are committed with it. Count the followers whose `matchIndex` has reached the index; `nextIndex` is only a guess. *Why:* an
-//     entry from an older term can be on a majority and still be erased, as the table below shows.
-// 12. **A follower that accepts a message commits up to `leaderCommit`, but not beyond the index that it acknowledges.** `commitIndex`
-//     never falls, and every server applies each index once, in order. *Why:* beyond that index, its entries may not be the leader's.
+// The lab leaves out changes of membership, and the detection of retried requests (see [lesson 45b](45b-raft-as-a-service.ipynb)).
+// It also sends a snapshot as one message instead of in chunks.
+
+// %% [markdown]
+// ### Figure 8, step by step
 //
 // This is figure 8 of the paper. The cells show the term of each server's entry at index 2.
 //
@@ -865,15 +1212,25 @@ secondReport
 // only entries that it has verified against a leader's log and that this leader knows to be committed (rule 12), and so no two servers
 // apply different commands at one index (**state machine safety**). The argument never mentions time. Timing matters only for progress,
 // which needs a majority that can exchange messages in much less than an election timeout.
+
+// %% [markdown]
+// ### Questions about each part
 //
-// ### Part B: a log
+// **Part A**
 //
-// When a client sends a command, `Replica` calls `propose(command)`. Return the command's index in the log, counting from 1, or 0 if this
-// server does not lead. On every server, call `commit(index, command)` once for each committed index, in order.
+// 1. Which three events reset the election timeout? And which events look as if they should reset it, but do not?
+// 2. A server in term 3 receives a message from term 5. What does it do before it looks at the type of the message?
+// 3. A leader comes back after being isolated. Which of its timers must stop, and which must restart?
 //
-// **Part B requires** that all servers commit the same commands, even if some crash for good. While a majority can be reached, a note is
-// committed on every reachable server within 2 s, and a server that does not lead, or no longer leads, says so. While there are no new
-// requests, part A's limit on messages still holds, and they have at most 250 characters on average.
+// <details><summary>Short answers</summary>
+//
+// 1. A message from the leader of *this* term, a vote that your server *grants*, and the start of its own election campaign. A vote request
+//    that it refuses does not reset the timeout, nor does a message from a leader of an earlier term. · 2. It adopts term 5, forgets which
+//    server it voted for in term 3, and becomes a follower. Only then does it handle the message, as a server in term 5. · 3. Its heartbeat
+//    timer stops, and its election timer restarts.
+// </details>
+//
+// **Part B**
 //
 // 1. Ann’s tea was acknowledged, and then it was gone. Which servers can safely be allowed to lead? Answer in terms of the last
 //    entries of two logs.
@@ -890,58 +1247,7 @@ secondReport
 //    Two entries conflict if they have the same index but different terms.
 // </details>
 //
-// | stage | you write | your cluster then |
-// |---|---|---|
-// | 1. Send entries | three small methods for indexes, `propose`, `replicate` (rule 6) | sends a client's note to every follower |
-// | 2. Commit | appending, acknowledging and counting (rules 9, 11, 12) | commits the note and answers the client |
-// | 3. Repair logs | the consistency check and conflicts (rules 7, 8) | overwrites an old leader's uncommitted entries |
-// | 4. Safe elections | the election restriction (rule 10) | saves the tea |
-// | 5. Figure 8 | the rest of rule 11 | survives the paper's hardest scenario |
-
-// %%
-grade("46-raft-log", MyRaft.class)
-
-// %% [markdown]
-// Here are the fifty days from section 1 again, first with `Plausible` and then with your class:
-
-// %%
-score("Plausible", day(Plausible::new, s -> s.leads)) + "\n"
-        + score("MyRaft", day(MyRaft::new, s -> s.role == MyRaft.Role.LEADER))
-
-// %% [markdown]
-// And here are your five servers with Ann as a client. A second rule is checked, too: *of any two lists of notes, one is a prefix of the
-// other*. Your logs are shown side by side below the slider, provided that each log is a list of records with a numeric field `term`.
-
-// %%
-var logs = five.always("one order of notes", servers -> sameOrder(servers))
-        .client("Ann", ann(5)).run(ms(1200));
-titled(logs, "In this run, your servers never disagree about Ann’s notes")
-
-// %% [markdown]
-// ## 6 · Persistence
-//
-// ### Rules 13 to 15
-//
-// The argument of section 5 assumes that servers remember what they have said. A crash erases all fields, and may erase any write that was
-// not synced.
-//
-// 13. **Save and sync `currentTerm`, `votedFor` and the log before you send anything that depends on them.** A leader saves an entry before
-//     it counts its own copy. *Why:* a server that forgets its vote can vote twice. One that forgets its term can accept entries from a
-//     replaced leader. One that forgets an acknowledged entry turns the leader's majority into a minority.
-// 14. **Save related values in a single write, and only when they have changed.** *Why:* a crash between two writes can leave the old term
-//     with a cleared vote, so the server could vote in that term again. And syncs are slow, so an ordinary heartbeat should not cause one.
-//     Deleting or replacing an entry is a change too.
-// 15. **Restart as a follower, with a running election timer and a `commitIndex` of 0.** *Why:* an entry on disk need not be committed. The
-//     leader will say which ones are, and applying them again rebuilds the service, which lost its state in the crash.
-//
-// ### Part C: a memory
-//
-// In parts A and B, a server that crashed stayed down. Now servers come back: each is a new object, and its `begin()` finds the disk as the
-// crash left it. You have `disk().write(key, value)`, `disk().sync()` and `disk().read(key, otherwise)`. A value cannot be `null`, but a
-// record that you write may have `null` fields.
-//
-// **Part C requires** that the guarantees of parts A and B survive restarts, although a server may crash between any two lines of your
-// code. While there are no new requests, each server calls `disk().sync()` at most twice per second.
+// **Part C**
 //
 // 1. A server votes, crashes, and is back within a millisecond. What happens if its vote is not on disk? And if its term is not?
 // 2. Must `disk().sync()` be called before the reply is sent, or is it enough to call it soon afterwards?
@@ -954,94 +1260,11 @@ titled(logs, "In this run, your servers never disagree about Ann’s notes")
 //    other servers rely on what the reply says. · 3. No. The server learns it again from the leader. The service starts empty, so all
 //    commands are committed again, starting at index 1.
 // </details>
-//
-// | stage | you write | your cluster then |
-// |---|---|---|
-// | 1. Remember votes | `save`, and reading the term and vote in `begin` (rules 13, 14) | has one leader per term, although voters restart |
-// | 2. Remember the log | saving and reading entries (rules 13, 15) | keeps its notes when all servers crash at once |
-// | 3. Idle disks | saving only after a change (rule 14) | sends heartbeats without touching a disk |
-
-// %%
-grade("46-raft-persistence", MyRaft.class)
 
 // %% [markdown]
-// ## 7 · Snapshots
+// ### Break your Raft
 //
-// ### Rules 16 to 18
-//
-// A log cannot grow forever. A **snapshot** is a copy of the service's state after some index, and replaces the entries up to that index
-// (**log compaction**). Each server takes its own. That needs no agreement, because a snapshot covers only committed entries. (In
-// [lesson 50b](../5-consistency/50b-isolation-levels.ipynb), a snapshot serves another purpose: it is the state that a transaction reads.)
-//
-// ```text
-// index             1 ... 8        9    10    11    12
-//               [   snapshot   ] [   ] [   ] [   ] [   ]
-// list position                    0     1     2     3
-// ```
-//
-// 16. **Keep the index and term of the last entry that the snapshot covers, and all entries after it.** Save the snapshot with the
-//     shortened log, or before it. *Why:* rules 7 and 10 still need that index and term, and a crash must not find the entries gone and no
-//     snapshot in their place. After a restart, install the snapshot and start `commitIndex` at its index instead of 0.
-// 17. **A leader sends `InstallSnapshot` to a follower whose `nextIndex` points at a discarded entry.** Conversely, a follower treats
-//     indexes inside its own snapshot as matching. *Why:* those entries are committed, so the current leader had the same ones.
-// 18. **A follower installs a snapshot only if it goes beyond its `commitIndex`.** If its log has the snapshot's last entry, with the same
-//     term, it keeps the entries after that one; otherwise it discards the whole log. It saves, hands the snapshot to the service, and
-//     raises `commitIndex` to the snapshot's index. Then it acknowledges that index, as it also does for an old snapshot. Rule 1 comes
-//     first here too. *Why:* a late snapshot must not move the service backwards, no entry inside a snapshot may be applied again, and
-//     entries that follow a matching one may already have been counted by the leader.
-//
-// For example, a follower has entries 1 to 10 and has committed up to 5, when a snapshot up to index 8 arrives. If its entry 8 has the
-// snapshot's term, it keeps entries 9 and 10; otherwise it keeps none. Either way, the next index that it applies is 9.
-//
-// ### Part D: a short log
-//
-// `Replica` calls `compact(index, snapshot)` during every eighth call to `commit(…)`, before that call returns. Override it: everything up
-// to `index` is in `snapshot`, so the log and the disk can drop those entries. Call `install(index, snapshot)` to make the service continue
-// from a snapshot, whether it comes from the disk or from the leader.
-//
-// **Part D requires** that the disk holds at most 1,800 characters after each `compact(…)`; our clients write 40 notes of one or two
-// characters each. A server must catch up within 2 s, even if it lacks entries that all the others have discarded.
-//
-// 1. Your list holds entries 9 to 12. At which position in the list is entry 10, and in how many places in your code does that matter?
-// 2. A follower needs entry 3, which no server has any more. What does it get, and which entry does it need next?
-// 3. Each new entry is checked against the one before it. What must you remember about entry 8 after you have discarded it?
-//
-// <details><summary>Short answers</summary>
-//
-// 1. At position 1: index − snapshot’s index − 1. If you put that calculation in a method of its own, it matters in only one place. · 2. It
-//    gets the snapshot, which covers entries 1 to 8, and needs entry 9 next. An old snapshot that arrives late must change nothing. · 3.
-//    Its index and its term.
-// </details>
-//
-// | stage | you write | your cluster then |
-// |---|---|---|
-// | 1. Compact the log | `compact`, and indexes that begin after the snapshot (rules 16, 17) | drops old entries as it goes |
-// | 2. Restore a snapshot | reading and installing it in `begin` (rule 16) | restarts without the entries that it dropped |
-// | 3. Send snapshots | the rest of `replicate`, and `onInstallSnapshot` (rules 17, 18) | updates a lagging follower with one message |
-
-// %%
-grade("46-raft-snapshots", MyRaft.class)
-
-// %% [markdown]
-// ## 8 · What the checks see
-//
-// When a check fails, this table may lead you from the symptom to the rule.
-//
-// | symptom | likely cause | rule |
-// |---|---|---|
-// | two leaders in one term | a duplicate or old vote is counted; a vote is cleared within a term, or is not saved | 1–4, 13 |
-// | no leader for a long time | one timeout is drawn and reused; refused vote requests reset the timer; a former leader has no timer | 2, 4, 5 |
-// | an old leader carries on | terms are compared in requests but not in replies | 1 |
-// | an acknowledged note vanishes | logs are compared by length; a late message cuts the log; an old term's entry is committed by counting | 8, 10, 11 |
-// | servers apply different notes | heartbeats skip the consistency check; a follower acknowledges or commits its whole log | 7, 9, 12 |
-// | it fails only after a restart | the reply is sent before the sync; entries read from disk are taken as committed | 13, 15 |
-// | an index is out of bounds | an index is used as a list position, though entries before it have been discarded | 16, 17 |
-//
-// Two more are particular to Java. Put a *copy* of a list in a message, since `subList` is a view of a list that will change. And compare
-// `Integer` objects with `equals`: `==` may work for small numbers and then fail from 128 on.
-//
-// Suppose that all four checks pass. Is your Raft correct? A check sees only some of the possible runs. To see what it can find in them,
-// remove one rule from your class, run the check, and read its report:
+// To see what the checks can find, remove one rule from your class, run the check, and read its report:
 //
 // | rule to remove | check | what you will see |
 // |---|---|---|
@@ -1053,9 +1276,11 @@ grade("46-raft-snapshots", MyRaft.class)
 // [The Raft lab](https://pdos.csail.mit.edu/6.824/labs/lab-raft1.html) of MIT’s 6.5840, formerly 6.824, has the same four parts, in Go.
 // In this course, your class becomes the basis of a key-value store in lab 60.
 //
-// ## The reading
+// ### The reading
 //
-// Read §5 of the paper, which you have been working from, and then reread §5.4.2 and §7 slowly.
+// The paper is D. Ongaro, J. Ousterhout,
+// [*In search of an understandable consensus algorithm (extended version)*](https://raft.github.io/raft.pdf). Keep its figure 2 to hand: it
+// summarizes parts A to C on one page. Read §5, and then §5.4.2 and §7 slowly.
 
 // %% [markdown] tags=["written:46-reading"]
 // **Read and answer.** One or two sentences each.
@@ -1079,7 +1304,7 @@ grade("46-raft-snapshots", MyRaft.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Why are election timeouts random, and why does a server pick a new one each time?
 // 2. Two out of five servers are candidates in the same term. Can both get three votes?
@@ -1099,14 +1324,14 @@ grade("46-raft-snapshots", MyRaft.class)
 //    committed entries are then lost. · 8. Only another copy: a majority is then three, so the cluster still tolerates only one failure.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | state machine replication | every server applies the same commands in the same order, so all end in the same state |
 // | log compaction | a snapshot of the state replaces the log entries that led to it |
 //
-// ## Further
+// ### Further
 //
 // - Make the leader skip conflicting entries faster, as described at the end of §5.3. How many messages does that save when twenty entries
 //   differ? Count with `.run(…).sent("AppendEntries")`.
