@@ -617,7 +617,8 @@ var stalled = outdatedCandidate(Resetting::new);
     assert stalled.sent("Noted") == 1 && wins.applyAsLong(stalled) == 1 : "no second leader";
     assert wins.applyAsLong(outdatedCandidate(MyRaft::new)) > 1 : "rule 5 ends the stall";
 }
-stalled.timeline("role").rows("n0", "n1", "n2").title("Two of three servers are up and connected, yet neither becomes the leader")
+stalled.timeline("role").rows("n0", "n1", "n2").tone("wait", "CANDIDATE")
+        .title("Two of three servers are up and connected, yet neither becomes the leader")
 
 // %% [markdown]
 // n0 asks again and again, and is refused each time. The other survivor could win, but each request resets its timer, so it never tries. No
