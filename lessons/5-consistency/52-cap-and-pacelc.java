@@ -1,16 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 52 · CAP and PACELC
 //
-// A database with users on three continents must decide, for every request, whether to answer from the nearest copy or to ask a distant one
-// first. That decision determines how fresh the answers are, how long they take, and which requests fail when a cable is cut. We will see
-// why no design escapes this choice, measure what it costs, and find a better way to describe it than the usual labels.
+// **What does it cost to make many copies behave like one?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 15–30 min · the assigned readings 90 min |
-// | **Needs** | [50](50-consistency-models.ipynb): consistency models |
-// | **You can then** | explain why most databases are neither CP nor AP; measure a store's latency on a healthy network, and what it refuses during a partition; place a store in one of PACELC's four quadrants |
-// | **Its model** | *network:* delays, distances, and a partition where a section says so · *processes:* do not crash · *clocks:* agree |
+// A database with users on three continents must decide, for every request, whether to answer from the nearest copy or to ask a distant
+// one first. That decides how fresh the answers are, how long they take, and which requests fail when a cable is cut.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -23,16 +17,74 @@ import distsys.trace.History;
 
 lesson("52-cap-and-pacelc", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: the two runs of the proof, side by side
+sketch("Asia receives the same messages in both runs, so it gives the same answer",
+        "Ann1 Ann2", "Europe1 Europe2", "Asia1 Asia2", "Bob1 Bob2")
+        .subtitle("two separate runs, numbered 1 and 2; in both, a partition separates Europe from Asia")
+        .role("Ann1 Europe1 Asia1 Bob1", "run 1").role("Ann2 Europe2 Asia2 Bob2", "run 2")
+        .holds("Ann1", "does nothing").holds("Ann2", "has written").holds("Europe1", "x is empty").holds("Europe2", "x = 1")
+        .holds("Asia1 Asia2", "hears only Bob").holds("Bob1", "correct answer").holds("Bob2", "STALE answer")
+        .arrow("Bob1", "Asia1", "read x", "Run 1: Bob reads x.")
+        .arrow("Asia1", "Bob1", "empty", "Asia must answer, and only one answer is correct.")
+        .arrow("Ann2", "Europe2", "write x = 1", "Run 2: Ann writes first.")
+        .lostArrow("Europe2", "Asia2", "x = 1", "Europe may try to tell Asia.")
+        .arrow("Europe2", "Ann2", "ok", "Europe must acknowledge the write anyway.")
+        .arrow("Bob2", "Asia2", "read x", "Bob reads x, exactly as in run 1.")
+        .arrow("Asia2", "Bob2", "empty", "Asia answers exactly as in run 1.")
+
 // %% [markdown]
-// ## 1 · Neither CP nor AP
+// Ann uses a server in Europe, Bob uses one in Asia, and a partition separates the two. In run 1 nothing has been written, so "empty" is
+// the right answer to Bob's read. In run 2 Ann has written `x = 1`, and the same answer is wrong. Now put yourself in Asia's place: which
+// run are you in?
 //
-// A *partition* is a fault in which the network loses all messages between two groups of nodes. The CAP theorem says that a database
-// cannot then be both *consistent* (behave like a single copy) and *available* (answer every request). So databases are often labelled
-// **CP** or **AP**, after the property that they keep during a **p**artition.
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 15–30 min · the assigned readings 90 min |
+// | **Needs** | [59](59-replication-and-failover.ipynb): primaries and logs · [50](50-consistency-models.ipynb): linearizability |
+// | **You can then** | state and prove the CAP theorem; explain what its labels miss; predict which requests are slow, and which fail in a partition; place a store in PACELC |
+// | **Its model** | network: delays, distances, partitions · processes: do not crash · clocks: agree |
 //
-// Let's label a very common setup. One server, the **primary** in Europe, takes all writes and copies them to **replicas** in Asia and
-// America. Each server answers the reads of its own region. Now a partition cuts off Asia. Ann, in Europe, writes `x = 1`. Afterwards Bob,
-// in Asia, reads `x` and then tries to write it. (Run the collapsed cells, too; you need not read them.)
+// ## 1 · Why can no store have both C and A?
+//
+// Asia can answer and risk being wrong, or wait and risk never answering. To turn that into a theorem, we need three definitions.
+//
+// - **C, consistency,** means linearizability, as in [lesson 50](50-consistency-models.ipynb): each operation appears to take effect at
+//   one instant between its call and its return. That rules out a stale read, one that misses a write that was acknowledged before the
+//   read began.
+// - **A, availability,** means that every request to a server that is up eventually gets a response that is not a refusal. *Every* request
+//   counts, including those on the small side of a partition.
+// - **P, partition tolerance,** means that these guarantees must hold even if the network loses all messages between two groups of nodes,
+//   for any length of time.
+//
+// > **The CAP theorem** (conjectured by Brewer in 2000, proved by Gilbert and Lynch in 2002). If the network can be partitioned, no
+// > replicated store can guarantee both linearizability and availability.
+//
+// Suppose that some store guarantees both. Cut off Asia for good while `x` is empty, and compare the two runs in the picture.
+//
+// 1. **In the first run nothing is written, and Bob reads `x`.** The store is available, so Asia answers. It is linearizable, so the
+//    answer is "empty".
+// 2. **In the second run Ann writes `x = 1`.** The store is available, so Europe acknowledges the write without hearing from Asia. Then
+//    Bob reads `x`, at the same time as in the first run.
+// 3. **Asia cannot tell the runs apart.** A server acts only on its own state, its timers and the messages that it receives. No message
+//    crosses the partition, so all of these can be the same in both runs. Asia therefore answers "empty" again.
+// 4. **That answer is stale.** Ann's write returned before Bob's read began, so the history is not linearizable. This contradicts our
+//    assumption.
+//
+// The proof uses nothing about the protocol, so it covers every store. It also shows the only ways out: Europe does not acknowledge, or
+// Asia does not answer, or Bob gets old data. A timeout is no fourth way. It tells Asia that it may be cut off, but not what Ann wrote.
+//
+// The theorem is often quoted as "pick two of three", which misleads. You cannot choose to have no partitions, so "CA" only describes a
+// store that promises nothing when one happens. On a healthy network you can have both C and A. The choice is which to give up *while a
+// partition lasts*, and stores are labelled **CP** or **AP** after the one that they keep.
+//
+// ## 2 · Neither CP nor AP
+//
+// Let's label a very common setup, the library's `PrimaryBackup`. The primary, in Europe, takes all writes and acknowledges them
+// immediately. Every 40 ms it sends its log to the replicas in Asia and America: the asynchronous replication of [lesson
+// 59](59-replication-and-failover.ipynb). Each server answers the reads of its own region, and forwards writes to the primary.
+//
+// Our helper `world` builds the three regions, `read` and `write` make requests, and `draw` draws the run.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: regions(server, delay, clients), a server per region, with clients in Europe, Asia, America; read(key); write(key, value)
@@ -44,6 +96,8 @@ Cluster<Node<?>> regions(Supplier<Node<?>> server, int delay, int clients) {
 }
 Ask read(String key) { return new Ask(0, List.of(Step.read(key))); }
 Ask write(String key, int value) { return new Ask(0, List.of(Step.write(key, value))); }
+Cluster<Node<?>> world(Supplier<Node<?>> server, int delay) { return regions(server, delay, 2); }
+int SERVERS = 3, EUROPE = 0, ASIA = 1, BOB = 4;      // clients are numbered after the servers
 
 // %% jupyter={"source_hidden": true}
 // Helpers: inWords(message), arrows(run); for runs with one read: staleRead(run), allAnswered(run), and draw(run), which reports both
@@ -80,175 +134,91 @@ SpaceTime draw(Run<?> run) {
 
 // %%
 int delay = 10;                                // ms between regions, one way
-var cutOff = regions(() -> new PrimaryBackup(3), delay, 2)
-        .client("Ann", c -> { c.pause(ms(10)); c.tell(c.node(0), write("x", 1)); })
-        .client("Bob", c -> {
-            c.pause(ms(55)); c.tell(c.node(1), read("x"));
-            c.pause(ms(8));  c.tell(c.node(1), write("x", 2));
-        })
-        .partition(ms(5), seconds(1), 1, 4)    // isolates Asia and Bob
-        .run(ms(79));
+var cutOff = world(() -> new PrimaryBackup(SERVERS), delay)
+        .client("Ann", c -> {                  // tell: send, without waiting
+            c.pause(ms(10)); c.tell(c.node(EUROPE), write("x", 1));
+        }).client("Bob", c -> {
+            c.pause(ms(55)); c.tell(c.node(ASIA), read("x"));
+            c.pause(ms(8));  c.tell(c.node(ASIA), write("x", 2));
+        }).partition(ms(5), seconds(1), ASIA, BOB).run(ms(79));
 draw(cutOff)
 
 // %% [markdown]
-// Time runs from left to right, each arrow is a message, and the band is the partition. Ann's write is *acknowledged*: she is told that it
-// is done. But it never reaches Asia, so Bob reads that `x` is empty. A read that misses an acknowledged write is **stale**. If `x` were a
-// hotel booking, Ann could phone Bob to say that the room is booked, and he would look it up and find nothing. With a single copy that
-// cannot happen, so the database is not consistent.
+// Ann's write is acknowledged but never reaches Asia, so Bob's read is stale. If `x` were a hotel booking, Ann could phone Bob to say that
+// the room is booked, and he would look it up and find nothing. The database is not consistent. Bob's write cannot reach the primary and
+// gets no answer, so it is not available either.
 //
-// Bob's write cannot reach the primary, so it gets no answer. The database is not available either.
+// It is **neither CP nor AP**: giving up one property does not earn you the other. Yet countless applications run well on this design. To
+// see why, we need a better label, based on what clients experience.
 //
-// It is **neither CP nor AP**, and yet countless applications run well on this design. Why would anyone build a database that keeps neither
-// property? To answer that, we first need to know exactly what the theorem says.
+// ### Your turn: which quadrant?
 //
-// ## 2 · How it works
+// Write a classifier that labels a store from its clients' requests. The label has two halves with two values each, so there are four
+// labels, or *quadrants*. Stage 1 is the first half: what does the store do during a **p**artition?
 //
-// ### How does a write reach the copies?
+// - `PA`: it stays **a**vailable. Every request sent during the partition was answered, however late, or none was sent.
+// - `PC`: at least one was never answered. We take that as protecting whatever **c**onsistency the store normally has, which may be less
+//   than CP demands.
 //
-// We keep copies in several regions for two reasons: the data survives the loss of a region, and users have a copy nearby. A message
-// within a region takes about a millisecond. Between regions it takes tens of milliseconds, and the speed of light limits what better
-// hardware can do about that. We call this one-way delay **d**.
+// Each `Asked` is one request. `at()` says when it was sent, and `took()` how long the response took, or `null` if none came. The
+// partition, which the check calls "the cut", lasts from `cut`, inclusive, to `healed`, exclusive. All these are `Duration`s: compare them
+// with `compareTo` or `toNanos()`. A request sent outside that time may lack a response too, but it doesn't count.
 //
-// The store maps keys to values. A client talks only to the server in its own region, sends one request at a time, and either reads or
-// writes one key. Each server has a copy of the data and a **log**, the list of the writes that it has applied.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: three regions, and the path of one write
-sketch("Clients talk to their own region; only the servers talk across an ocean", "Bob Asia", "Ann Europe", "Cleo America")
-        .subtitle("each column is a region, with a client and a server; one write by Bob")
-        .role("Ann", "client in Europe").role("Bob", "client in Asia").role("Cleo", "client in America")
-        .role("Europe", "primary").role("Asia America", "replica").holds("Europe", "data and log").holds("Asia America", "copy of both")
-        .arrow("Bob", "Asia", "write", "Bob sends his write to the nearest server.")
-        .arrow("Asia", "Europe", "Forward", "The replica forwards it. The primary appends it to its log and applies it.")
-        .arrow("Europe", "Asia", "Done", "The primary reports that the write is done, and its position in the log.")
-        .arrow("Asia", "Bob", "ok", "The replica acknowledges the write, although its own copy does not have it yet.")
-        .arrow("Europe", "America", "Replicate", "Every 40 ms the primary sends its log to the replicas.")
-        .arrow("Europe", "Asia", "Replicate", "Each replica applies the new writes in the order of the log.")
-
-// %% [markdown]
-// A read is much shorter: the nearest server answers from its own copy. Because the primary does not wait for the replicas, this is called
-// *asynchronous* replication. Between steps 2 and 6 the copies differ, and the question is whether a client can notice.
-//
-// ### What does the C mean?
-//
-// "Behaves like a single copy" needs care, because an operation takes time: it begins when the client sends the request and ends when the
-// response arrives. A record of these calls and returns is a *history*.
-//
-// > A history is **linearizable** if we can choose one instant for each operation, between its call and its return, such that every read
-// > returns the value of the latest write to its key before that instant.
-//
-// The C of CAP means that all of a store's histories are linearizable. That rules out stale reads, such as Bob's in section 1. It also
-// rules out something subtler. Once any read has returned a value, no later read may return an older one, even while the write is still in
-// progress:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a history that is not linearizable
-Timeline.of("No instant for Ann's write fits both reads", "each bar lasts from the call to the return; x is empty at first", List.of(
-        new Timeline.Bar("Ann", "write x = 1", 0, 60, "0 ms", "60 ms", false),
-        new Timeline.Bar("Bob", "read: x = 1", 10, 25, "10 ms", "25 ms", false),
-        new Timeline.Bar("Cleo", "read: x is empty", 35, 50, "35 ms", "50 ms", true)))
-
-// %% [markdown]
-// Bob saw the write, so it must take effect before his read ends. Cleo did not see it, so it must take effect after her read begins. But
-// her read begins after his has ended, so no instant satisfies both.
-//
-// ### What do the A and the P mean?
-//
-// A store is **available**, in the theorem's sense, if every request to a server that is up eventually gets a response that is not a
-// refusal. *Every* request counts, including those on the small side of a partition, but there is no deadline.
-//
-// The **P** is different in kind. It is not something that a store offers, but an assumption about the network: it may lose all messages
-// between two groups of nodes, for any length of time. The theorem is often quoted as "pick two of three", which misleads. You cannot
-// choose to have no partitions; you can only choose whether to give up C or A while one lasts.
-//
-// ### Why can no store have both C and A?
-//
-// > **The CAP theorem** (conjectured by Brewer in 2000, proved by Gilbert and Lynch in 2002). If the network can be partitioned, no
-// > replicated store can guarantee both linearizability and availability.
-//
-// Suppose that some store guarantees both. Cut off Asia for good while `x` is empty, and compare two runs.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the two runs of the proof, side by side
-sketch("Asia receives the same messages in both runs, so it gives the same answer",
-        "Ann1 Ann2", "Europe1 Europe2", "Asia1 Asia2", "Bob1 Bob2")
-        .subtitle("two separate runs, numbered 1 and 2; in both, a partition separates Europe from Asia")
-        .role("Ann1 Europe1 Asia1 Bob1", "run 1").role("Ann2 Europe2 Asia2 Bob2", "run 2")
-        .holds("Ann1", "does nothing").holds("Ann2", "has written").holds("Europe1", "x is empty").holds("Europe2", "x = 1")
-        .holds("Asia1 Asia2", "hears only Bob").holds("Bob1", "correct answer").holds("Bob2", "STALE answer")
-        .arrow("Bob1", "Asia1", "read x", "Run 1: Bob reads x.")
-        .arrow("Asia1", "Bob1", "empty", "Asia must answer, and only one answer is correct.")
-        .arrow("Ann2", "Europe2", "write x = 1", "Run 2: Ann writes first.")
-        .lostArrow("Europe2", "Asia2", "x = 1", "Europe may try to tell Asia.")
-        .arrow("Europe2", "Ann2", "ok", "Europe must acknowledge the write anyway.")
-        .arrow("Bob2", "Asia2", "read x", "Bob reads x, exactly as in run 1.")
-        .arrow("Asia2", "Bob2", "empty", "Asia answers exactly as in run 1.")
-
-// %% [markdown]
-// 1. **In the first run nothing is written, and Bob reads `x`.** The store is available, so Asia answers. It is linearizable, so the
-//    answer is "empty".
-// 2. **In the second run Ann writes `x = 1`.** The store is available, so Europe acknowledges the write without hearing from Asia. Then
-//    Bob reads `x`, at the same time as in the first run.
-// 3. **Asia cannot tell the runs apart.** A server acts only on its own state, its timers and the messages that it receives. No message
-//    crosses the partition, so all of these can be the same in both runs. Asia therefore answers "empty" again.
-// 4. **That answer is stale.** Ann's write returned before Bob's read began, so the history is not linearizable. This contradicts our
-//    assumption.
-//
-// The proof uses nothing about the protocol, so it covers every store. It also shows the only ways out: Europe does not acknowledge, or
-// Asia does not answer, or Bob gets old data. But it does not say that a store that gives up one property gets the other. The database of
-// section 1 gave up both.
-//
-// ### Late or lost?
-//
-// Couldn't an available store at least be linearizable whenever no message is lost? Not if messages can take arbitrarily long, which is
-// called the *asynchronous model*. Take the second run, and deliver all the missing messages just after Bob has his answer. Now nothing was
-// lost, only late. But Asia could not tell the difference when it answered, so Bob's read is still stale.
-//
-// If we know how long a message can take on a healthy network, timeouts help. Asia sends every request to Europe, waits for the longest
-// possible round trip, and uses its own copy only if no reply comes. Such a store always answers, is linearizable as long as all messages
-// arrive in time, and can catch up within a known time after a partition heals. But it does not escape the theorem. A timeout tells Asia
-// that it is cut off, not what Ann wrote, so during the partition its answers can still be stale.
-//
-// ## 3 · The replica in Java
-//
-// The database of section 1, which we call *primary and replicas*, becomes more consistent if we make it wait. Here are two ways:
-//
-// - **Rule 1: reads go to the primary too.** Only one copy is ever read, so we call this store *single copy*.
-// - **Rule 2: acknowledge a write only when the client's own replica has applied it.** Asia holds back Bob's `ok` until a `Replicate`
-//   brings his write. Reads stay local. We call this store *ordered writes*, because the `ok` waits for the write's turn in the log.
-//
-// One class implements all three stores; the field `store` selects which line marked `RULE` applies. A request is an `Ask` with one `Step`,
-// a read or a write of one key, and the response is an `Answer`. `group()` lists the servers, and `after` sets a timer.
+// For now, ignore `far`, and use `/EL` as a placeholder for the second half: return `"PA/EL"` or `"PC/EL"`.
 
 // %%
-enum Store { SINGLE_COPY, ORDERED_WRITES, PRIMARY_AND_REPLICAS }
+class MyClassifier implements Classifier {
+    @Override public String letters(List<Asked> all, java.time.Duration cut,
+            java.time.Duration healed, java.time.Duration far) {
+        // BEGIN SOLUTION
+        boolean available = true;
+        long sum = 0, answers = 0;
+        for (Asked a : all) {
+            boolean during = a.at().compareTo(cut) >= 0 && a.at().compareTo(healed) < 0;
+            if (during && a.took() == null) available = false;
+            if (during || a.took() == null) continue;
+            sum += a.took().toNanos();
+            answers++;
+        }
+        return (available ? "PA" : "PC") + (sum < answers * far.toNanos() ? "/EL" : "/EC");
+        // END SOLUTION
+    }
+}
 
-class Replica extends Node<Object> {
-    record Forward(NodeId client, Ask ask) {}
-    record Done(NodeId client, Answer answer, int position) {}   // in the log
+// %%
+grade("52-pacelc", MyClassifier.class)
+
+// %% [markdown]
+// ## 3 · The replica in Java
+//
+// Call that database *primary and replicas*. It has a problem even without a partition: Bob's write is applied in Europe, but his next
+// read is answered in Asia, which may not have it yet. There are two ways to fix that, and both make him wait.
+//
+// - **Rule 1: reads go to the primary too.** Only one copy is ever read, so we call this store *single copy*.
+// - **Rule 2: acknowledge a write only when the client's own replica has applied it.** Reads stay local. We call this store *ordered
+//   writes*, because the acknowledgement waits for the write's turn in the log.
+//
+// One class implements all three stores. A request is an `Ask`, and its response an `Answer`. Our helper `LogCopy` does the familiar part:
+// it knows the `primary()`, copies the primary's `log` every 40 ms, and can `execute` a request on this server's data. We leave out
+// retries and failover.
+
+// %% jupyter={"source_hidden": true}
+// Helper: LogCopy, a server's data and log; the primary sends its log to the others every 40 ms
+class LogCopy extends Node<Object> {
     record Replicate(List<Step> log) {}
     record Tick() {}
 
-    final Store store;
     Map<String, Object> data = new TreeMap<>();
     List<Step> log = new ArrayList<>();            // the writes applied here
-    List<Done> waiting = new ArrayList<>();        // responses not yet passed on
 
-    Replica(Store store) { this.store = store; }
     NodeId primary() { return group().getFirst(); }
     boolean isPrimary() { return id().equals(primary()); }
+    boolean isRead(Ask ask) { return ask.steps().getFirst().isRead(); }
 
     @Override protected void start() { if (isPrimary()) after(ms(40), new Tick()); }
 
     @Override protected void receive(NodeId from, Object msg) {
         switch (msg) {
-            case Ask ask when isPrimary() || canAnswer(ask) -> send(from, execute(ask));
-            case Ask ask -> send(primary(), new Forward(from, ask));
-            case Forward(NodeId client, Ask ask) -> {            // at the primary
-                Answer answer = execute(ask);
-                send(from, new Done(client, answer, log.size()));
-            }
-            case Done done -> waiting.add(done);
             case Replicate(List<Step> writes) -> {               // apply the new ones
                 while (log.size() < writes.size()) apply(writes.get(log.size()));
             }
@@ -259,18 +229,6 @@ class Replica extends Node<Object> {
             }
             default -> {}
         }
-        for (Done done : List.copyOf(waiting)) respond(done);
-    }
-    boolean canAnswer(Ask ask) {                   // without asking the primary?
-        if (store == Store.SINGLE_COPY) return false;     // RULE 1: no local reads
-        return ask.steps().getFirst().isRead();
-    }
-    void respond(Done done) {
-        boolean ordered = store == Store.ORDERED_WRITES;
-        boolean applied = log.size() >= done.position();
-        if (ordered && !applied) return;                  // RULE 2: apply, then ack
-        waiting.remove(done);
-        send(done.client(), done.answer());
     }
     Answer execute(Ask ask) {
         Step step = ask.steps().getFirst();
@@ -281,51 +239,81 @@ class Replica extends Node<Object> {
     void apply(Step write) { log.add(write); data.put(write.key(), write.value()); }
 }
 
-// %% [markdown]
-// Our model is simplified: the primary sends its whole log each time, a lost `Forward` is not sent again, and the primary is never replaced
-// (see lesson 59). Press **Play** to watch Asia, in *ordered writes*, hold back an acknowledgement until its own copy has the write.
+// %%
+enum Store { SINGLE_COPY, ORDERED_WRITES, PRIMARY_AND_REPLICAS }
 
-// %% jupyter={"source_hidden": true}
-// Drawing: one write in the cluster view
-regions(() -> new Replica(Store.ORDERED_WRITES), 10, 2).client("Ann", c -> {})
-        .client("Bob", c -> c.call(c.node(1), write("x", 1), seconds(1))).run(ms(60))
-        .view().title("When does Asia acknowledge the write?").log("log", "{key} = {value}", null)
-        .region("in Asia", "Asia Bob").region("in Europe", "Europe Ann").region("in America", "America")
-        .role("Europe", "primary").role("Asia America", "replica").row("x", "{data.x} | empty").row("held back", "{waiting.size}")
-        .label("Ask", "write x = 1").label("Forward", "Forward").label("Done", "Done").label("Replicate", "Replicate").label("Answer", "ok")
-        .note("Ask", "Bob sends his write to Asia.").note("Forward", "Asia forwards it to the primary, which applies it.")
-        .note("Done", "Asia learns that the write is first in the log. Its own log is still empty.")
-        .note("Replicate", "The log arrives, and the replicas apply the write.").note("Answer", "Asia acknowledges the write.")
+class Replica extends LogCopy {
+    record Forward(NodeId client, Ask ask) {}
+    record Done(NodeId client, Answer answer, int position) {}   // in the log
+    final Store store;
+    List<Done> waiting = new ArrayList<>();        // responses not yet passed on
+    Replica(Store store) { this.store = store; }
+
+    @Override protected void receive(NodeId from, Object msg) {
+        switch (msg) {
+            case Ask ask when isPrimary() || canAnswer(ask) -> send(from, execute(ask));
+            case Ask ask -> send(primary(), new Forward(from, ask));
+            case Forward(NodeId client, Ask ask) -> {            // at the primary
+                Answer answer = execute(ask);
+                send(from, new Done(client, answer, log.size()));
+            }
+            case Done done -> waiting.add(done);
+            default -> super.receive(from, msg);                 // copies the log
+        }
+        for (Done done : List.copyOf(waiting)) respond(done);
+    }
+    boolean canAnswer(Ask ask) {                   // without asking the primary?
+        if (store == Store.SINGLE_COPY) return false;     // RULE 1: no local reads
+        return isRead(ask);
+    }
+    void respond(Done done) {
+        boolean ordered = store == Store.ORDERED_WRITES;
+        boolean applied = log.size() >= done.position();
+        if (ordered && !applied) return;                  // RULE 2: apply, then ack
+        waiting.remove(done);
+        send(done.client(), done.answer());
+    }
+}
 
 // %% [markdown]
-// ### What does the waiting buy?
+// Bob writes `x`, waits for the acknowledgement, and reads it back. Here is *ordered writes* without its rule, and with it.
+
+// %%
+Run<?> ownWrite() {
+    return world(() -> new Replica(Store.ORDERED_WRITES), 10).client("Ann", c -> {})
+            .client("Bob", c -> {
+                c.call(c.node(ASIA), write("x", 1), seconds(1));
+                c.call(c.node(ASIA), read("x"), seconds(1));
+            }).run(ms(75));
+}
+ruleSwitch(2, () -> ownWrite())                // staleRead: our test of Bob's read
+        .check("Bob's read is not stale", run -> !staleRead(run)).show(run -> draw(run))
+
+// %% [markdown]
+// With the rule, Asia holds back the "ok" until the log arrives, so Bob sees what he wrote. That is the guarantee *read your writes*. He
+// can still miss one of *Ann's* writes, but then it is as if his read had come first. This is *sequential consistency*: all operations fit
+// one order in which each read returns the latest write and each client's operations keep their order, though not necessarily the order of
+// real time.
 //
-// Rule 1 gives linearizability. Every operation is executed on the primary's copy, at some instant between its call and its return. Those
-// are exactly the instants that the definition asks for.
+// Rule 1 buys full linearizability, because every operation is executed on one copy, between its call and its return.
 //
-// Rule 2 gives less, but keeps reads local. Bob's `ok` comes only when Asia has his write, so his next read sees it. This guarantee is
-// called *read your writes*; in the appendix you can break it.
+// ## 4 · Five stores in a partition
 //
-// Rule 2 does not give linearizability. If Ann writes in Europe, she gets her acknowledgement before Asia has the write, and Bob can still
-// read the old value. But Bob cannot tell from his own requests that anything is wrong: it is as if his read had come before Ann's write.
+// Let's add two stores without a primary. In the *quorum* store, each operation takes two rounds. First the server asks a majority for
+// their newest value. Then it stores a value at a majority: a write stores its new value, and a read *writes back* the one that it is
+// about to return. Any two majorities overlap, so a later operation finds that value or a newer one.
 //
-// This weaker guarantee is lesson 50's **sequential consistency**. All operations can be put into one order in which every read returns the
-// latest write, and each client's own operations keep their order. Operations of different clients need not be in their real-time order.
+// The other store never waits. Each server, a `LocalReplica`, accepts writes on its own and tells the others later, so two regions may
+// write the same key at the same time. **Rule 3, last writer wins,** settles that: every server keeps the value with the latest timestamp.
+// The copies converge, but the other write is silently discarded.
 //
-// For *ordered writes*, such an order always exists. List the writes as in the primary's log, and put each read just after the last write
-// that its replica had applied. Suppose that the log is `x = 1`, `x = 2`, and Asia had applied only the first write when Bob read. Then the
-// order is: write 1, Bob reads 1, write 2. This never swaps two of Bob's own operations:
-//
-// - His reads stay in order, because Asia only moves forward in the log.
-// - His write comes after everything that he did before, because it goes to the end of the log.
-// - His next read comes after that write, because rule 2 made him wait until Asia had applied it.
-//
-// ### What if a store never waits?
-//
-// Neither rule makes the store available. For that, a server must accept writes on its own and tell the others later, so two regions may
-// write the same key at the same time. **Rule 3, last writer wins,** settles that: each write gets a timestamp, and every server keeps the
-// value with the latest one. Servers that have received the same writes then agree, in whatever order those arrived. The price is that the
-// other write is silently discarded.
+// | store | Bob's read waits for | Bob's write waits for |
+// |---|---|---|
+// | single copy | the primary | the primary |
+// | quorum | a majority, twice | a majority, twice |
+// | ordered writes | only Asia | the primary, and then Asia's copy of the log |
+// | primary and replicas | only Asia | the primary |
+// | last writer wins | only Asia | only Asia |
 
 // %% jupyter={"source_hidden": true}
 // Helper: LocalReplica, a server that answers every request from its own copy and sends its log to the others every 40 ms
@@ -373,32 +361,14 @@ class LocalReplica extends Node<Object> {
     }
 }
 
-// %% [markdown]
-// ## 4 · Five stores in a partition
-//
-// Which of these stores deserve the label CP or AP? Before we test them, we add the **quorum** store of lessons 01 and 50, which is
-// linearizable without a primary. Each operation takes two rounds. First the server asks a majority of the servers for their newest value.
-// Then it stores a value at a majority: a write stores its new value, and a read stores the value that it is about to return. Any two
-// majorities overlap, so a later operation always finds that value or a newer one.
-//
-// That makes five stores. They differ in what Bob, in Asia, has to wait for:
-//
-// | store | Bob's read waits for | Bob's write waits for |
-// |---|---|---|
-// | single copy | the primary | the primary |
-// | quorum | a majority, twice | a majority, twice |
-// | ordered writes | only Asia | the primary, and then Asia's copy of the log |
-// | primary and replicas | only Asia | the primary |
-// | last writer wins | only Asia | only Asia |
-
 // %%
 Map<String, Supplier<Node<?>>> stores() {
     var all = new LinkedHashMap<String, Supplier<Node<?>>>();
     all.put("single copy", () -> new Replica(Store.SINGLE_COPY));
-    all.put("quorum", () -> new Quorum(3, true));
+    all.put("quorum", () -> new Quorum(SERVERS, true));          // with write-back
     all.put("ordered writes", () -> new Replica(Store.ORDERED_WRITES));
     all.put("primary and replicas", () -> new Replica(Store.PRIMARY_AND_REPLICAS));
-    all.put("last writer wins", () -> new LocalReplica(true));
+    all.put("last writer wins", () -> new LocalReplica(true));   // with rule 3
     return all;
 }
 
@@ -407,13 +377,9 @@ var question = "How many of the five are CP or AP?";
 predict(question, "", "1", "3", "5")
 
 // %% [markdown]
-// In each region a client sends random reads and writes, and a partition isolates Asia from 200 ms to 600 ms. A checker then tests each
-// run's history against the three guarantees that we have met. We also count how many of Asia's requests are answered during the partition.
-//
-// <details><summary>What happens to a request that gets no answer?</summary>
-//
-// After 150 ms the client gives up. It cannot know whether its request took effect, so the checker treats it as a new client from then on.
-// </details>
+// In each region a client sends random reads and writes, and gives up on a request after 150 ms. A partition isolates Asia from 200 ms to
+// 600 ms. Our helper `sample` makes these runs and checks their histories, `label` decides between CP, AP and neither, and
+// `partitionTable` shows the results.
 //
 // <!-- reveal -->
 
@@ -480,30 +446,26 @@ reveal(question, "" + results.values().stream()
 //
 // <!-- end of reveal -->
 //
-// One violation is enough to refute a guarantee, so it does not matter in how many runs the checker found one. *Try it:* delete rule 1.
-// Which row does the first one now match?
+// One violation refutes a guarantee, whereas "holds" means only that these runs showed none. *Try it:* delete rule 1, and run the cells
+// again. Which row does the first one now match?
 //
 // ### What do the labels miss?
 //
-// Martin Kleppmann argues that CAP's definitions are too narrow to describe real systems. Even ZooKeeper (lesson 48), which is usually
-// called CP, is neither by default: its writes need a majority, and its reads are local and can be stale. Our table shows what gets lost.
+// Martin Kleppmann argues that CAP's definitions are too narrow to describe real systems. Our table shows what gets lost.
 //
 // - **C is only one model.** *Ordered writes* is sequentially consistent, whereas in *primary and replicas* a client can miss its own
 //   writes. That matters to a programmer, but CAP calls both "not consistent".
-// - **A is not what operators mean.** To them, availability is the share of requests that succeed within a time limit. Our quorum store
+// - **A is not what operators mean.** To them, availability is *uptime*, the share of requests that succeed in time. Our quorum store
 //   keeps serving two of three regions, and if Asia's users can be routed to one of those, they may notice no outage at all. Yet CAP calls
 //   it unavailable.
-// - **A has no deadline.** An answer after an hour counts as available. So if every partition heals in the end, a linearizable store could
-//   meet the definition just by retrying until then. That is why the proof had to cut off Asia for good.
-// - **Much is left out.** The theorem is about reads and writes of a single key, and about one kind of fault. It says nothing about
-//   transactions over several keys, crashes, full disks, or latency.
-//
-// So instead of a label, state for each kind of operation what it guarantees, what it waits for, and what happens to it when a server is
-// cut off. We have measured the first and the last. Now for the waiting.
+// - **Much is left out.** The theorem is about a single key and one kind of fault. It says nothing about transactions, crashes or latency:
+//   an answer after an hour counts as available.
 //
 // ## 5 · Latency when there is no partition
 //
-// Partitions are rare, but distance slows down requests every day. How long does Bob, in Asia, wait on a healthy network?
+// Partitions are rare, but distance slows down requests every day. A message between regions takes tens of milliseconds, and the speed of
+// light limits what better hardware can do. Call this one-way delay **d**. `latencyChart` measures how long Bob's requests take on a
+// healthy network.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: latency(store, d, request), Bob's mean wait in ms; latencyChart(d); slopeTable(near, far)
@@ -535,9 +497,227 @@ Grid slopeTable(int near, int far) {
 knob("one-way delay d (ms)", 0, 80, d -> latencyChart(d)).at(20)
 
 // %% [markdown]
-// Move the slider. Some bars grow with d, and the others stay at 2 ms, the trip to the local server and back. (Writes in *ordered writes*
-// also wait for the next `Replicate`, about 20 ms on average.) If we divide the growth of a bar by the growth of d, we get its *slope*:
-// the number of times that the operation waits for a message between regions.
+// Move the slider. Some bars stay at 2 ms, the trip to the local server and back. Others grow by 2d, a trip to the primary and back, or by
+// 4d for the quorum's two rounds. Writes in *ordered writes* also wait for the next copy of the log.
+//
+// Now look back at the table. **The operations that grow with d are exactly those that went unanswered in the partition.** To a waiting
+// server, a partition is just a very long delay. Kleppmann calls such operations *delay-sensitive*.
+//
+// No clever protocol avoids this. If Ann and Bob could each write a key and read the other's in less than d, both would miss the other's
+// write, and no single order explains that. So even sequential consistency [makes reads or writes wait](#The-lower-bound). Weaker
+// guarantees need no waiting: eventual consistency, and, if each client stays with one server, read your writes and *causal consistency*,
+// in which no client sees an effect before its cause.
+//
+// ## 6 · PACELC: four quadrants
+//
+// Why would anyone build the database of section 2, which is neither CP nor AP? Compare it with *single copy*. On a healthy network,
+// *single copy* is both linearizable and available, so CAP gives no reason to allow stale reads there. But with d = 20 ms, Bob's reads take
+// 44 ms in *single copy*, and only 2 ms in *primary and replicas*. That design gives up consistency for **low latency**, which CAP never
+// mentions.
+//
+// So there are two trade-offs, and Daniel Abadi put both into one acronym:
+//
+// > **PACELC.** If there is a **P**artition, a store chooses between **A**vailability and **C**onsistency.
+// > **E**lse, it chooses between **L**atency and **C**onsistency.
+//
+// The second choice has a price even when nothing fails, so it often shapes a design more than the first. The letters are looser than
+// CAP's: **PC** means that during a partition the store gives up availability rather than any *more* consistency than it gives up anyway.
+// Abadi's 2012 paper places some well-known databases, in their default configurations of that time:
+//
+// | | else latency (EL) | else consistency (EC) |
+// |---|---|---|
+// | **partition: available (PA)** | Dynamo, Cassandra, Riak | MongoDB |
+// | **partition: consistent (PC)** | PNUTS | VoltDB, Megastore, Bigtable, HBase |
+//
+// You need not know these products. PA/EL stores resemble our *last writer wins*, and PC/EC stores our *single copy* or *quorum*. The two
+// mixed quadrants show why we need both halves of the label.
+//
+// **PNUTS, built at Yahoo, is PC/EL.** It works like our *primary and replicas*: each key's writes go to one primary, and any replica
+// answers reads. On a healthy network it allows stale reads to keep latency low, which is EL. During a partition it refuses writes that
+// cannot reach the primary, rather than let them conflict, which is PC.
+//
+// **MongoDB was PA/EC.** On a healthy network, reads and writes went to the primary, as in *single copy*, which is EC. But if the primary
+// was cut off, the other servers elected a new one and carried on. They lacked any writes that the old primary had acknowledged but not yet
+// replicated. So the store gave up consistency to keep working, and Abadi counts that as PA, even though the minority side was not
+// available in CAP's sense.
+//
+// Many stores let each request choose, so a quadrant describes a configuration rather than a product. To choose, ask what a wrong answer
+// costs. Selling the last seat twice is worse than making a buyer wait: PC/EC. A count of likes can be briefly wrong and repaired later:
+// PA/EL.
+//
+// ### Stage 2: the latency
+//
+// Now compute the second half. A round trip to another region takes at least `far`. Consider the requests that were sent *outside* the
+// partition and got a response. If they took less than `far` on average, the label ends in `/EL`, and otherwise in `/EC`. Don't round to
+// milliseconds.
+//
+// This is a simplification of Abadi's scheme. It sees only the waiting, not what the waiting buys, and would label his MongoDB `PC`.
+
+// %%
+grade("52-pacelc", MyClassifier.class)
+
+// %% [markdown]
+// Now try your classifier on our five stores. `quadrants` gives it the requests from Asia and America in section 4's runs. One quadrant
+// stays empty: why?
+
+// %% jupyter={"source_hidden": true}
+// Helper: quadrants(classifier), its label for each of the five stores
+Grid quadrants(Classifier classifier) {
+    var table = Grid.of("Where your classifier puts each store", "clients in Asia and America").heads("store", List.of("quadrant"));
+    for (String name : results.keySet()) {
+        var asked = results.get(name).stream().flatMap(run -> run.asked().stream()).filter(a -> a.client().index() > 3).toList();
+        String letters;
+        try {
+            letters = "" + classifier.letters(asked, ms(200), ms(600), ms(20));
+        } catch (RuntimeException unfinished) {
+            letters = "(finish MyClassifier first)";
+        }
+        table = table.row(name, List.of(Grid.Cell.of(letters)));
+    }
+    return table;
+}
+
+// %%
+quadrants(new MyClassifier())
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// *Single copy* and *quorum* are PC/EC, *last writer wins* is PA/EL, and the other two are PC/EL, because most requests are local reads.
+// PA/EC stays empty. Such a store would wait for other regions on a healthy network, but stop waiting when it suspects a partition. None
+// of ours changes its behaviour in that way.
+// </details>
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **During a partition, no store can guarantee both linearizability and availability,** because a server cannot know what happened on
+//    the other side.
+// 2. **The rest of the time, consistency costs latency.** Both costs come from waiting for another server.
+// 3. **Describe operations, not products.** What does each guarantee, what does it wait for, and what happens to it in a partition?
+//
+// Test yourself, and then try [the readings](#The-readings).
+//
+// 1. A Raft store with linearizable reads is split into three servers and two. Who gets answers, and what are its two labels?
+// 2. An isolated server immediately answers "try again later". Is the store available?
+// 3. A vendor promises linearizability and 99.999% uptime. Does that contradict the theorem?
+// 4. The quorum store is slower than *single copy*. Why would anyone choose it?
+//
+// <details><summary>Our answers</summary>
+//
+// 1. Only clients that can reach the three. It is CP, and PC/EC, since it waits for a majority on a healthy network too.
+// 2. No. A refusal does not count, or availability would be trivial.
+// 3. No. Partitions may be rare, and most clients may be on the majority's side.
+// 4. It keeps serving two regions whichever server is cut off. *Single copy* depends on its primary.
+// </details>
+//
+// ## The next problem
+//
+// Only one of our stores accepted writes on both sides of the partition. It paid when the partition healed: of two acknowledged writes to
+// a key, it kept one and threw the other away. If that key is a shopping cart, an item has just vanished. Can a store accept both writes
+// and lose neither?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### How does a write reach the copies?
+//
+// We keep copies in several regions for two reasons: the data survives the loss of a region, and users have a copy nearby. A message
+// within a region takes about a millisecond. Between regions it takes tens of milliseconds, and the speed of light limits what better
+// hardware can do about that. We call this one-way delay **d**.
+//
+// The store maps keys to values. A client talks only to the server in its own region, sends one request at a time, and either reads or
+// writes one key. Each server has a copy of the data and a **log**, the list of the writes that it has applied.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: three regions, and the path of one write
+sketch("Clients talk to their own region; only the servers talk across an ocean", "Bob Asia", "Ann Europe", "Cleo America")
+        .subtitle("each column is a region, with a client and a server; one write by Bob")
+        .role("Ann", "client in Europe").role("Bob", "client in Asia").role("Cleo", "client in America")
+        .role("Europe", "primary").role("Asia America", "replica").holds("Europe", "data and log").holds("Asia America", "copy of both")
+        .arrow("Bob", "Asia", "write", "Bob sends his write to the nearest server.")
+        .arrow("Asia", "Europe", "Forward", "The replica forwards it. The primary appends it to its log and applies it.")
+        .arrow("Europe", "Asia", "Done", "The primary reports that the write is done, and its position in the log.")
+        .arrow("Asia", "Bob", "ok", "The replica acknowledges the write, although its own copy does not have it yet.")
+        .arrow("Europe", "America", "Replicate", "Every 40 ms the primary sends its log to the replicas.")
+        .arrow("Europe", "Asia", "Replicate", "Each replica applies the new writes in the order of the log.")
+
+// %% [markdown]
+// A read is much shorter: the nearest server answers from its own copy. Because the primary does not wait for the replicas, this is called
+// *asynchronous* replication. Between steps 2 and 6 the copies differ, and the question is whether a client can notice.
+//
+// ### What does the C mean?
+//
+// "Behaves like a single copy" needs care, because an operation takes time: it begins when the client sends the request and ends when the
+// response arrives. A record of these calls and returns is a *history*.
+//
+// > A history is **linearizable** if we can choose one instant for each operation, between its call and its return, such that every read
+// > returns the value of the latest write to its key before that instant.
+//
+// The C of CAP means that all of a store's histories are linearizable. That rules out stale reads, such as Bob's in section 2. It also
+// rules out something subtler. Once any read has returned a value, no later read may return an older one, even while the write is still in
+// progress:
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a history that is not linearizable
+Timeline.of("No instant for Ann's write fits both reads", "each bar lasts from the call to the return; x is empty at first", List.of(
+        new Timeline.Bar("Ann", "write x = 1", 0, 60, "0 ms", "60 ms", false),
+        new Timeline.Bar("Bob", "read: x = 1", 10, 25, "10 ms", "25 ms", false),
+        new Timeline.Bar("Cleo", "read: x is empty", 35, 50, "35 ms", "50 ms", true)))
+
+// %% [markdown]
+// Bob saw the write, so it must take effect before his read ends. Cleo did not see it, so it must take effect after her read begins. But
+// her read begins after his has ended, so no instant satisfies both.
+//
+// ### Late or lost?
+//
+// Couldn't an available store at least be linearizable whenever no message is lost? Not if messages can take arbitrarily long, which is
+// called the *asynchronous model*. Take the second run, and deliver all the missing messages just after Bob has his answer. Now nothing was
+// lost, only late. But Asia could not tell the difference when it answered, so Bob's read is still stale.
+//
+// If we know how long a message can take on a healthy network, timeouts help. Asia sends every request to Europe, waits for the longest
+// possible round trip, and uses its own copy only if no reply comes. Such a store always answers, is linearizable as long as all messages
+// arrive in time, and can catch up within a known time after a partition heals. But it does not escape the theorem. A timeout tells Asia
+// that it is cut off, not what Ann wrote, so during the partition its answers can still be stale.
+//
+// ### What does the waiting buy?
+//
+// Press **Play** to watch Asia, in *ordered writes*, hold back an acknowledgement until its own copy has the write.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: one write in the cluster view
+regions(() -> new Replica(Store.ORDERED_WRITES), 10, 2).client("Ann", c -> {})
+        .client("Bob", c -> c.call(c.node(1), write("x", 1), seconds(1))).run(ms(60))
+        .view().title("When does Asia acknowledge the write?").log("log", "{key} = {value}", null)
+        .region("in Asia", "Asia Bob").region("in Europe", "Europe Ann").region("in America", "America")
+        .role("Europe", "primary").role("Asia America", "replica").row("x", "{data.x} | empty").row("held back", "{waiting.size}")
+        .label("Ask", "write x = 1").label("Forward", "Forward").label("Done", "Done").label("Replicate", "Replicate").label("Answer", "ok")
+        .note("Ask", "Bob sends his write to Asia.").note("Forward", "Asia forwards it to the primary, which applies it.")
+        .note("Done", "Asia learns that the write is first in the log. Its own log is still empty.")
+        .note("Replicate", "The log arrives, and the replicas apply the write.").note("Answer", "Asia acknowledges the write.")
+
+// %% [markdown]
+// Why is this store sequentially consistent? We need one order of all operations that respects each client's own order.
+//
+// For *ordered writes*, such an order always exists. List the writes as in the primary's log, and put each read just after the last write
+// that its replica had applied. Suppose that the log is `x = 1`, `x = 2`, and Asia had applied only the first write when Bob read. Then the
+// order is: write 1, Bob reads 1, write 2. This never swaps two of Bob's own operations:
+//
+// - His reads stay in order, because Asia only moves forward in the log.
+// - His write comes after everything that he did before, because it goes to the end of the log.
+// - His next read comes after that write, because rule 2 made him wait until Asia had applied it.
+//
+// ZooKeeper (lesson 48) works much like this. It is usually called CP, but is neither CP nor AP by default: its writes need a majority,
+// and its reads are local and can be stale.
+//
+// In section 4's runs, a client that gives up cannot know whether its request took effect, so the checker treats it as a new client from
+// then on.
+//
+// ### Delay sensitivity
+//
+// If we divide the growth of a bar in section 5 by the growth of d, we get its *slope*: the number of times that the operation waits for a
+// message between regions.
 
 // %%
 int near = 10, far = 50;                       // two values of d, in ms
@@ -549,7 +729,9 @@ slopeTable(near, far)
 // delay. That covers partitions too, because to a waiting server a partition is just a very long delay. Look back at the table in section
 // 4: in the isolated region, every operation with slope 0 was answered, and no other.
 //
-// ### Could a cleverer store avoid the wait?
+// ### The lower bound
+//
+// #### Could a cleverer store avoid the wait?
 //
 // Not if it is at least sequentially consistent. Suppose that a write and a read together always take less than d. Two keys, `x` and `y`,
 // are empty, and Ann and Bob start at the same moment. Each writes one key and then reads the other:
@@ -579,115 +761,17 @@ arrows(twoKeys).between(ms(37), ms(52)).toScale().title("Both clients finish bef
 // | sequential | either reads or writes |
 // | causal (lesson 50): no client sees an effect before its cause | nothing |
 //
-// ## 6 · PACELC: four quadrants
-//
-// Why would anyone build the database of section 1, which is neither CP nor AP? Compare it with *single copy*. On a healthy network,
-// *single copy* is both linearizable and available, so CAP gives no reason to allow stale reads there. But with d = 20 ms, Bob's reads take
-// 44 ms in *single copy*, and only 2 ms in *primary and replicas*. That design gives up consistency for **low latency**, which CAP never
-// mentions.
-//
-// So there are two trade-offs, and Daniel Abadi put both into one acronym:
-//
-// > **PACELC.** If there is a **P**artition, a store chooses between **A**vailability and **C**onsistency.
-// > **E**lse, it chooses between **L**atency and **C**onsistency.
-//
-// The second choice has a price even when nothing fails, so it often shapes a design more than the first. Abadi argues that every
-// replicated store faces it, because a write can be sent first to only three kinds of place:
+// Abadi argues that every replicated store faces the choice between latency and consistency, because a write can be sent first to only
+// three kinds of place:
 //
 // - **To all replicas at the same time.** Either they wait to agree on the order of the writes, or they apply them in different orders and
 //   diverge.
 // - **To one primary.** Either writes wait for the replicas, or reads go to the primary (rule 1), or reads can be stale.
 // - **To any replica.** Either it waits for enough others, as in *quorum*, or reads can be stale and writes can conflict, as in *last
 //   writer wins*.
-//
-// Two choices give four quadrants. The letters are looser than CAP's: **PC** means that during a partition the store gives up availability
-// rather than any *more* consistency than it gives up anyway. So a store can be PC without being CP. Abadi's 2012 paper places some
-// well-known databases, in their default configurations of that time:
-//
-// | | else latency (EL) | else consistency (EC) |
-// |---|---|---|
-// | **partition: available (PA)** | Dynamo, Cassandra, Riak | MongoDB |
-// | **partition: consistent (PC)** | PNUTS | VoltDB, Megastore, Bigtable, HBase |
-//
-// You need not know these products. PA/EL stores resemble our *last writer wins*, and PC/EC stores our *single copy* or *quorum*. The two
-// mixed quadrants show why we need both halves of the label.
-//
-// **PNUTS, built at Yahoo, is PC/EL.** It works like our *primary and replicas*: each record's writes go to one primary, and any replica
-// answers reads. On a healthy network it allows stale reads to keep latency low, which is EL. During a partition it refuses writes that
-// cannot reach the primary, rather than let them conflict, which is PC.
-//
-// **MongoDB was PA/EC.** On a healthy network, reads and writes went to the primary, as in *single copy*, which is EC. But if the primary
-// was cut off, the other servers elected a new one and carried on. They lacked any writes that the old primary had acknowledged but not yet
-// replicated. So the store gave up consistency to keep working, and Abadi counts that as PA, even though the minority side was not
-// available in CAP's sense.
-//
-// Many stores let each request choose, so a quadrant describes a configuration rather than a product.
 
 // %% [markdown]
-// ## 7 · Your turn: which quadrant? (20 min)
-//
-// You see a store from the outside, as a list of requests. For each request, `at()` says when it was sent, and `took()` says how long the
-// response took, or is `null` if none came. Both return a `Duration`. The network was partitioned from time `cut` to time `healed`; a
-// request that was sent exactly at `cut` counts as sent during the partition. A round trip to another region takes at least `far`. Return a
-// label such as `PA/EL`, made of two parts:
-//
-// - `PA` if every request that was sent during the partition was answered, otherwise `PC`;
-// - `/EL` if the responses to all *other* requests took less than `far` on average, otherwise `/EC`.
-//
-// Some requests were sent just before the partition, and their responses were lost when it began. For these requests, too, `took()` is
-// `null`.
-//
-// This rule is a simplification of section 6. It looks only at which requests were answered, whereas Abadi asks whether a partition costs
-// extra consistency. It would therefore label his MongoDB `PC`, because requests on the minority side go unanswered.
-
-// %%
-class MyClassifier implements Classifier {
-    @Override public String letters(List<Asked> all, java.time.Duration cut, java.time.Duration healed, java.time.Duration far) {
-        // BEGIN SOLUTION
-        boolean available = true;
-        long sum = 0, answers = 0;
-        for (Asked a : all) {
-            boolean during = a.at().compareTo(cut) >= 0 && a.at().compareTo(healed) < 0;
-            if (during && a.took() == null) available = false;
-            if (during || a.took() == null) continue;
-            sum += a.took().toNanos();
-            answers++;
-        }
-        return (available ? "PA" : "PC") + (sum < answers * far.toNanos() ? "/EL" : "/EC");
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("52-pacelc", MyClassifier.class)
-
-// %% [markdown]
-// Now use your classifier on the runs of section 4, with the requests of the clients in Asia and America. Which quadrant is each of the
-// five stores in? One quadrant stays empty: why?
-
-// %%
-results.forEach((name, seen) -> {
-    var asked = seen.stream().flatMap(run -> run.asked().stream())
-            .filter(a -> a.client().index() > 3).toList();      // not Europe's client
-    String letters;
-    try {
-        letters = new MyClassifier().letters(asked, ms(200), ms(600), ms(20));
-    } catch (RuntimeException todo) {
-        letters = "(write MyClassifier first)";
-    }
-    System.out.printf("%-22s%s%n", name, letters);
-})
-
-// %% [markdown]
-// <details><summary>Answer</summary>
-//
-// *Single copy* and *quorum* are PC/EC, *last writer wins* is PA/EL, and the other two are PC/EL, because most requests are local reads.
-// PA/EC stays empty. Such a store would wait for other regions on a healthy network, but stop waiting when it suspects a partition. None
-// of ours changes its behaviour in that way.
-// </details>
-
-// %% [markdown]
-// ## The readings
+// ### The readings
 //
 // - Martin Kleppmann, [*A Critique of the CAP Theorem*](https://arxiv.org/abs/1509.05393), 2015, 14 pages, and his post [*Please stop calling databases CP or AP*](https://martin.kleppmann.com/2015/05/11/please-stop-calling-databases-cp-or-ap.html), 15 minutes.
 // - Daniel Abadi, [*Consistency Tradeoffs in Modern Distributed Database System Design*](http://www.cs.umd.edu/~abadi/papers/abadi-pacelc.pdf), IEEE Computer, 2012, 6 pages.
@@ -715,13 +799,13 @@ results.forEach((name, seen) -> {
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. What does *available* mean in the CAP theorem, and what does it mean to the people who run a website?
 // 2. During a partition a store answers every request, but a minute late. Is it available?
-// 3. Why is the database in section 1 not AP, even though its isolated replica answers reads?
+// 3. Why is the database in section 2 not AP, even though its isolated replica answers reads?
 // 4. Reads have slope 4 in the quorum store and slope 2 in the single-copy store. Why would anyone choose the quorum store?
-// 5. You move the primary to the region with the most writers. Which slopes in section 5 change?
+// 5. You move the primary to the region with the most writers. Which slopes change?
 // 6. Can a sequentially consistent store have slope 0 for both reads and writes?
 // 7. Which part of PACELC matters on a day without any failure?
 // 8. "We use MongoDB, so we are PA/EC." What would you check?
@@ -739,13 +823,13 @@ results.forEach((name, seen) -> {
 // 8. How it is configured: which server answers reads, and how many servers must acknowledge a write.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
 // | delay sensitivity | how many times an operation must wait for a message to cross the network |
 //
-// ## Further
+// ### Further
 //
 // - Read and summarize *A Critique of the CAP Theorem*: what does it claim, what does it assume, and what is its evidence? Compare your
 //   summary with sections 4 and 5 and the appendix.
@@ -756,7 +840,7 @@ results.forEach((name, seen) -> {
 //   wins*?
 
 // %% [markdown]
-// ## Appendix: two experiments, and the finer points (optional)
+// ### Appendix: a puzzle, and the finer points (optional)
 //
 // ### One lost message
 //
@@ -782,33 +866,15 @@ healthy.touch().hide("Wake", "Tick")
 // Without the `Replicate` to Asia, Bob's read is stale. Without the `Forward` or the `Done`, his write is never answered.
 // </details>
 //
-// ### Without rule 2
-//
-// In *ordered writes*, Bob writes `x`, waits for the acknowledgement, and immediately reads `x`. There is no partition.
-
-// %%
-var ownWrite = regions(() -> new Replica(Store.ORDERED_WRITES), 10, 2)
-        .client("Ann", c -> {})
-        .client("Bob", c -> {
-            c.call(c.node(1), write("x", 1), seconds(1));   // waits for the response
-            c.call(c.node(1), read("x"), seconds(1));
-        }).run(ms(75));
-draw(ownWrite)
-
-// %% [markdown]
-// Bob sees his own write. *Try it:* delete the line of rule 2, and run the class and this cell again. The `ok` now comes before
-// `replicate`, and Bob reads that `x` is empty, just after he was told that his write was done. The store has lost the guarantee called
-// *read your writes*. Restore the line afterwards.
-//
 // ### Linearizability: both must wait
 //
-// A linearizable store is also sequentially consistent, so the bound of section 5 applies. Could it, too, put all the waiting on writes?
+// A linearizable store is also sequentially consistent, so the lower bound above applies. Could it, too, put all the waiting on writes?
 // With perfect clocks and a known maximum delay, it could. The writer's server announces "x becomes 1 at noon", early enough to reach every
 // replica, and acknowledges the write after noon. All replicas switch at the same instant, so they can answer reads locally.
 //
 // But most servers set their clocks by exchanging messages. If a message takes anywhere between 30 and 50 ms, its receiver cannot tell
 // exactly when it was sent, so the clocks may differ by a part of that 20 ms uncertainty. Asia then switches a little before America. Bob
-// reads 1, and just afterwards Cleo reads "empty": the forbidden history of section 2. To prevent it, reads must wait too. Instant writes
+// reads 1, and just afterwards Cleo reads "empty": the forbidden history above. To prevent it, reads must wait too. Instant writes
 // fail for a similar reason: the servers could not tell which of two writes in quick succession came first.
 //
 // Attiya and Welch (1994) made this precise. If the longest and the shortest delay differ by u, and clocks are not synchronized by other
@@ -821,7 +887,7 @@ draw(ownWrite)
 // ### Causal consistency: neither must wait
 //
 // This model demands only that every client sees a write after the writes that may have caused it: those that its author had made or seen
-// before. Clients may see unrelated writes in different orders, so in the two-key example of section 5, Ann and Bob may both read "empty".
+// before. Clients may see unrelated writes in different orders, so in the two-key example above, Ann and Bob may both read "empty".
 //
 // `LocalReplica` without rule 3 provides this, and never waits. We call it the *causal* store. A server's log lists each write after
 // everything that the server knew at the time, and the others apply the log in that order, so an effect never arrives before its cause.
@@ -843,14 +909,14 @@ for (String name : List.of("causal", "primary and replicas")) {
 
 // %% tags=["check"]
 {
-    assert staleRead(cutOff) && !allAnswered(cutOff) : "section 1";
-    assert !staleRead(ownWrite) && allAnswered(ownWrite) : "rule 2";
+    assert staleRead(cutOff) && !allAnswered(cutOff) : "section 2";
+    assert !staleRead(ownWrite()) && allAnswered(ownWrite()) : "rule 2";
     assert allAnswered(twoKeys) && Asked.of(twoKeys.trace()).stream().allMatch(a -> a.at().plus(a.took()).toMillis() < 48) : "within d";
     assert twoKeys.trace().ofKind(Kind.DELIVER).stream().filter(e -> inWords(e.payload()).endsWith("is empty")).count() == 2 : "two keys";
     BiFunction<Long, Long, Boolean> fits = (bob, cleo) -> check(History.recorder().invoke("Ann", "write", 1L)
             .invoke("Bob", "read", null).ok("Bob", bob).invoke("Cleo", "read", null).ok("Cleo", cleo).ok("Ann", 1L).history(),
             linearizable(register())).passes();
-    assert !fits.apply(1L, null) && fits.apply(null, 1L) : "the history of section 2";
+    assert !fits.apply(1L, null) && fits.apply(null, 1L) : "the history above";
 
     assert !staleRead(healthy) && allAnswered(healthy) : "the puzzle";
     for (Event e : healthy.trace().ofKind(Kind.SEND)) {
@@ -916,8 +982,5 @@ for (String name : List.of("causal", "primary and replicas")) {
 
 // %% tags=["check"] without="RULE 2"
 {
-    assert staleRead(regions(() -> new Replica(Store.ORDERED_WRITES), 10, 2).client("Ann", c -> {}).client("Bob", c -> {
-        c.call(c.node(1), write("x", 1), seconds(1));
-        c.call(c.node(1), read("x"), seconds(1));
-    }).run(ms(75))) : "without rule 2";
+    assert staleRead(ownWrite()) : "without rule 2";
 }

@@ -1,16 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 56 · Dynamo and Cassandra
 //
-// A majority-based store stops accepting writes when it cannot reach more than half of its servers. For Amazon, a rejected "add to cart"
-// was a lost sale, so it built Dynamo: a store without a leader, which accepts writes on both sides of a broken network and sorts out the
-// conflicts later. Cassandra and Riak grew from its design.
+// **Can both sides of a partition accept writes, without losing any?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 20–40 min · the assigned readings 90 min |
-// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums · [15](../1-the-problem/15-time-and-clocks.ipynb): vector clocks |
-// | **You can then** | trace a read and a write through a coordinator; tell whether two versions conflict or one supersedes the other; choose N, R and W, and explain what they do and do not guarantee; explain how replicas catch up after a failure |
-// | **Its model** | *network:* delays, loses, partitions · *processes:* servers may be unreachable, but keep their data · *timing:* timeouts, which may be wrong |
+// For Amazon, a rejected "add to cart" was a lost sale. So it built Dynamo, a store without a leader, which accepts writes first and sorts
+// out the conflicts later.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -20,15 +14,38 @@ import distsys.see.Timeline;
 
 lesson("56-dynamo-and-cassandra", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Drawing: a cart forks, and is merged again
+sketch("Ann removes a book from her cart, and it comes back", "before", "phone laptop", "after")
+        .subtitle("each box is a version of the cart; the phone and the laptop are on different sides of a partition")
+        .holds("before", "one cart").holds("phone", "through server A").holds("laptop", "through server B").holds("after", "merged cart")
+        .role("before", "book").role("phone", "empty").role("laptop", "book, lamp").role("after", "book (!), lamp")
+        .arrow("before", "phone", "remove book", "On her phone, Ann removes the book.")
+        .arrow("before", "laptop", "add lamp", "Her laptop still sees the book, and she adds a lamp there.")
+        .arrow("phone", "after", "merge", "The partition heals, and the store has two carts.")
+        .arrow("laptop", "after", "merge", "The shop takes every item that is in either.")
+
 // %% [markdown]
+// The cart's past is no longer a line, like a log: it forks and joins again. Amazon's carts really behaved like this. An added item was
+// never lost, but a deleted one could reappear. We will see how the store knows that it must keep both branches, and you will write that
+// part.
+//
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 25–45 min · the assigned readings 90 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums · [15](../1-the-problem/15-time-and-clocks.ipynb): vector clocks · [30](../3-gossip/30-epidemics.ipynb): anti-entropy · [52](52-cap-and-pacelc.ipynb): CAP |
+// | **You can then** | find a key's replicas; tell whether two versions conflict; choose N, R and W, and explain what they guarantee; explain how replicas catch up |
+// | **Its model** | network: delays, losses, partitions · processes: may be unreachable, but keep their data · timing: timeouts, which may be wrong |
+//
 // ## 1 · The book comes back
 //
-// A shop stores Ann's cart on three servers, A, B and C. In this example, any one of them can accept a write without waiting for the
-// others. Ann puts a book in her cart. Then a *partition* splits the network in two: her phone can reach only A, and her laptop only B and
-// C. On the phone she removes the book. On the laptop she adds a lamp. After the partition has healed, she looks at her cart.
+// Dynamo stores small values under keys. It has two operations, `Get` and `Put`, each on a single key. Every key has **N** replicas, and
+// any of them can take a request. That one is the request's **coordinator**. It passes the request to the others, and responds to a read
+// when **R** replicas have replied, or to a write when **W** have stored it. It counts itself, and unlike in two-phase commit, no replica
+// gets to vote no.
 //
-// `Server` is the course's implementation of Dynamo, and `(3, 1, 1)` means three copies, of which a read and a write each wait for one.
-// Collapsed cells only set up, draw and measure: run them, but you need not read them.
+// Let's run Ann's story on the library's Dynamo, `Server`, with R = W = 1. Our helper `three` builds the servers A, B and C. `change`
+// reads the cart through one server, edits it and writes it back. `look` only reads.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: named servers, and a client that reads and changes a cart
@@ -53,7 +70,7 @@ void change(Client c, int server, String how) {   // reads, then writes: "+book"
 void look(Client c, int server) { c.log("sees " + items(read(c, server))); }
 
 // %%
-var cart = three(() -> new Server(3, 1, 1))
+var cart = three(() -> new Server(3, 1, 1))        // N, R, W
         .client("phone", c -> {
             change(c, A, "+book");
             c.pause(ms(200));
@@ -67,46 +84,186 @@ var cart = three(() -> new Server(3, 1, 1))
 cart.logBook()
 
 // %% [markdown]
-// The book is back. Both writes were acknowledged, so when the partition healed there were two carts: an empty one, and one with a book and
-// a lamp. The store kept both, and the shop merged them by taking every item that is in either. Amazon's carts had the same property: an
-// added item was never lost, but a deleted one could reappear.
+// Both writes during the partition were acknowledged, and the book is back. That is the price of a store that is *always writeable*. In
+// the terms of [lesson 52](52-cap-and-pacelc.ipynb), Dynamo is PA/EL: it puts availability and latency before consistency.
 //
-// That is the price of a store that is *always writeable*: one that accepts a write as long as enough servers can be reached, no matter
-// which. Let's see how such a store works, and how it knew that it had to keep both carts.
+// ## 2 · Which version wins: version vectors
 //
-// ## 2 · How it works
+// Each write creates a new *version* of the cart. Which versions may a server discard?
 //
-// ### What Dynamo is for
+// The obvious answer is to stamp each version with the time, and keep the latest. But suppose that in section 1 the phone had written just
+// after the laptop. Its empty cart would win, and the lamp would vanish, although the phone had never heard of any lamp. What matters is
+// not when a client wrote, but what it had *seen*. If it read a version and then changed it, the old version can go. If it never saw that
+// version, we must keep both.
 //
-// Dynamo stores small values, such as carts, under keys. It has two operations, `get` and `put`, each on a single key, and no transactions.
-// It runs on hundreds of servers, a few of which are always down or slow. If one leader had to order all writes to a key, writes would stop
-// whenever that leader was unreachable. So Dynamo has no leader: all servers run the same code, and several can accept a write to the same
-// key.
+// So each version carries a summary of the writes on which it builds. Every coordinator numbers the writes to a key that it handles, and a
+// **version vector** has one such counter per coordinator. `[A,2][B,1]` means "this version includes the first two writes through A and
+// the first write through B". It is [lesson 15](../1-the-problem/15-time-and-clocks.ipynb)'s vector clock, but counts only the writes to
+// one key.
 //
-// The picture shows the three roles that a server can have for one key. A few servers, the key's *replicas*, each store a copy. The one
-// that receives a request is its *coordinator*, and passes it to the others. The remaining servers are *substitutes*, which step in when a
-// replica does not respond. That leaves us with three questions. Which servers store a key? How many of them must a request wait for? And
-// what happens when two writes conflict?
+// How does the coordinator know what the client had seen? Every read returns a vector, and the client sends it back with its next `Put`,
+// as the **context**. The coordinator copies the context and sets its own entry to its next number. Ann's book was `[A,1]`, so the phone's
+// write through A got `[A,2]`, and the laptop's through B got `[A,1][B,1]`.
+//
+// > **To compare two vectors,** go through them entry by entry, counting a missing entry as 0. If X is at least as large as Y in every
+// > entry, and larger in one, X **supersedes** Y, and Y can be discarded. If each is larger than the other somewhere, they are
+// > **concurrent**: keep both.
+//
+// | X | Y | entry by entry | result |
+// |---|---|---|---|
+// | `[A,2]`, the phone's empty cart | `[A,1]`, the book | A: 2 > 1 | X supersedes Y |
+// | `[A,1][B,1]`, book and lamp | `[A,1]`, the book | A: 1 = 1, B: 1 > 0 | X supersedes Y |
+// | `[A,2]`, the phone's empty cart | `[A,1][B,1]`, book and lamp | A: 2 > 1, but B: 0 < 1 | concurrent |
+// | `[A,9][B,1]` | `[A,1][B,2]` | A: 9 > 1, but B: 1 < 2 | concurrent; the sum is irrelevant |
+//
+// The third row is how the store knew that it had to keep both carts. Concurrent versions are called **siblings**. The store cannot merge
+// them, because it does not know what the bytes mean. So it hands all siblings to the next reader, and the application merges them, which
+// is called *reconciliation*. Our shop takes their union, which cannot tell a removed book from one that was never there.
+//
+// The context of such a read takes the maximum of each entry. For `[A,2]` and `[A,1][B,1]`, that is `[A,2][B,1]`. So when the application
+// writes the merged cart back, it supersedes both siblings, and the conflict is over.
+//
+// Here are five versions, D1 to D5, from the Dynamo paper. A `Seen` is a version vector, and `Seen.NONE` the empty one. Our helper `write`
+// takes a context; `read` returns a `GetOk` with the `versions()` and their context, `seen()`.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: Dynamo's parts
-sketch("No leader: the server that receives a request coordinates it", "app", "A", "B C D E")
-        .subtitle("five equal servers; A, B and C store Ann's cart, and for other keys the roles differ")
-        .role("app", "cart service").role("A", "coordinator, replica").role("B C", "replica").role("D E", "substitute")
-        .holds("app", "merges conflicts").holds("A B C", "Ann's cart").holds("D E", "other keys")
-        .arrow("app", "A", "get or put", "The application sends its request to one of the key's replicas, which becomes the coordinator.")
-        .arrow("A", "B", "request", "The coordinator passes it to the second replica.")
-        .arrow("A", "C", "request", "At the same time, it passes it to the third.")
-        .arrow("B", "A", "reply", "The faster one replies.")
-        .arrow("A", "app", "response", "Two of three replicas have done the work, so the coordinator responds without waiting for C.")
+// %%
+var figure = three(() -> new Server(3, 2, 2)).client("clients", c -> {
+    c.log("wrote " + write(c, A, "D1", Seen.NONE));
+    c.log("wrote " + write(c, A, "D2", read(c, A).seen()));
+    Seen context = read(c, A).seen();                       // both clients read D2
+    c.log("wrote " + write(c, B, "D3", context));
+    c.log("wrote " + write(c, C, "D4", context));
+    GetOk siblings = read(c, A);
+    c.log("read  " + siblings.versions());
+    c.log("wrote " + write(c, A, "D5", siblings.seen()));
+    c.log("read  " + read(c, B).versions());
+}).run(seconds(1));
+figure.logBook()
 
 // %% [markdown]
-// ### Which servers store a key: the ring and the preference list
+// D3 is larger in B's entry and D4 in C's, so the read returns both. D5 is at least as large as either in every entry, so only D5 remains.
+// *Try it:* write D5 with the old `context`. What does the last read return?
 //
-// How can every server find a key's replicas without asking a central directory? It computes them. A hash function turns each key into a
-// number that looks random. Imagine all these numbers arranged in a circle, the **ring**, on which each server also has a position. To
-// place a key, hash it and walk clockwise. The servers, in the order in which you meet them, are the key's **preference list**. The first
-// **N**, usually three, are its **replicas**, and those further down are its substitutes. Move the key with the slider.
+// <details><summary>Don't the vectors grow forever?</summary>
+//
+// A vector has one entry for each server that has coordinated a write to the key. Usually those are only its N replicas, but failures bring
+// in others. When a vector reaches a limit, such as ten entries, Dynamo drops the least recently updated one. It may then fail to recognize
+// that one version supersedes another, and return them as siblings.
+// </details>
+//
+// ### Your turn: versions that are never lost
+//
+// `MyVersions` holds what one server stores for one key; its field `server` is that server's name. `write(value, seen)` is called when a
+// client, which the check calls a customer, writes through this server with the context `seen`. Readers get `versions()`.
+//
+// You create a version with `new Version(value, server, number, seen)`. Its `number` says which of this server's writes it is, counting
+// from 1. Store `seen` unchanged: together, these parts determine the vector.
+//
+// In stage 1 there is one server, and one customer who always reads before writing. Write `write`, so that each version replaces the
+// previous one. You may add fields, and can leave `merge` for later. The initial list is immutable, so assign a new one.
+
+// %%
+class MyVersions implements Versions {
+    final String server;
+    List<Version> versions = List.of();
+
+    MyVersions(String server) { this.server = server; }
+
+    @Override public void write(Object value, Seen seen) {
+        // BEGIN SOLUTION
+        int number = Seen.of(versions).of(server) + 1;
+        merge(List.of(new Version(value, server, number, seen)));
+        // END SOLUTION
+    }
+
+    @Override public void merge(List<Version> theirs) {
+        // BEGIN SOLUTION
+        var all = new ArrayList<>(versions);
+        for (Version version : theirs) if (!all.contains(version)) all.add(version);
+        versions = all.stream().filter(a -> all.stream().noneMatch(b -> b.seen().of(a.server()) >= a.number())).toList();
+        // END SOLUTION
+    }
+
+    @Override public List<Version> versions() { return versions; }
+}
+
+// %%
+grade("56-versions", MyVersions.class)
+
+// %% [markdown]
+// ## 3 · Two writes through one server: dots
+//
+// What if two concurrent writes have the same coordinator? Two clients have both read `[A,1]`, and both write through A. The first adds a
+// lamp, and gets `[A,2]`. The second adds tea, and gets `[A,3]`. Let's apply our rule. `x.of("A")` is a vector's entry for A, and `with`
+// returns a copy with a raised entry.
+
+// %%
+boolean supersedes(Seen x, Seen y) {
+    for (String server : y.last().keySet()) {      // the servers that y names
+        if (x.of(server) < y.of(server)) return false;
+    }
+    return !x.equals(y);
+}
+Seen lamp = Seen.NONE.with("A", 2), tea = Seen.NONE.with("A", 3);
+supersedes(tea, lamp) ? "the lamp is discarded" : "the lamp stays"
+
+// %% [markdown]
+// We have lost an acknowledged write! `[A,3]` claims to include A's second write, although the tea's writer never saw it.
+//
+// The vector has mixed up two facts: which write this is, and what its writer had seen. A **dotted version vector** keeps them apart. It
+// stores the context unchanged, and beside it the write's own server and number, called the *dot*.
+//
+// | version | plain vector | dot: which write is this? | context: what had its writer seen? |
+// |---|---|---|---|
+// | lamp | `[A,2]` | A's write 2 | `[A,1]` |
+// | tea | `[A,3]` | A's write 3 | `[A,1]` |
+//
+// Now **a version is discarded only if the writer of another version had seen its dot**. The tea's writer had seen only A's write 1, so
+// the lamp should stay. This refinement came after the paper. The open-source store Riak uses it, and so does our `Server`; the helper
+// `dots` lists what A keeps.
+
+// %% jupyter={"source_hidden": true}
+// Helper: dots(run), the versions of the cart on A, each with its dot and context
+Grid dots(Run<?> run) {
+    var table = Grid.of("Which versions does A keep?", "at the end of the run").heads("version", List.of("dot", "context"));
+    for (Version v : ((Server) run.node(A)).versions("cart")) {
+        table = table.row("" + v.value(), List.of(Grid.Cell.of(v.server() + "'s write " + v.number()), Grid.Cell.of("" + v.seen())));
+    }
+    return table;
+}
+
+// %%
+var sameServer = three(() -> new Server(3, 2, 2)).client("clients", c -> {
+    write(c, A, "book", Seen.NONE);
+    Seen context = read(c, A).seen();              // both clients read the book
+    write(c, A, "book, lamp", context);
+    write(c, A, "book, tea", context);
+}).run(seconds(1));
+dots(sameServer)
+
+// %% [markdown]
+// The first version is gone, because later writers had seen it. The other two are siblings.
+//
+// ### Stage 2: siblings
+//
+// Several customers now write through your server, some with old contexts. Make `write` remove exactly the versions that its writer had
+// seen. Every write needs its own number, even if two have the same value or context. The order of the list does not matter.
+//
+// A version's dot is its `server()` and `number()`. If `seen.of("n0")` is 2, the writer had seen writes 1 and 2 of the server n0; 0 means
+// none. If you need it, `Seen.of(versions)` is a vector that covers these versions and all that they replaced.
+
+// %%
+grade("56-versions", MyVersions.class)
+
+// %% [markdown]
+// ## 4 · Which servers store a key: the ring and the preference list
+//
+// Dynamo shards its keys over hundreds of servers, and has no master to ask where a key is. The obvious formula is `hash(key) % servers`.
+// But when five servers become six, five keys in six get a different remainder, and nearly all the data must move.
+//
+// Instead, arrange all hash values in a circle, the **ring**, on which each server also has a position. To place a key, hash it and walk
+// clockwise. The servers, in the order in which you meet them, are the key's **preference list**. The first N are its replicas, and the
+// rest are *substitutes* for when a replica is unreachable. Our helper `ring` draws this; move the key with the slider.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: ring(key), five servers on the ring and the preference list of a key at this position
@@ -145,23 +302,172 @@ Chart ring(int key) {
 knob("position of the key", 0, 99, key -> ring(key)).at(7)
 
 // %% [markdown]
-// Why a ring? Because little changes when a server joins. It becomes a replica only for the keys whose walk meets it among the first N
-// servers, and all other keys stay where they are. This is **consistent hashing** (lesson 18).
+// Now imagine a new server F at 10. It becomes the first replica of the keys between E, at 92, and itself. Every other key keeps its first
+// replica. On average a sixth of the copies move, and all of them move to F. This is **consistent hashing**, which has nothing to do with
+// CAP's consistency.
 //
 // With one position per server, some servers would get much longer stretches of the ring than others, and a failed server's whole load
 // would fall on its few neighbours. So Dynamo gives each server many positions, called **virtual nodes**. The stretches then even out, and
 // a failed server's load is shared by many different neighbours. A stronger machine simply gets more positions.
 //
-// The walk skips a position whose server is already on the list, so that the N replicas are different machines. Dynamo also spreads them
-// over several data centres, so that a key survives the loss of one.
+// The walk skips a position whose server is already on the list, so that the replicas are different machines. An administrator adds and
+// removes servers, and they learn the new ring by gossip. Silence alone never removes a server, since most outages are short.
 //
+// ## 5 · What R and W guarantee
+//
+// Why not always use R = W = 1? Let C miss a write, and then read through C.
+
+// %% jupyter={"source_hidden": true}
+// Helper: quorumTable(experiment), what Ann gets for each R and W
+String outcome(Run<?> run) {
+    if (run.sent("PutOk") == 0) return "write not acknowledged";
+    if (run.sent("GetOk") == 0) return "read not answered";
+    return run.logBook().text().contains("sees []") ? "STALE: empty cart" : "sees her write";
+}
+Grid quorumTable(BiFunction<Integer, Integer, Run<?>> experiment) {
+    var table = Grid.of("Does Ann's read find her write?", "one run for each setting").heads("", List.of("R = 1", "R = 2", "R = 3"));
+    for (int w : List.of(1, 2, 3)) {
+        table = table.row("W = " + w, Stream.of(1, 2, 3).map(r -> Grid.Cell.of(outcome(experiment.apply(r, w)))).toList());
+    }
+    return table;
+}
+
+// %%
+Run<?> readAfterWrite(int r, int w) {
+    return three(() -> new Server(3, r, w)).client("Ann", c -> {
+        write(c, A, List.of("book"), Seen.NONE);
+        c.pause(ms(30));
+        look(c, C);
+    }).partition(ms(0), ms(10), C).run(ms(200));
+}
+quorumTable((r, w) -> readAfterWrite(r, w))        // tries each R and W
+
+// %% [markdown]
+// With R = 1, C answers alone, and the read is stale. With W = 3, one unreachable replica blocks the write. R = 2 with W = 1 was lucky:
+// had B missed the write too, B and C could have answered without it.
+//
+// In general, at most N − W replicas lack an acknowledged write, so a read must hear from more than that: **R + W > N**. Then reads and
+// writes use overlapping quorums, as in [lesson 14](../1-the-problem/14-failure-modes.ipynb), and the vectors tell the coordinator which
+// reply is newer.
+//
+// Writes can do without N − W replicas, and reads without N − R. With three replicas, (N, R, W) = (3, 2, 2) is the only setting that has
+// the overlap and lets both continue while one is down, so it is the usual choice. It also never waits for the slowest replica. That
+// mattered to Amazon, which set its targets for the 99.9th percentile of request latency.
+//
+// The overlap is not linearizability. While a write has reached only A, one read may hear from A and B and return it, and a later read may
+// hear from B and C and miss it. Lesson 52's quorum store prevents that by writing back before it responds. Dynamo does not.
+//
+// ## 6 · Sloppy quorums and hinted handoff
+//
+// With W = 2, cutting off B and C would stop Ann's write, even with D and E healthy and within reach. That is just what Amazon wanted to
+// avoid. So Dynamo uses the first N *reachable* servers on the preference list, and counts their replies towards R and W. This is a
+// **sloppy quorum**. One that counts only the key's own replicas is *strict*.
+//
+// The write must still get to B and C, where later reads will look for it. So a substitute receives it with a **hint** that names the
+// replica for which it is meant. The substitute stores such writes apart from its own data, keeps trying to deliver them, and deletes them
+// when it has succeeded. This is **hinted handoff**.
+//
+// Here is a recording of our implementation with (3, 2, 2). Bob is on the side of B and C. He reads during the partition, and again after
+// it.
+
+// %% tags=["recorded"]
+// Recorded: a write goes to substitutes, and a read misses it
+var substituted = sloppy(200);
+assert whatBobSaw(substituted).equals("Bob reads: nothing, then book");
+messages(substituted)
+        .violation(e -> e.kind() == Kind.DELIVER && briefly(e.payload()).equals("GetOk: nothing"), "stale")
+        .title("The write is acknowledged and R + W > N, yet Bob's first read misses it")
+        .subtitle("Store, Hinted and Handoff carry the book; Fetched is a replica's reply to a read")
+
+// %% [markdown]
+// A's messages to B and C are lost, so after a timeout it turns to D and E. The write is now on A, D and E, but Bob's read hears from B
+// and C. The overlap argument assumed that both choose from the *same* N servers, and **a sloppy quorum gives that up**. Only after the
+// handoff does Bob see the book.
+//
+// ## 7 · The whole protocol
+//
+// 1. The client sends its request to a reachable server near the top of the key's preference list, which coordinates it.
+// 2. For a write, the coordinator creates a version from the client's context and its own next number. It sends all its versions of the
+//    key to the other replicas, or with hints to substitutes, and responds when W servers have stored them.
+// 3. For a read, it collects R replies, discards superseded versions, and returns the rest with a context. The application reconciles any
+//    siblings in its next write.
+// 4. After responding to a read, the coordinator sends the newest versions to any replica that returned older ones. This is **read
+//    repair**.
+// 5. Some keys are never read, and a substitute can die with its hints. So replicas also run [lesson 30](../3-gossip/30-epidemics.ipynb)'s
+//    anti-entropy in the background. They compare Merkle trees, descend only where the hashes differ, and exchange just those keys.
+//
+// Handoff, read repair and anti-entropy all just send versions, which the receiver combines with its own. The result depends only on which
+// versions it has received, not on their order or on duplicates. So once writes stop and partitions heal, all replicas converge on the
+// same siblings: the store is eventually consistent.
+//
+// The main cost falls on the programmer, who must reconcile every kind of value. **Cassandra**, a widely used descendant, kept the ring
+// and the repairs but dropped siblings: the last writer wins, so a concurrent write, or one stamped by a slow clock, can silently vanish.
+// Each request chooses its R or W as a *consistency level*, such as `ONE`, `QUORUM` (a majority of N) or `ALL`, and those quorums are
+// strict.
+//
+// ### Stage 3: replicas meet
+//
+// Write `merge(theirs)`, on which all three repairs rely. It is called with all of another server's versions, in any order. The list may
+// be out of date, or one that you have received before.
+//
+// Keep each version from either list exactly once, unless the writer of another version had seen it. A version's context is its `seen()`,
+// and `equals` recognizes two copies of one version. This merges lists of versions, not carts: reconciling the values is the application's
+// job. And never reuse a number in `write`, even if all your own versions have been replaced.
+
+// %%
+grade("56-versions", MyVersions.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Track what a writer had seen, not when it wrote.** Version vectors detect conflicts; the application resolves them.
+// 2. **Consistent hashing places keys without a master,** and moves few of them when servers change.
+// 3. **R + W > N finds acknowledged writes only with strict quorums.** Sloppy quorums trade that for availability, and repair later.
+//
+// Test yourself, and then try [the readings](#The-readings).
+//
+// 1. A coordinator collects `[A,2][B,1]`, `[A,1][B,1]` and `[A,1][C,1]`. What does it return, and with which context?
+// 2. With strict quorums, N = 5 and W = 4, how small can R be without stale reads? How many replicas may be down?
+// 3. A write times out with fewer than W confirmations. Can a later read return it?
+// 4. Why would you not sell the last seat on a flight through Dynamo?
+//
+// <details><summary>Our answers</summary>
+//
+// 1. The first and the third, as siblings, with the context `[A,2][B,1][C,1]`. The first supersedes the second.
+// 2. R = 2. Writes can do without one replica, and reads without three.
+// 3. Yes. Nothing is undone, and the repairs spread it.
+// 4. Two coordinators could each sell it. The vectors would reveal the conflict only after both buyers had been told yes.
+// </details>
+//
+// ## The next problem
+//
+// Version vectors notice when two clients change the *same* key. But many rules span several: two accounts must not be overdrawn in total,
+// or one of two doctors must stay on call. Transactions let us read and write several keys together. When two of them run at the same
+// time, does each behave as if it were alone?
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### One request through its coordinator
 //
-// How many replicas must a request wait for? If it waited for all N, one dead server would block the key. So the **coordinator** responds
-// to a write when **W** replicas have stored it, and to a read when **R** have replied. The usual setting of (N, R, W) is (3, 2, 2), and
-// section 4 explains why.
-//
-// Let's follow one write. Ann has read her cart and changed it, and her cart's key hashes to 7, as in the picture.
+// The picture shows the three roles that a server can have for one key: coordinator, replica and substitute. Dynamo spreads a key's
+// replicas over several data centres, so that it survives the loss of one.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: Dynamo's parts
+sketch("No leader: the server that receives a request coordinates it", "app", "A", "B C D E")
+        .subtitle("five equal servers; A, B and C store Ann's cart, and for other keys the roles differ")
+        .role("app", "cart service").role("A", "coordinator, replica").role("B C", "replica").role("D E", "substitute")
+        .holds("app", "merges conflicts").holds("A B C", "Ann's cart").holds("D E", "other keys")
+        .arrow("app", "A", "get or put", "The application sends its request to one of the key's replicas, which becomes the coordinator.")
+        .arrow("A", "B", "request", "The coordinator passes it to the second replica.")
+        .arrow("A", "C", "request", "At the same time, it passes it to the third.")
+        .arrow("B", "A", "reply", "The faster one replies.")
+        .arrow("A", "app", "response", "Two of three replicas have done the work, so the coordinator responds without waiting for C.")
+
+// %% [markdown]
+// Let's follow one write with (3, 2, 2). Ann has read her cart and changed it, and its key hashes to 7, as in section 4.
 //
 // 1. Her client walks the ring from 7, and gets the preference list A, B, C, D, E. It sends `Put` to A, which becomes the coordinator. (A
 //    client that does not know the ring can send it to any server, which forwards it.)
@@ -170,118 +476,9 @@ knob("position of the key", 0, 99, key -> ring(key)).at(7)
 // 4. With A and B, W = 2 replicas have the write, so A responds `PutOk`. C still gets the write, only later.
 //
 // Now Ann reads, and her `Get` happens to go to C, which still has the old cart. C sends `Fetch` to A and B, and waits until it has R = 2
-// replies, counting its own. So it holds two versions, the old and the new, and should return only the new one in `GetOk`. But how can C
-// tell which is which?
+// replies, counting its own. The new version supersedes the old, so C returns only the new one in `GetOk`.
 //
-// ### Which version wins: version vectors
-//
-// The obvious answer is to stamp each version with the time, and keep the latest. But suppose that in section 1 the phone had written just
-// after the laptop. Its empty cart would win, and the lamp would vanish, although the phone had never heard of any lamp. What matters is
-// not when a client wrote, but what it had *seen*. If it read a version and then changed it, the old version can go. If it never saw that
-// version, we must keep both.
-//
-// So each version carries a summary of the writes on which it builds. Every coordinator numbers the writes to a key that it handles.
-// A **version vector** (the paper says *vector clock*) has one such counter per coordinator. `[A,2][B,1]` means "this version's history
-// contains the first two writes through A and the first write through B".
-//
-// How does the coordinator know what the client had seen? Every read returns the vector together with the value, and the client sends it
-// back with its next `Put`, as the **context**. The coordinator copies the context and sets its own entry to its next number. Here are the
-// three carts from section 1:
-//
-// ```text
-//                          book  [A,1]
-//                         /           \
-//        the phone reads it,         the laptop reads it,
-//        and writes through A        and writes through B
-//                       /               \
-//            empty  [A,2]               book, lamp  [A,1][B,1]
-// ```
-//
-// We may discard a version Y if another version X has all of Y's writes in its history. The counters tell us whether it has. If X's counter
-// for A is at least as large as Y's, then X contains every write through A that Y contains, provided that each of those writers had seen
-// the one before (we return to this below). If it is smaller, Y contains a write that X's author never saw.
-//
-// > **To compare two vectors,** go through them entry by entry, counting a missing entry as 0. If X is at least as large as Y in every
-// > entry, and larger in one, X **supersedes** Y, and Y can be discarded. If each is larger than the other somewhere, they are
-// > **concurrent**: keep both.
-//
-// | X | Y | entry by entry | result |
-// |---|---|---|---|
-// | `[A,2]`, the phone's empty cart | `[A,1]`, the book | A: 2 > 1 | X supersedes Y |
-// | `[A,1][B,1]`, book and lamp | `[A,1]`, the book | A: 1 = 1, B: 1 > 0 | X supersedes Y |
-// | `[A,2]`, the phone's empty cart | `[A,1][B,1]`, book and lamp | A: 2 > 1, but B: 0 < 1 | concurrent |
-// | `[A,9][B,1]` | `[A,1][B,2]` | A: 9 > 1, but B: 1 < 2 | concurrent; the sum is irrelevant |
-//
-// The third row is how the store in section 1 knew that it had to keep both carts. Here are the rule and that row in Java. A `Seen` is a
-// version vector, and `x.of("A")` is its entry for A.
-
-// %%
-boolean supersedes(Seen x, Seen y) {
-    for (String server : y.last().keySet()) {      // the entries of y
-        if (x.of(server) < y.of(server)) return false;
-    }
-    return !x.equals(y);
-}
-Seen phone = Seen.NONE.with("A", 2), laptop = Seen.NONE.with("A", 1).with("B", 1);
-supersedes(phone, laptop) || supersedes(laptop, phone) ? "keep one" : "keep both"
-
-// %% [markdown]
-// ### What happens to a conflict: the next reader merges it
-//
-// Concurrent versions are called **siblings**. The store cannot prevent them: the conflicting write may be on the other side of a
-// partition, and checking would mean waiting or rejecting the write. Nor can it merge them, because it does not know what the bytes mean.
-// So it hands all siblings to the next reader, and the application merges them. An application that cannot merge may let the latest
-// timestamp win, and accept the losses.
-//
-// The context of such a read takes the maximum of each entry. For `[A,2]` and `[A,1][B,1]`, that is `[A,2][B,1]`. So when the application
-// writes the merged cart back, it supersedes both siblings, and the conflict is over.
-//
-// The next cell replays the paper's figure 3, in which D1 to D5 are five versions of one value. Two clients read D2, and write D3 and D4
-// through different servers. Then D5 merges them.
-
-// %%
-var figure = three(() -> new Server(3, 2, 2)).client("clients", c -> {
-    c.log("wrote " + write(c, A, "D1", Seen.NONE));
-    c.log("wrote " + write(c, A, "D2", read(c, A).seen()));
-    Seen context = read(c, A).seen();                       // both clients read D2
-    c.log("wrote " + write(c, B, "D3", context));
-    c.log("wrote " + write(c, C, "D4", context));
-    GetOk siblings = read(c, A);
-    c.log("read  " + siblings.versions());
-    c.log("wrote " + write(c, A, "D5", siblings.seen()));
-    c.log("read  " + read(c, B).versions());
-}).run(seconds(1));
-figure.logBook()
-
-// %% [markdown]
-// D3 is larger in B's entry and D4 in C's, so the read returns both. D5 is at least as large as either in every entry, so only D5 remains.
-// *Try it:* write D5 with the old `context`. What does the last read return?
-//
-// <details><summary>Don't the vectors grow forever?</summary>
-//
-// A vector has one entry for each server that has coordinated a write to the key. Usually those are only its N replicas, but failures bring
-// in others. When a vector reaches a limit, such as ten entries, Dynamo drops the least recently updated one. It may then fail to recognize
-// that one version supersedes another, and return them as siblings.
-// </details>
-//
-// ### Two writes through one server: dots
-//
-// What if two concurrent writes have the same coordinator? Two clients have both read `[A,1]`, and both write through A. The first adds a
-// lamp, and gets `[A,2]`. The second adds tea, and gets `[A,3]`. That vector claims to contain A's second write, so our rule discards the
-// lamp, although the second client never saw it.
-//
-// The vector has mixed up two facts: which write this is, and what its writer had seen. A **dotted version vector** keeps them apart. It
-// stores the context unchanged, and beside it the write's own server and number, called the *dot*.
-//
-// | version | plain vector | dot: which write is this? | context: what had its writer seen? |
-// |---|---|---|---|
-// | lamp | `[A,2]` | A's write 2 | `[A,1]` |
-// | tea | `[A,3]` | A's write 3 | `[A,1]` |
-//
-// Now a version is discarded only if the writer of another version had seen its dot. The tea's writer had seen only A's write 1, so the
-// lamp stays. Riak uses dotted version vectors, and so do our servers. You will write their comparison in the exercise.
-//
-// ## 3 · The protocol in Java: reads and writes
+// ### The protocol in Java: reads and writes
 //
 // So far we have used the library's `Server`. Now we build a smaller one that you can change. We start with plain reads and writes, and
 // add a rule whenever a failure calls for one. Our server stores a single key, whose preference list is A, B, C, D, E, and clients contact
@@ -404,7 +601,7 @@ cards(normal).request("Put").until("PutOk").title("One write through its coordin
 // A responds as soon as B has confirmed, while the `Store` to C is still in flight. So a slow replica does not slow the request down. D and
 // E take no part.
 //
-// ## 4 · What R and W guarantee
+// ### One lost message
 //
 // If waiting for fewer replicas is faster, why not always use (3, 1, 1)? Here is a puzzle with that setting. Ann adds the book and removes
 // it through A, then adds a lamp through B. Click a message to lose it.
@@ -426,19 +623,6 @@ unsplit.touch().hide("Wake", "Stored", "Fetch", "Fetched")
 // Yes. Lose the second `Store` from A to B. B misses the removal, and with R = 1 it answers Ann's read alone, so she adds her lamp to a
 // cart that still contains the book.
 // </details>
-//
-// With (3, 1, 1), a read can be **stale**: it can miss a write that was acknowledged before the read began. Now take (3, 2, 2). An
-// acknowledged write is on two of the three replicas, so at most one lacks it. A read hears from two, so at least one of them has it, and
-// the vectors tell the coordinator which reply is newer.
-//
-// In general, at most N − W replicas lack the write, so a read must hear from more than that: **R + W > N**. Groups of replicas that are
-// large enough to overlap like this are called **quorums**.
-//
-// The overlap has two costs. The first is that fewer replicas may be down: writes can do without N − W of them, and reads without N − R.
-// With three replicas, (3, 2, 2) is the only setting that has the overlap and lets both continue while one is down. That is why it is the
-// usual choice.
-//
-// The second cost is waiting, because a request is as slow as the slowest reply that it needs. Section 8 measures this.
 //
 // ### Why R + W > N is not linearizability
 //
@@ -501,7 +685,7 @@ whoHadWhat(racing)
 // reply comes last, and returns nothing. Both reads had a proper quorum, yet the cart has gone back in time. To prevent this, a read would
 // have to write the value to W replicas *before* returning it, and Dynamo does not.
 //
-// ## 5 · Sloppy quorums and hinted handoff
+// ### Substitutes in Java
 //
 // What if fewer than W replicas can be reached? Here a partition separates B and C from the rest.
 
@@ -513,15 +697,8 @@ var strict = five(() -> new Coordinator(3, 2, 2)).client("Ann", c -> {
 strict.logBook()
 
 // %% [markdown]
-// Ann's write fails, although D and E are healthy and within reach. That is just what Amazon wanted to avoid. So Dynamo uses the first N
-// *reachable* servers on the preference list, and counts their replies towards R and W. This is a **sloppy quorum**. A quorum that counts
-// only the key's own replicas is called *strict*.
-//
-// The write must still get to B and C, where later reads will look for it. So a substitute receives it with a **hint** that names the
-// replica for which it is meant. The substitute stores such writes apart from its own data, keeps trying to deliver them, and deletes them
-// when it has succeeded. This is **hinted handoff**.
-//
-// Let's add both rules. After 50 ms, `followUp` asks one substitute for each replica that has not replied.
+// Ann's write fails, because `Coordinator` uses strict quorums. Let's add section 6's sloppy quorum and hinted handoff. After 50 ms,
+// `followUp` asks one substitute for each replica that has not replied.
 
 // %%
 class Sloppy extends Coordinator {
@@ -619,7 +796,7 @@ messages(away).title(whatBobSaw(away))
 // keep the overlap. Without rule 3 the write is acknowledged, but B and C stay behind, and Bob's second read is stale too.
 // </details>
 //
-// ## 6 · How replicas catch up
+// ### How replicas catch up
 //
 // How does a replica get a write that it has missed? Hints cover short outages, but a substitute can die before it delivers them, and a
 // replica can lose its disk. So Dynamo has two more ways to repair a replica: during a read, and in the background.
@@ -718,64 +895,11 @@ for (int differ : new int[] {0, 1, 10, 100, 1_000}) {
 // (the paper says *partitions*), many more than there are servers. A joining server takes over whole ranges from the others. Each range can
 // then move as one file, and its tree stays valid.
 //
-// Handoff, read repair and anti-entropy all just send versions, which the receiver merges with its own. The result depends only on which
-// versions it has received, not on their order or on duplicates. So once writes stop and every version has reached every replica, they all
-// hold the same siblings: the store is *eventually consistent* (lesson 55).
-
-// %% [markdown]
-// ## 7 · Your turn: versions that are never lost (35 min)
-//
-// `MyVersions` holds what one server stores for one key. Its constructor takes the server's name.
-//
-// | method | is called when |
-// |---|---|
-// | `write(value, seen)` | a customer writes through this server; `seen` is what that customer had seen |
-// | `merge(theirs)` | another server sends all the versions that it has, in any order. They may be out of date |
-// | `versions()` | a client reads, or this server sends its versions to another server |
-//
-// | you can use | meaning |
-// |---|---|
-// | `new Version(value, server, number, seen)` | a version: its value, the server that took the write, which write of this key it was on that server (counting from 1), and what its writer had seen |
-// | `seen.of("n1")` | the number of the last write of n1 that was seen; 0 for none |
-// | `Seen.of(versions)` | what a client has seen after reading all of these versions |
-//
-// The rule: a version is removed if the writer of some other version had seen it. Every other version is kept exactly once, even if two
-// have the same value. Their order does not matter.
-//
-// **Before you write any code**, answer two questions:
+// ### Two questions about the exercise
 //
 // - Two customers who have seen nothing write through n0, one after the other. Which numbers do their versions get?
 // - n1 sends a version that was replaced here long ago. How can you tell?
 
-// %%
-class MyVersions implements Versions {
-    final String server;
-    List<Version> versions = List.of();
-
-    MyVersions(String server) { this.server = server; }
-
-    @Override public void write(Object value, Seen seen) {
-        // BEGIN SOLUTION
-        int number = Seen.of(versions).of(server) + 1;
-        merge(List.of(new Version(value, server, number, seen)));
-        // END SOLUTION
-    }
-
-    @Override public void merge(List<Version> theirs) {
-        // BEGIN SOLUTION
-        var all = new ArrayList<>(versions);
-        for (Version version : theirs) if (!all.contains(version)) all.add(version);
-        versions = all.stream().filter(a -> all.stream().noneMatch(b -> b.seen().of(a.server()) >= a.number())).toList();
-        // END SOLUTION
-    }
-
-    @Override public List<Version> versions() { return versions; }
-}
-
-// %%
-grade("56-versions", MyVersions.class)
-
-// %% [markdown]
 // <details><summary>Our answers to the two questions</summary>
 //
 // They get the numbers 1 and 2. If both got 1, a client that had seen one of them would seem to have seen both. · You can tell because this
@@ -784,7 +908,7 @@ grade("56-versions", MyVersions.class)
 // </details>
 
 // %% [markdown]
-// ## 8 · Dynamo in operation
+// ### Dynamo in operation
 //
 // ### What waiting for a quorum costs
 //
@@ -831,7 +955,7 @@ tail
 // without the slower replica. Amazon cared about this end of the chart. It wanted nearly all customers to be served quickly, so it set its
 // targets for p99.9 instead of the mean.
 //
-// *Try it:* delete rule 1 in section 3, and run the cells again. Every setting now behaves like (3, 1, 1). Restore the line afterwards.
+// *Try it:* delete rule 1 in `Coordinator`, and run the cells again. Every setting now behaves like (3, 1, 1). Restore the line afterwards.
 //
 // ### When a server is gone for good: gossip
 //
@@ -918,7 +1042,7 @@ reveal(question, mainCause(100, 5))
 // At Amazon, 99.94% of the cart service's requests on one day saw exactly one version. The authors attribute increases in siblings to
 // concurrent writers, usually programs rather than people, and not to failures. That is a finding about their workload, not a law.
 //
-// ## 9 · Cassandra, simulated and real
+// ### Cassandra, simulated and real
 //
 // What became of this design? Cassandra, first built for searching Facebook's inboxes, took Dynamo's ring, replication and gossip. Its
 // values are rows with named columns, as in Bigtable (lesson 23). Today's version differs from Dynamo in three ways that matter here.
@@ -1019,7 +1143,7 @@ real.stop();
 // n3 answers the read with `ONE` alone, so the result is stale unless the missed writes have reached it by then. The read with `QUORUM`
 // fails, as it should, and succeeds once the others are back.
 //
-// ## The readings
+// ### The readings
 //
 // - Giuseppe DeCandia and others, [*Dynamo: Amazon's Highly Available Key-value Store*](http://www.read.seas.harvard.edu/~kohler/class/cs239-w08/decandia07dynamo.pdf), SOSP 2007. 60 minutes. Section 4 of the paper describes the design that this lesson follows; section 6 has the measurements.
 // - Avinash Lakshman and Prashant Malik, [*Cassandra: A Decentralized Structured Storage System*](http://www.cs.cornell.edu/projects/ladis2009/papers/lakshman-ladis2009.pdf), LADIS 2009. 30 minutes. Cassandra uses the φ accrual failure detector, which is listed in the further reading of lesson 14.
@@ -1047,7 +1171,7 @@ real.stop();
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. (N, R, W) = (3, 1, 3). What is fast, what is slow, and what happens while one server is down and has no substitute?
 // 2. A server has a version whose writer had seen [n0,2][n1,1]. It now receives write 3 of n0. May the server discard that write?
@@ -1073,7 +1197,7 @@ real.stop();
 //    anything that can be sold only once or must be counted exactly.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -1086,13 +1210,13 @@ real.stop();
 // | hinted handoff | a server stores a write for another server that cannot be reached, and passes it on later |
 // | read repair | after a read, the replicas that were behind are sent the newer versions |
 //
-// ## Further
+// ### Further
 //
 // - Merge the carts without bringing back what was deleted: lesson 55 builds a cart that can do this.
-// - In section 8, give the cart one shopper instead of two. What happens to the share of stale reads with (3, 1, 1)?
-// - In section 5, cut off only one of the three replicas. Does Ann still have to wait for a substitute? Which servers have her write?
-// - Make a read write its result to W replicas before it responds. Does the cart in section 4 still go back in time?
-// - In section 9, reduce the clock skew to 1 ms and add a second client that writes at the same moment as Ann. Which write survives?
+// - In `measure`, give the cart one shopper instead of two. What happens to the share of stale reads with (3, 1, 1)?
+// - In `sloppy`, cut off only one of the three replicas. Does Ann still have to wait for a substitute? Which servers have her write?
+// - Make a read write its result to W replicas before it responds. Does the cart in `racing` still go back in time?
+// - In `late`, reduce the clock skew to 1 ms and add a second client that writes at the same moment as Ann. Which write survives?
 
 // %% tags=["check"]
 {
@@ -1101,6 +1225,12 @@ real.stop();
     var carts = ((Server) cart.node(B)).versions("cart").stream().map(v -> v.clock().toString()).sorted().toList();
     assert carts.equals(List.of("[A,1][B,1]", "[A,2]")) : carts;
     assert ring(7).text().contains("A, B, C, D, E") && ring(60).text().contains("D, E, A, B, C") : "the ring";
+    Seen phone = Seen.NONE.with("A", 2), laptop = Seen.NONE.with("A", 1).with("B", 1);
+    assert supersedes(tea, lamp) && ((Server) sameServer.node(A)).versions("cart").size() == 2 : "only dots keep the lamp";
+    assert IntStream.range(0, 30).filter(hash -> hash % 5 != hash % 6).count() == 25 : "five keys in six";
+    for (int r = 1; r <= 3; r++) for (int w = 1; w <= 3; w++) {
+        assert outcome(readAfterWrite(r, w)).startsWith(w == 3 ? "write not" : r == 1 ? "STALE" : "sees") : r + ", " + w;
+    }
     BiPredicate<Seen, Seen> covers = (x, y) -> supersedes(x, y);
     assert !supersedes(phone, laptop) && !supersedes(laptop, phone) && !supersedes(phone, phone) : "keep both";
     Seen a1 = Seen.NONE.with("A", 1), a2 = a1.with("A", 2), a1b1 = a1.with("B", 1), a9b1 = a1b1.with("A", 9), a1b2 = a1.with("B", 2);

@@ -11,9 +11,12 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Keyed;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -24,6 +27,21 @@ import org.junit.jupiter.api.Order;
         explanation = "A version goes when another one is there whose writer had seen it. One number per server is enough to know that, if "
                 + "each write has a server, and a number of its own on that server.",
         visible = @Runs(seeds = 200, length = 12, nodes = 1), submission = @Runs(seeds = 1_500, length = 24, nodes = 1))
+@Stage(id = "replace", title = "One customer", in = VersionsStages.class, checks = {"inTurn", "replaces"}, seeds = 2,
+        task = "Write `write` for one server and a customer who always reads first, so that each version replaces the previous one. "
+                + "Number this server's writes from 1.",
+        calls = "new Version(value, server, number, seen): a value, which write of which server it is, and the unchanged context")
+@Stage(id = "siblings", title = "Siblings", in = VersionsStages.class, checks = {"overlapping", "concurrent"}, seeds = 10,
+        task = "Several customers now write through one server. A write removes only the versions that its writer had seen. "
+                + "Every write needs its own number, even if two have the same context.",
+        calls = {
+                "version.server(), version.number(): the version's dot",
+                "seen.of(name): the writer had seen that server's writes up to this number; 0 for none",
+                "Seen.of(versions): a vector that covers these versions and all that they replaced"})
+@Stage(id = "merge", title = "Replicas meet", in = VersionsStages.class, checks = {"apart", "meet", "late"}, seeds = 10,
+        task = "Write `merge`. Keep each version from either list exactly once, unless another version's writer had seen it. "
+                + "Lists may arrive late, twice, and in any order.",
+        calls = {"version.seen(): what its writer had seen", "version.equals(other): whether the two are the same write"})
 public final class VersionsExercise implements Exercise {
 
     /** Beyond any round limit that a store might set itself, and beyond 127, up to which equal Integers are the same object. */
@@ -32,6 +50,13 @@ public final class VersionsExercise implements Exercise {
     /** Enough for an answer that keeps every version, and works out on each read which ones were replaced. */
     @Override public long steps(Scope scope) {
         return 100_000_000L + 200_000L * scope.runs();
+    }
+
+    @Override public Description view() {
+        var rows = List.of(new Description.Row("version", Template.of("{first}")),
+                new Description.Row("sibling", Template.of("{sibling}")));
+        return new Description(null, null, new Description.Cards(Template.of("{sibling?has siblings}"), null, null, rows),
+                Description.NONE.messages(), Description.NONE.places(), Description.NONE.focus(), List.of());
     }
 
     @Order(1)

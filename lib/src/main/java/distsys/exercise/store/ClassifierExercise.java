@@ -9,6 +9,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -22,6 +23,17 @@ import org.junit.jupiter.api.Order;
         explanation = "The two halves look at different times, and only the first one counts requests without a response. If you look at "
                 + "responses alone, every store is available.",
         visible = @Runs(seeds = 60, length = 12, nodes = 1), submission = @Runs(seeds = 600, length = 40, nodes = 1))
+@Stage(id = "partition", title = "During the partition", checks = {"cut"}, seeds = 30,
+        task = "Start the label with `PC` if a request sent during the partition was never answered, and otherwise with `PA`. "
+                + "For now, end it with `/EL`.",
+        calls = {
+                "request.at(): when it was sent; the partition lasts from cut, inclusive, to healed, exclusive",
+                "request.took(): how long the response took, or null if none came",
+                "duration.toNanos(): a Duration as a long"})
+@Stage(id = "latency", title = "The latency", checks = {"calm"}, seeds = 30,
+        task = "End the label with `/EL` if the answered requests that were sent outside the partition took less than `far` on average, "
+                + "and otherwise with `/EC`. Don't round to milliseconds.",
+        calls = "far: the shortest round trip to another region")
 public final class ClassifierExercise implements Exercise {
 
     private static final Set<String> QUADRANTS = Set.of("PA/EL", "PA/EC", "PC/EL", "PC/EC");
