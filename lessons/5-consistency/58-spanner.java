@@ -1,15 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 58 · Spanner
 //
-// Google's Spanner spreads a database over data centres on different continents, yet its transactions behave as if they ran one at a time
-// on a single machine. It orders them by clock time, although no clock is exactly right. You will see why that is safe, and what it costs.
+// **Can clocks that are never exactly right put transactions in the right order?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 40–80 min · the assigned reading 90 min |
-// | **Needs** | [15](../1-the-problem/15-time-and-clocks.ipynb): clocks · [41](../4-consensus/41-commit-protocols.ipynb): two-phase commit · [50b](50b-isolation-levels.ipynb): snapshots and locks |
-// | **You can then** | follow a transaction through locks, two-phase commit and Paxos; prove that commit wait puts timestamps in real-time order; explain when a replica may answer a read without locks; write a leader that does both |
-// | **Its model** | *network:* delays messages, loses none · *processes:* do not crash, so leaders never change · *timing:* every clock's error is within a known bound · *transactions:* no two touch the same data |
+// Google's Spanner spreads a database over continents, yet its transactions behave as if they ran one at a time on a single machine. It
+// orders them by clock time, which is easy to get wrong.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -20,20 +15,8 @@ import distsys.run.Fault;
 
 lesson("58-spanner", "0.1")
 
-// %% [markdown]
-// ## 1 · A gift card is spent before it is sold
-//
-// Two shops in a chain each have a database server. Each sale is a *transaction*: a set of reads and writes that takes effect completely
-// (it *commits*) or not at all (it *aborts*). A server gives each transaction a **timestamp** from its own clock. That makes reports easy:
-// to see the whole chain as it was at one moment, ask every shop for its sales up to the same timestamp. No shop has to stop selling.
-//
-// Ann buys a gift card in shop A. When she has her receipt, she telephones Bob and reads him the card's number. Bob pays with it in shop
-// B, which takes the number on trust. Then he asks shop A for its sales up to the timestamp of his payment.
-//
-// Shop A's clock is 6 ms fast. Every message takes 1 ms, and so does the phone call: our customers are quick.
-
 // %% jupyter={"source_hidden": true}
-// Helpers: Ann buys and telephones; Bob pays and asks for a report
+// Drawing: a gift card is spent before it is sold; helpers for Ann, Bob and the shops
 class Ann extends Node<Object> {
     record PhoneCall() {}                              // carries no timestamp
     long stamp;
@@ -54,9 +37,6 @@ class Bob extends Node<Object> {
         else send(members().get(paysAt), new Commit("payment"));
     }
 }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: what Ann and Bob were told, and messages in words
 long card(Run<Node<?>> run) { return ((Ann) run.nodes().stream().filter(node -> node instanceof Ann).findFirst().get()).stamp; }
 Bob bob(Run<Node<?>> run) { return (Bob) run.nodes().stream().filter(node -> node instanceof Bob).findFirst().get(); }
 boolean inOrder(Run<Node<?>> run) { return card(run) < bob(run).stamp; }
@@ -74,9 +54,6 @@ String inWords(String message) {
         default -> Event.typeOf(message).toLowerCase() + " @" + time;
     };
 }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: two shops that trust their clocks; a title for their timestamps
 Cluster<Node<?>> trustingShops() {
     return cluster(1, GroupLeader::new).with(1, Ann::new).with(1, () -> new Bob(3, 0)).with(1, GroupLeader::new)
             .names("shopA", "Ann", "Bob", "shopB");
@@ -85,23 +62,34 @@ String stamps(Run<Node<?>> run) {
     return "The card gets timestamp " + inMs(card(run)) + " and the later payment " + inMs(bob(run).stamp)
             + (inOrder(run) ? ": the right order" : ", but the payment's should be larger");
 }
-
-// %%
 var naive = trustingShops().latency(constant(ms(1)))
         .fault(new Fault.ClockJump(ms(0), 0, ms(6))).run();    // A is 6 ms fast
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the messages of that run, which you can delay
-naive.touch().title("Does the later payment get the larger timestamp?").between(ms(9), ms(26)).hide("LogLine")
+naive.touch().title("Does Bob's report find the card that he paid with?").between(ms(9), ms(26)).hide("LogLine")
         .saying(message -> inWords(message))
         .check("the report includes the card", run -> hasCard(run))
 
 // %% [markdown]
-// Follow the arrows from the left; @ marks a timestamp in ms, and the replies labelled "committed" are the receipts. The card is sold
-// first, but gets the timestamp 17; the payment gets 14. So Bob's report finds nothing: according to the database, he has paid with a card
-// that had not been sold. No server has failed, and no message was lost.
+// Ann buys a gift card in shop A, telephones Bob, and he pays with it in shop B. Each shop gives its sale a timestamp from its own clock,
+// marked @, in ms. The card is sold first, but gets 17; the payment gets 14. No server has failed and no message was lost. Shop A's clock
+// is just 6 ms fast.
 //
-// Can one slow message make the report right? Click a message to delay it.
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 40–80 min · the paper 90 min |
+// | **Needs** | [15](../1-the-problem/15-time-and-clocks.ipynb): clocks · [41](../4-consensus/41-commit-protocols.ipynb): two-phase commit · [45](../4-consensus/45-raft-log.ipynb): replicated logs · [50b](50b-isolation-levels.ipynb): snapshots and locks |
+// | **You can then** | prove that Spanner's timestamps follow real time; trace a transaction across shards; say when a replica may answer a read; write a leader that does all this |
+// | **Its model** | network: delays, no loss · processes: no crashes · timing: clock error has a known bound · transactions: no two write the same row |
+
+// %% [markdown]
+// ## 1 · A gift card is spent before it is sold
+//
+// Why use timestamps at all? They make reports cheap. To see all shops as they were at one moment, ask each for its sales up to the same
+// timestamp. The report needs no locks, so no shop has to stop selling.
+//
+// Bob tries that at the end of the picture. His receipt, the reply labelled "committed", says 14, so he asks shop A for its sales up to 14.
+// He finds nothing: according to the database, he has paid with a card that had not been sold.
+//
+// Every message takes 1 ms, even the phone call. Can one slow message make the report right? Click a message to delay it.
 //
 // <details><summary>Answer</summary>
 //
@@ -109,68 +97,58 @@ naive.touch().title("Does the later payment get the larger timestamp?").between(
 // the database controls the receipt. Remember that: it is Spanner's whole trick.
 // </details>
 //
-// We want two things. Transactions must be *serializable*: the result is as if they had run one after another, here in timestamp order.
-// But that alone allows any order, even payment before sale. So we also want **external consistency**: if one transaction ends before
-// another begins in real time, the first has the smaller timestamp. The two together are also called *strict serializability*.
+// We want two things. Transactions must be serializable ([lesson 50b](50b-isolation-levels.ipynb)): the result is as if they had run one
+// after another, here in timestamp order. But that alone allows any order, even payment before sale. So we also want **external
+// consistency**: if one transaction ends before another begins in real time, the first has the smaller timestamp. The two together are also
+// called *strict serializability*: linearizability for whole transactions.
 //
-// Could a Lamport clock (lesson 15) provide it? Only if the database saw the connection. Had Ann paid herself, her client program could
-// have passed A's timestamp to B, which would have picked a larger one. But the phone call is outside the system. We draw it as an arrow,
-// yet no server sees it and it carries no timestamp. As far as the database can tell, Ann and Bob have nothing to do with each other.
+// Could a Lamport clock ([lesson 15](../1-the-problem/15-time-and-clocks.ipynb)) provide it? Only if the database saw the connection. Had
+// Ann paid herself, her client program could have passed A's timestamp to B, which would have picked a larger one. But the phone call is
+// outside the system. We draw it as an arrow, yet no server sees it and it carries no timestamp. As far as the database can tell, Ann and
+// Bob have nothing to do with each other.
 //
 // One central server could hand out all timestamps, but then every transaction on earth would need a round trip to it. Spanner uses the
 // one thing that Ann and Bob already share: real time.
 //
-// ## 2 · How it works
-//
-// Why use timestamps at all? A database can be strictly serializable without any clock, if every transaction locks all the rows that it
-// touches. But then every report would have to lock all that it reads, at servers that may be an ocean away, and hold up the sales. That is
-// a bad bargain when almost all transactions only read.
-//
-// So in Spanner only transactions that write take locks. Reports read *at a timestamp*, as Bob did, and that is correct only if the
-// timestamps are in real-time order. This section shows how a write gets such a timestamp: first a single write, then two that conflict,
-// then one that spans both shops. Section 5 follows a read.
-//
-// ### Where is the data? Shards and Paxos groups
-//
-// The data is too large for one machine, so Spanner divides it into *shards*, each a set of rows. In our example, each shop is a shard.
-// Each shard is copied to several **zones**, sets of machines in different data centres, so that it survives the loss of one and is close
-// to its readers.
-//
-// The copies of one shard, its *replicas*, form a **Paxos group**. You need only this much of Paxos (lesson 42): the group keeps a **log**,
-// a list of records that all replicas *apply* to their data in the same order. One replica, the **leader**, appends each record and sends
-// it to the others, its **followers**. Once a majority has stored a record, it is permanent: any later leader will find it.
-//
-// Spanner adds a rule that is not part of Paxos: the leader gives each record a timestamp, and **a group's timestamps only grow**.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: two Paxos groups in three zones
-sketch("Writes go to a group's leader; followers can serve reads", "Ann Bob", "A1 A2 A3", "B1 B2 B3")
-        .subtitle("two shards, A and B; each is a Paxos group with one replica in each of three zones")
-        .role("Ann Bob", "client").role("A1", "leader of A").role("A2 A3", "follower of A")
-        .role("B1", "leader of B").role("B2 B3", "follower of B")
-        .holds("A1 B1", "zone 1: log, data, locks").holds("A2 B2", "zone 2: log, data").holds("A3 B3", "zone 3: log, data")
-        .arrow("Ann", "A1", "commit", "Ann sends her write to the leader of the group that holds the row.")
-        .arrow("A1", "A2", "append", "The leader gives it a timestamp and sends the log record to its followers.")
-        .arrow("A1", "A3", "append", "The same to zone 3.")
-        .arrow("A2", "A1", "stored", "With the first reply, two of three replicas have the record: a majority.")
-        .arrow("A1", "Ann", "committed", "The leader sends Ann her receipt, after a short wait that we explain below.")
-        .arrow("Bob", "A3", "read at t", "Bob reads from the replica nearest to him, without locks.")
-
-// %% [markdown]
-// A replica does not overwrite a row. It adds a new *version* under the transaction's timestamp, and keeps the old ones for a while. This
-// is *multi-version concurrency control* (MVCC). To **read at timestamp t** is to take each row's newest version with a timestamp up to t.
-// If a card's balance became 50 euros at timestamp 10 and 30 euros at timestamp 20, a read at 15 returns 50, even if it arrives much later.
-// That holds as long as the old version is kept. Once it has been garbage-collected, a read at 15 fails with an error.
-//
-// ### Which timestamp does a write get? TrueTime and commit wait
+// ## 2 · How long is the commit wait?
 //
 // Shop A's mistake was to treat its clock as exact. Spanner's clock, **TrueTime**, returns an interval, `[earliest, latest]`, and
 // guarantees that the true time is inside it. Half its width is the uncertainty **ε** (epsilon). With ε = 4 ms, a clock that shows 14
 // returns [10, 18]. The machine does not know the true time, but it knows two things for certain: *it is not later than 18*, and *anything
 // before 10 has passed*.
 //
+// Where does the guarantee come from? Each data centre has time servers with GPS receivers or atomic clocks, two sources that fail in
+// unrelated ways. A machine polls several of them every 30 seconds, and in between widens its interval by the worst drift that it expects
+// of its own clock. In the 2012 paper, ε typically moves between 1 and 7 ms.
+//
 // Suppose that a shop takes `latest` as the timestamp, and holds back the receipt for a while, so that the next buyer gets a larger
-// timestamp at either shop. Each clock is at most 4 ms fast or slow. Make a guess now; section 4 measures it.
+// timestamp at either shop. Each clock is at most 4 ms fast or slow. Here is that shop. A client sends `Commit` and gets `Committed`, or
+// sends `ReadAt` and gets `Found`. A transaction is just a name, and timestamps are in microseconds (µs).
+
+// %%
+class Shop extends Node<Object> {
+    final int errorMs, waitMs;         // a real machine would not know its error
+    final TreeMap<Long, String> sold = new TreeMap<>();      // by timestamp
+    record WaitOver(NodeId client, String sale, long stamp) {}
+    Shop(int errorMs, int waitMs) { this.errorMs = errorMs; this.waitMs = waitMs; }
+
+    long clock() { return now().plusMillis(errorMs).toNanos() / 1_000; }
+    long latest() { return clock() + 4_000; }                // ε = 4 ms
+
+    @Override protected void receive(NodeId from, Object msg) {
+        switch (msg) {
+            case Commit request -> after(ms(waitMs),
+                    new WaitOver(from, request.transaction(), latest()));
+            case WaitOver(NodeId client, String sale, long stamp) -> {
+                sold.put(stamp, sale);                       // visible from now on
+                send(client, new Committed(sale, stamp));    // the receipt
+            }
+            case ReadAt(long at) ->    // a report; section 5 adds a rule for these
+                send(from, new Found(at, List.copyOf(sold.headMap(at, true).values())));
+            default -> {}
+        }
+    }
+}
 
 // %%
 var question = "After assigning a timestamp, how long must a shop wait to be safe "
@@ -178,48 +156,73 @@ var question = "After assigning a timestamp, how long must a shop wait to be saf
 predict(question, "", "4 ms", "8 ms", "16 ms")
 
 // %% [markdown]
-// To repair section 1, each leader follows two rules:
+// We give each shop's clock one of nine errors, from 4 ms slow to 4 ms fast, and let Ann and Bob shop with all 81 combinations. Messages
+// take only 0.1 ms, so that the network's delay cannot do the waiting for us. The helper `wrongOrders(wait)` counts the combinations in
+// which the payment does not get the larger timestamp, and `waitChart` draws the counts.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: Ann and Bob in two shops; 81 pairs of clocks; two pictures
+Cluster<Node<?>> twoShops(Supplier<Shop> shopA, Supplier<Shop> shopB) {
+    return cluster(1, shopA).with(1, Ann::new).with(1, () -> new Bob(3, 0)).with(1, shopB).names("shopA", "Ann", "Bob", "shopB");
+}
+long wrongOrders(int wait) {
+    return IntStream.range(0, 81).filter(i -> !inOrder(twoShops(() -> new Shop(i / 9 - 4, wait), () -> new Shop(i % 9 - 4, wait))
+            .latency(constant(micros(100))).withoutFields().run())).count();
+}
+Chart waitChart(double[] wrong) {
+    double[] waits = IntStream.range(0, wrong.length).asDoubleStream().toArray();
+    var chart = chart("Which waits keep the timestamps in order?").subtitle("81 combinations of two clocks, each wrong by at most ε = 4 ms")
+            .x("wait (ms)").y("combinations in the wrong order").yFrom(0).line("out of 81", waits, wrong).points("out of 81", waits, wrong);
+    for (int wait = 0; wait < wrong.length; wait++) if (wrong[wait] == 0) return chart.label(wait, 0, "none from " + wait + " ms on");
+    return chart;
+}
+StateTimeline commitWaits(Run<Node<?>> run) {
+    var picture = run.timeline().messages(e -> inWords(e.payload())).tone("good", "found card").title(stamps(run))
+            .subtitle("[earliest, latest] is the shop's TrueTime interval; @ marks a timestamp; the axis shows the true time");
+    for (Event over : run.trace().ofKind(Kind.FIRE)) {
+        if (!over.type().equals("WaitOver")) continue;
+        long s = over.message().number("stamp"), picked = run.trace().event(over.cause()).time();
+        picture = picture.bar(over.node().name(), Duration.ofNanos(picked), Duration.ofNanos(over.time()),
+                "[" + inMs(s - 8_000) + ", " + inMs(s) + "]: picks " + inMs(s) + "; waits until earliest passes "
+                        + inMs(s - 8_000 + (over.time() - picked) / 1e3));
+    }
+    return picture.between(ms(8), Duration.ofNanos(run.trace().end()).plus(ms(2)));
+}
+
+// %%
+double[] wrong = IntStream.rangeClosed(0, 10)                // waits, in ms
+        .mapToDouble(wait -> wrongOrders(wait)).toArray();
+waitChart(wrong)
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction: the shortest wait with no wrong order
+reveal(question, IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 0)
+        .mapToObj(wait -> wait + " ms").findFirst().orElse("longer"))
+
+// %% [markdown]
+// The line reaches zero at 2ε. With a wait of 7 ms, one combination still goes wrong: A's clock is the full 4 ms fast, and B's the full
+// 4 ms slow. Then A's timestamp is 2ε in the future, because its clock is ε ahead and it adds another ε to be safe. B's `latest` is
+// exactly the true time. A cannot tell whether this is the case, so it must always wait as if it were.
 //
-// 1. **Start rule.** After the commit request has arrived, the leader reads TrueTime and picks a **commit timestamp** s of at least
+// A real ε varies, so Spanner watches the clock instead of waiting for a fixed time. The server that commits a transaction follows two
+// rules:
+//
+// 1. **Start rule.** After the commit request has arrived, the server reads TrueTime and picks a **commit timestamp** s of at least
 //    `latest`. So s is never earlier than the true time at which the request arrived.
-// 2. **Commit wait.** No client may see the transaction's receipt or its writes until the leader's `earliest` is greater than s. So s is
-//    always in the past when a client learns of it. (The paper writes this test as `TT.after(s)`.)
+// 2. **Commit wait.** No client may see the transaction's receipt or its writes until the server's `earliest` is greater than s. So s is
+//    always in the past when a client learns of it.
 //
 // Why hide the writes as well as the receipt? If they were visible, Bob could learn of the card from a report instead of from Ann, and pay
-// while 18 is still in the future.
+// while s is still in the future.
 //
 // ### Why are the two rules enough?
 //
 // Here are Ann and Bob again, now with both rules. ε is 4 ms; A's clock is 3 ms fast, and B's is 3 ms slow.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the story of section 1, with shops that follow both rules
-class WaitingShop extends Node<Object> {
-    final long error;                                  // in µs; ε is 4,000
-    final List<String> sold = new ArrayList<>();
-    NodeId client;
-    WaitingShop(long error) { this.error = error; }
-    @Override protected void receive(NodeId from, Object msg) {
-        long latest = now().toNanos() / 1_000 + error + 4_000;
-        if (msg instanceof Commit commit) { client = from; after(micros(8_001), new Committed(commit.transaction(), latest)); }
-        if (msg instanceof Committed receipt) { sold.add(receipt.transaction()); send(client, receipt); }
-        if (msg instanceof ReadAt read) send(from, new Found(read.at(), List.copyOf(sold)));    // enough for Bob's one, late read
-    }
-}
-var repaired = cluster(1, () -> new WaitingShop(3_000)).with(1, Ann::new).with(1, () -> new Bob(3, 0))
-        .with(1, () -> new WaitingShop(-3_000)).names("shopA", "Ann", "Bob", "shopB").latency(constant(ms(1))).run();
-StateTimeline commitWaits(Run<Node<?>> run) {
-    var picture = run.timeline().messages(e -> inWords(e.payload())).tone("good", "found card").title(stamps(run))
-            .subtitle("[earliest, latest] is the shop's TrueTime interval; @ marks a timestamp; the axis shows the true time");
-    for (Event over : run.trace().ofKind(Kind.FIRE)) {
-        if (!over.type().equals("Committed")) continue;
-        long s = over.message().number("stamp"), picked = run.trace().event(over.cause()).time();
-        picture = picture.bar(over.node().name(), Duration.ofNanos(picked), Duration.ofNanos(over.time()),
-                "[" + inMs(s - 8_000) + ", " + inMs(s) + "]: picks " + inMs(s) + ", and waits until earliest > " + inMs(s));
-    }
-    return picture.between(ms(8), Duration.ofNanos(run.trace().end()).plus(ms(2)));
-}
-commitWaits(repaired)
+// %%
+var repaired = twoShops(() -> new Shop(3, 8), () -> new Shop(-3, 8))   // error, wait
+        .latency(constant(ms(1))).run();       // twoShops adds Ann and Bob
+commitWaits(repaired)                          // draws each wait as a bar
 
 // %% [markdown]
 // At true time 11, A's interval is [10, 18], so the card gets timestamp 18. The bar on A's line is the commit wait: A holds back the
@@ -238,6 +241,412 @@ commitWaits(repaired)
 //
 // So s₁ < s₂. The proof needs no message between the shops, and never compares their clocks. It needs only that each interval contains
 // the true time.
+//
+// So keep two kinds of clock trouble apart. If ε is large but honest, perhaps because the time servers are unreachable, the proof holds and
+// commits only get slower. If the true time is *outside* an interval, timestamps can be in the wrong order, and no error is reported. *Try
+// it:* change the two errors to 8 and −8.
+
+// %% [markdown]
+// ### Your turn: commit wait
+//
+// Write `MyLeader`, the server of one shop, in three stages. In Spanner it leads a *group* of replicas, hence the name of its base class,
+// `GroupLeader`. That class handles messages and locks; you choose the timestamps and decide when to answer. All times are in microseconds,
+// as `long` values. You are not told ε, which differs from run to run but is constant within one.
+//
+// **Stage 1.** Write `commit`, which is called when a transaction is ready for its timestamp, and `look`, which is called after each of
+// your other methods and whenever you ask for it. Follow the start rule and commit wait, and wait no longer than necessary. Several
+// transactions may be waiting at the same time. Ignore the parameter `prepared` and the other three methods for now.
+//
+// | you can call | effect |
+// |---|---|
+// | `earliest()`, `latest()` | the true time is between them; both advance at the rate of the true time |
+// | `lookAgain(micros)` | calls `look()` just after this delay, or right away if it is negative; earlier requests still get their calls |
+// | `release(transaction, stamp)` | makes the writes visible in this group, and releases the locks; call it once |
+// | `reply(transaction, stamp)` | sends the receipt; call it once |
+//
+// Some of the check's clients send `ReadNewest` to see what you have released. The base class answers that for you.
+
+// %%
+class MyLeader extends GroupLeader {
+    // Transactions not yet released here, each with its smallest possible timestamp
+    final Map<String, Long> coming = new TreeMap<>();
+    final Set<String> mine = new TreeSet<>();      // those that this leader coordinates
+    final List<Read> reads = new ArrayList<>();    // stage 3: not answered yet
+
+    @Override protected long prepare(String transaction) {
+        // BEGIN SOLUTION
+        coming.put(transaction, latest());
+        return coming.get(transaction);
+        // END SOLUTION
+    }
+
+    @Override protected void commit(String transaction, List<Long> prepared) {
+        // BEGIN SOLUTION
+        long stamp = latest();
+        for (long promise : prepared) stamp = Math.max(stamp, promise);
+        coming.put(transaction, stamp);
+        mine.add(transaction);
+        lookAgain(stamp - earliest());
+        // END SOLUTION
+    }
+
+    @Override protected void committed(String transaction, long stamp) {
+        // BEGIN SOLUTION
+        coming.remove(transaction);
+        release(transaction, stamp);
+        // END SOLUTION
+    }
+
+    @Override protected void read(Read read) {
+        // BEGIN SOLUTION
+        reads.add(read);
+        lookAgain(read.at() - earliest());
+        // END SOLUTION
+    }
+
+    @Override protected void look() {
+        // BEGIN SOLUTION
+        for (String transaction : List.copyOf(mine)) {
+            long stamp = coming.get(transaction);
+            if (earliest() <= stamp) continue;     // the commit wait
+            mine.remove(transaction);
+            coming.remove(transaction);
+            release(transaction, stamp);
+            reply(transaction, stamp);
+        }
+        for (Read read : List.copyOf(reads)) {
+            if (earliest() <= read.at() || coming.values().stream()
+                    .anyMatch(least -> least <= read.at())) continue;
+            reads.remove(read);
+            answer(read);
+        }
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("58-commit-wait", MyLeader.class)
+
+// %% [markdown]
+// ## 3 · Where is the data? Shards and Paxos groups
+//
+// The data is too large for one machine, so Spanner divides it into *shards*, each a set of rows. In our example, each shop is a shard.
+// Each shard is copied to several **zones**, sets of machines in different data centres, so that it survives the loss of one and is close
+// to its readers.
+//
+// The replicas of one shard form a **Paxos group**. Paxos is a consensus protocol that does the same job here as Raft ([lesson
+// 45](../4-consensus/45-raft-log.ipynb)): a leader appends records to a log, waits until a majority has stored them, and all replicas apply
+// them in the same order. Spanner adds a rule: each record has a timestamp, and **a group's timestamps only grow**.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: two Paxos groups in three zones
+sketch("Writes go to a group's leader; followers can serve reads", "Ann Bob", "A1 A2 A3", "B1 B2 B3")
+        .subtitle("two shards, A and B; each is a Paxos group with one replica in each of three zones")
+        .role("Ann Bob", "client").role("A1", "leader of A").role("A2 A3", "follower of A")
+        .role("B1", "leader of B").role("B2 B3", "follower of B")
+        .holds("A1 B1", "zone 1: log, data, locks").holds("A2 B2", "zone 2: log, data").holds("A3 B3", "zone 3: log, data")
+        .arrow("Ann", "A1", "commit", "Ann sends her write to the leader of the group that holds the row.")
+        .arrow("A1", "A2", "append", "The leader gives it a timestamp and sends the log record to its followers.")
+        .arrow("A1", "A3", "append", "The same to zone 3.")
+        .arrow("A2", "A1", "stored", "With the first reply, two of three replicas have the record: a majority.")
+        .arrow("A1", "Ann", "committed", "The leader sends Ann her receipt, after the commit wait.")
+        .arrow("Bob", "A3", "read at t", "Bob reads from the replica nearest to him, without locks.")
+
+// %% [markdown]
+// The clock keeps running while a record travels to the followers, so a commit need only take the *longer* of replication and commit wait,
+// not their sum. With ε = 4 ms and a round trip of 30 ms to a majority, the wait costs nothing extra.
+//
+// Timestamps must keep growing when the leader changes. So a leader holds a lease, a permission that expires, which a majority grants for
+// 10 seconds at a time. It assigns only timestamps within its lease, and the next lease begins only when TrueTime says that the old one has
+// certainly ended.
+//
+// ## A good place for a break
+//
+// You can now put writes in real-time order without any message between the shops. The second sitting extends that to transactions that
+// span shards, and then collects the reward: reads without locks.
+//
+// ## 4 · What if a transaction spans groups? Two-phase commit
+//
+// Bob buys a lamp in shop A and its bulb in shop B, and wants both or neither. Each shop has five in stock. This is a **read-write
+// transaction**, and it needs two tools that you know. Two-phase locking ([lesson 50b](50b-isolation-levels.ipynb)) keeps conflicting
+// transactions apart, by holding every lock until the end. Two-phase commit ([lesson 41](../4-consensus/41-commit-protocols.ipynb)) makes
+// all groups commit or none: one group is the coordinator, and the others are participants.
+//
+// If each group chose its own timestamp, say 15 and 20, a report at 17 would find half a purchase. So the coordinator chooses one for all.
+// Here is the whole protocol:
+//
+// 1. The client reads from the leaders, which take read locks. It keeps its writes in a buffer.
+// 2. To commit, it sends each leader its writes, and the leaders take write locks.
+// 3. Each participant picks a **prepare timestamp**, larger than any timestamp that it has used. It logs a prepare record through Paxos,
+//    and sends the timestamp to the coordinator as its yes vote.
+// 4. With all votes in, the coordinator picks s: at least its `latest` when the request arrived (the start rule), larger than any timestamp
+//    that it has used, and **at least every prepare timestamp**. It logs a commit record through Paxos. If a vote is missing for too long,
+//    it aborts instead.
+// 5. After the commit wait, it applies its writes at s, unlocks, and tells the client and the participants.
+// 6. Each participant logs the outcome, applies its writes at the same s, and unlocks.
+//
+// A prepare timestamp is thus a *promise*: this transaction will not appear at any earlier timestamp. Readers will rely on that.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: two-phase commit across two Paxos groups
+sketch("Two-phase commit, with each promise and decision in a Paxos log", "Bob", "A1 B1", "A2-A3 B2-B3")
+        .subtitle("one transaction that writes to groups A and B; the followers' replies are left out")
+        .role("Bob", "client").role("A1", "coordinator").role("B1", "participant").role("A2-A3 B2-B3", "followers")
+        .arrow("Bob", "A1", "4 lamps", "Bob sends A1 its write. A1 takes the write lock.")
+        .arrow("Bob", "B1", "4 bulbs", "He sends B1 its write. B1 takes the write lock.")
+        .arrow("B1", "B2-B3", "prepare record", "B1 logs a prepare record with timestamp 15.")
+        .arrow("B1", "A1", "prepared", "When a majority has it, B1 tells A1: prepared at 15.")
+        .arrow("A1", "A2-A3", "commit record", "A1 picks s = 20 and logs a commit record.")
+        .arrow("A1", "Bob", "committed at 20", "After the commit wait, A1 applies, unlocks and replies.")
+        .arrow("A1", "B1", "s = 20", "It also sends the outcome to B1.")
+        .arrow("B1", "B2-B3", "outcome", "B1 logs the outcome, applies at 20 and unlocks.")
+
+// %% [markdown]
+// A transaction gets its timestamp while it holds all its locks. A conflicting one gets the lock only afterwards, and so gets a larger
+// timestamp: timestamp order is a valid serial order. To keep transactions from waiting for each other's locks forever, Spanner uses
+// *wound-wait*: an older transaction aborts a younger one whose lock it needs, while a younger one waits for an older one.
+//
+// Ordinary two-phase commit blocks while its coordinator is down. Here every vote and decision is in a replicated log, so a new leader
+// reads it and carries on. Only a group that has lost its majority blocks the others for long. In a network partition, Spanner thus chooses
+// consistency over availability.
+//
+// The price is two rounds of Paxos before the client hears anything; a transaction within one group needs only one. Locks are held
+// throughout.
+//
+// This is a recording of our solution to the exercise, which has only leaders. It simplifies step 2: Bob contacts only the coordinator,
+// which asks the participant to prepare.
+
+// %% jupyter={"source_hidden": true}
+// Helper: purchase(run) draws the two leaders' waits in Bob's purchase
+Event firstAt(Run<Node<?>> run, String node, Kind kind, String type) {
+    return run.trace().ofKind(kind).stream().filter(e -> e.type().equals(type) && e.node().name().equals(node)).findFirst().get();
+}
+Duration timeAt(Run<Node<?>> run, String node, Kind kind, String type) { return Duration.ofNanos(firstAt(run, node, kind, type).time()); }
+Duration lastArrival(Run<Node<?>> run) { return Duration.ofNanos(run.trace().ofKind(Kind.DELIVER).getLast().time()); }
+StateTimeline purchase(Run<Node<?>> run) {
+    return run.timeline().messages(e -> e.type().equals("Prepare") ? "prepare" : inWords(e.payload()).replace("purchase @", "@"))
+            .bar("shopA", timeAt(run, "shopA", Kind.DELIVER, "Prepared"), timeAt(run, "shopA", Kind.SEND, "Committed"), "commit wait")
+            .bar("shopB", timeAt(run, "shopB", Kind.DELIVER, "Prepare"), timeAt(run, "shopB", Kind.DELIVER, "Committed"),
+                    "prepared, outcome unknown")
+            .subtitle("shop A coordinates; @ marks a timestamp in ms; the axis shows the true time")
+            .between(ms(9), lastArrival(run).plus(ms(2)));
+}
+
+// %% tags=["recorded"]
+// Recorded: our solution commits one purchase in two groups
+var spanning = IntStream.rangeClosed(1, 100).mapToObj(seed -> cluster(2, MyLeader::new).client("Bob", bob -> {
+    bob.pause(ms(10));
+    bob.call(bob.node(0), new Commit("purchase", 1), seconds(1));
+}).names("shopA", "shopB").latency(constant(ms(1))).skew(ms(8)).seed(seed).run())
+        .filter(run -> firstAt(run, "shopB", Kind.SEND, "Prepared").message().number("stamp")
+                == firstAt(run, "shopA", Kind.SEND, "Committed").message().number("stamp")).findFirst().get();
+purchase(spanning).rows("Bob", "shopA", "shopB").title("B's clock is ahead, so its prepare timestamp becomes the commit timestamp")
+
+// %% [markdown]
+// ### Stage 2: several groups
+//
+// Your leader now coordinates some transactions and participates in others. The base class sends the messages of two-phase commit, and no
+// transaction aborts.
+//
+// - `prepare` is called at a participant, and returns its prepare timestamp, which the check calls a *promise*. Here `latest()` will do: no
+//   two transactions write the same row, so concurrent ones may have their timestamps in any order.
+// - `commit` is called at the coordinator, with all the promises in `prepared`. Its timestamp must respect them. Only the coordinator calls
+//   `reply`, which also tells the participants.
+// - `committed` is then called at each participant, which must make the writes visible with the same timestamp, without delay. Why does it
+//   need no commit wait of its own?
+
+// %%
+grade("58-commit-wait", MyLeader.class)
+
+// %% [markdown]
+// ## 5 · Reading without locks
+//
+// What do the timestamps buy? Suppose that a report, the *audit*, counts the stock in every shop. With read locks it would stop all sales.
+// Could it just read each shop's newest data? It finds 5 lamps in A, then Bob's purchase commits at timestamp 20, and then it finds 4 bulbs
+// in B. That state never existed: the shops had 5 and 5 before the purchase, and 4 and 4 after it.
+//
+// A replica therefore does not overwrite a row. It adds a new version under the transaction's timestamp, and keeps the old ones for a
+// while: *multi-version concurrency control*. To read at timestamp t is to take each row's newest version with a timestamp up to t.
+//
+// The audit picks **one timestamp t and reads every group at t**. With t = 14, B returns the older version, and the audit finds 5 and 5.
+// A transaction has the same timestamp in all groups, so the audit sees all of it or none of it. Bob does not have to wait, and neither of
+// them can abort the other.
+//
+// ### Which timestamp should a read use?
+//
+// In a **snapshot read**, the client names a time in the past, or says how stale the data may be. In a **read-only transaction**, Spanner
+// picks t, and the result must include every transaction that has already ended.
+//
+// The reader's own clock will not do for t. Ann's card has timestamp 18, and she has her receipt at true time 20. If an audit then begins
+// on a clock that is 3 ms slow, it reads at 17 and misses the card. So the audit follows the start rule and takes its `latest`, 21. Thanks
+// to commit wait, every transaction that has ended has a timestamp below the true time, and `latest` is at or above the true time.
+//
+// ### Which replica may answer, and when?
+//
+// Reading at t needs neither locks nor two-phase commit, so **a follower can answer**, typically in the reader's own data centre. This is
+// the case that matters: in one day, Google's advertising database F1 served over 300 reads per commit.
+//
+// But Paxos needs only a majority, so a follower may lag. How can it know what it has not received? Its group's timestamps only grow, and
+// it applies records in order. Once it has applied a record with timestamp 18, every record still to come has a larger one. That gives it a
+// **safe time**, the timestamp up to which its data is complete and final, and gives us rule 3: **a read at t waits until t ≤ safe time.**
+//
+// In the helper `lateRecords`, the leader's records take 20 ms to reach the follower, and the audit's read at 21 gets there first.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: a leader whose records are late, and a picture of the audit's read
+Run<Node<?>> lateRecords(Supplier<Node<Object>> follower, Duration delay) {
+    class Leader extends Node<Object> {
+        @Override protected void start() {
+            after(ms(19), new Committed("card", 18_000));
+            after(ms(31), new Committed("no-op", 30_000));
+        }
+        @Override protected void receive(NodeId from, Object record) { send(members().get(1), record); }
+    }
+    return cluster(1, () -> new Leader()).with(1, follower).client("audit", audit -> {
+        audit.pause(ms(20));
+        audit.call(audit.node(1), new ReadAt(21_000), seconds(1));
+    }).names("leader", "follower").latency(constant(ms(1)))
+            .fault(new Fault.Lag(ms(0), seconds(1), List.of(0), List.of(1), delay.minusMillis(1))).run();
+}
+boolean findsCard(Run<Node<?>> run) { return firstAt(run, "follower", Kind.SEND, "Found").payload().contains("card"); }
+StateTimeline auditLanes(Run<Node<?>> run) {
+    Duration asked = timeAt(run, "follower", Kind.DELIVER, "ReadAt"), answered = timeAt(run, "follower", Kind.SEND, "Found");
+    var picture = run.timeline().messages(e -> inWords(e.payload()).replace("committed ", "")).rows("leader", "follower", "audit")
+            .title("The audit " + (findsCard(run) ? "finds" : "misses") + " the card").subtitle("@ marks a timestamp in ms")
+            .tone("good", "found card").tone("harm", "found nothing").between(ms(12), lastArrival(run).plus(ms(8)));
+    return asked.equals(answered) ? picture : picture.bar("follower", asked, answered, "waits: safe time < 21");
+}
+
+// %%
+class Follower extends Node<Object> {
+    final TreeMap<Long, String> sold = new TreeMap<>();
+    final List<Read> reads = new ArrayList<>();      // each: a reader and a timestamp
+    long safeTime;
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Committed(String sale, long stamp)) {   // the next record
+            if (!sale.equals("no-op")) sold.put(stamp, sale);      // a no-op is empty
+            safeTime = stamp;
+        }
+        if (msg instanceof ReadAt(long at)) reads.add(new Read(from, at));
+        for (Read read : List.copyOf(reads)) {
+            if (read.at() > safeTime) continue;      // RULE 3: safe time
+            var sales = List.copyOf(sold.headMap(read.at(), true).values());
+            send(read.reader(), new Found(read.at(), sales));
+            reads.remove(read);
+        }
+    }
+}
+
+// %%
+ruleSwitch(3, () -> lateRecords(Follower::new, ms(20)))
+        .check("the audit finds the card", run -> findsCard(run))
+        .show(run -> auditLanes(run))                // draws the read and its wait
+
+// %% [markdown]
+// Without the rule, the read is stale. With it, even the card's arrival is not enough: for all the follower knows, a record with timestamp
+// 20 is on its way. It needs a later one, so an idle leader must tell its followers that time has moved on. Ours logs an empty record, a
+// *no-op*. The timestamp of the last applied record is the first of two limits on the safe time; the paper calls it *t_paxos*.
+//
+// ### What if a transaction is prepared but undecided?
+//
+// Lag is one reason why a write can be missing. The second affects even a leader: a participant must apply its writes at the coordinator's
+// timestamp s, and may learn s long after that time. In this recording, the outcome of Bob's purchase reaches B 20 ms late. Both leaders
+// answer a read as soon as its timestamp has passed.
+
+// %% tags=["recorded"]
+// Recorded: leaders that ignore prepared transactions when they answer a read
+var half = audited(IgnoresPrepared::new, ms(20)).seed(7).run();
+assert isHalf(half);
+purchase(half).rows("Bob", "shopA", "shopB", "audit").tone("harm", "found nothing").tone("good", "found purchase")
+        .title("At the same timestamp, the audit finds the purchase in A but not in B")
+
+// %% [markdown]
+// The audit finds half a purchase again. B cannot know whether the purchase belongs in its answer, so it must wait for the outcome. But it
+// need not hold up *all* reads. Step 4 guarantees that s is at least the prepare timestamp, so reads below that can go ahead.
+//
+// This is the second limit, *t_TM* (for *transaction manager*, the part of a leader that runs two-phase commit). It is just below the
+// smallest prepare timestamp of all undecided transactions, or infinite if there are none. Followers know it too, because prepare records
+// are in the log. A read must respect both:
+//
+// > **safe time = min(t_paxos, t_TM)**
+//
+// Here is a recording of our solution, with the same clocks and delays.
+
+// %% tags=["recorded"]
+// Recorded: our solution holds the read until it knows the outcome
+var whole = audited(MyLeader::new, ms(20)).seed(7).run();
+assert Stream.of("shopA", "shopB").allMatch(shop -> firstAt(whole, shop, Kind.SEND, "Found").payload().contains("purchase"));
+purchase(whole).rows("Bob", "shopA", "shopB", "audit").tone("good", "found purchase")
+        .bar("audit", timeAt(whole, "shopB", Kind.DELIVER, "ReadAt"), timeAt(whole, "shopB", Kind.SEND, "Found"), "waits for B")
+        .title("B holds the read until the outcome arrives, and the audit finds the whole purchase")
+
+// %% [markdown]
+// ### Stage 3: safe reads
+//
+// Write `read`, which is called when a client asks for the state at `read.at()`, and extend `look`. Calling `answer(read)` sends all that
+// has been released here with a timestamp up to that time. The answer must be final: nothing may later appear at or before it.
+//
+// Your leader has no log to tell it the safe time, but it has its clock. If all its timestamps and promises are at least `latest()`, no
+// *new* transaction can get a time that has certainly passed. That leaves those that it already knows and has not released, whether
+// prepared or in their commit wait.
+//
+// Answer every read, even one whose time is still in the future when it arrives. A read must not wait for another read, nor for a
+// transaction that can only get a later timestamp.
+
+// %%
+grade("58-commit-wait", MyLeader.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// - A clock that knows its uncertainty can order transactions. Pick a timestamp that cannot be in the past, and hide the result until it
+//   certainly is. That takes about 2ε, and is correct only if the bound holds.
+// - Writes pay for locks, two-phase commit, Paxos and commit wait. In F1, a commit took 70 to 100 ms on average, and a read 9 ms.
+// - Reads at a timestamp take no locks, and any replica whose safe time has reached that timestamp can answer. They may still have to wait.
+//
+// Our runs left out crashes, aborts and lock conflicts. [The reading](#The-reading) describes the whole system. Test yourself first:
+//
+// 1. Ann's purchase and Bob's overlap in time. What does external consistency say about their timestamps?
+// 2. A coordinator's interval is [12, 20], and its participants prepared at 15 and 24. What is the smallest s, and how long is the commit
+//    wait?
+// 3. A follower has applied its log up to timestamp 50. One transaction, prepared at 42, is undecided. Which reads can it answer?
+// 4. The time servers are unreachable, and ε grows to a second. What happens to writes, and to a report about yesterday?
+//
+// <details><summary>Answers</summary>
+//
+// 1. Nothing: either timestamp may be the smaller one.
+// 2. s is 24, unless the coordinator has already used that or more. Its `earliest` must climb from 12 past 24, which takes 12 ms.
+// 3. Those at timestamps below 42: t_paxos is 50, but t_TM is just below 42.
+// 4. Writes stay correct, but each waits about two seconds. The report is far below the safe time, and does not wait.
+// </details>
+//
+// ## The next problem
+//
+// This is the last stop, and Spanner has used most of the route. You began with a lost update, and learned that a node cannot tell a dead
+// peer from a slow one, or trust its own clock. You spread data and work over many machines, and let them find out by gossip what had
+// changed. You made them agree, with two-phase commit and your own Raft, and saw why no deterministic protocol can guarantee a decision if
+// the network is asynchronous and a node may crash. Finally you learned to say exactly what a store guarantees, and what that costs in a
+// partition.
+//
+// You also have something to show for it. Go to [your page in lab 60](60-lab-kv.ipynb#Your-page), where your own store survives a crashed
+// leader and a partition, with its history checked. Save the page, show it to someone, and explain why no acknowledged write is lost.
+//
+// So far, we have chosen the problems, and our checks have told you whether you were right. The next problem is yours: in [the capstone,
+// lesson 71](../6-capstone/71-capstone.ipynb), you design a system, state what it promises, and write the test that tries to break it.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### How it works
+//
+// These sections add detail to the core: versions, locks, one transaction with all its numbers, and a whole replica in Java.
+//
+// A replica does not overwrite a row. It adds a new *version* under the transaction's timestamp, and keeps the old ones for a while. This
+// is *multi-version concurrency control* (MVCC). To **read at timestamp t** is to take each row's newest version with a timestamp up to t.
+// If a card's balance became 50 euros at timestamp 10 and 30 euros at timestamp 20, a read at 15 returns 50, even if it arrives much later.
+// That holds as long as the old version is kept. Once it has been garbage-collected, a read at 15 fails with an error.
 //
 // ### What if two transactions conflict? Two-phase locking
 //
@@ -261,7 +670,7 @@ commitWaits(repaired)
 // through the commit wait. A conflicting transaction gets the lock only afterwards, and the leader's timestamps only grow, so it gets a
 // larger one. Replaying all transactions in timestamp order therefore gives the same results as the real execution: they are serializable.
 //
-// ### What if a transaction spans groups? Two-phase commit
+// ### Two-phase commit, millisecond by millisecond
 //
 // Bob buys a lamp in shop A and its bulb in shop B, and wants both or neither. That takes **two-phase commit** (lesson 41; despite the
 // name, it is unrelated to two-phase locking). One group is the **coordinator**, and the others are **participants**.
@@ -290,24 +699,9 @@ commitWaits(repaired)
 // | 21 | | `earliest` passes 20; applies "4 lamps" at 20, **unlocks**, tells Bob and B1 | |
 // | 22 | has his receipt | | logs the outcome; then applies "4 bulbs" **at the same timestamp 20** and **unlocks** |
 //
-// Had B1 prepared at 24, condition 3 would have raised s to 24, and A1 would have waited 4 ms longer. The picture shows the messages from
-// time 12 on. Bob sends each write directly to its group, so that the data crosses the long-distance network only once.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: two-phase commit across two Paxos groups
-sketch("Two-phase commit, with each promise and decision in a Paxos log", "Bob", "A1 B1", "A2-A3 B2-B3")
-        .subtitle("one transaction that writes to groups A and B; the followers' replies are left out")
-        .role("Bob", "client").role("A1", "coordinator").role("B1", "participant").role("A2-A3 B2-B3", "followers")
-        .arrow("Bob", "A1", "4 lamps", "Bob sends A1 its write. A1 takes the write lock.")
-        .arrow("Bob", "B1", "4 bulbs", "He sends B1 its write. B1 takes the write lock.")
-        .arrow("B1", "B2-B3", "prepare record", "B1 logs a prepare record with timestamp 15.")
-        .arrow("B1", "A1", "prepared", "When a majority has it, B1 tells A1: prepared at 15.")
-        .arrow("A1", "A2-A3", "commit record", "A1 picks s = 20 and logs a commit record.")
-        .arrow("A1", "Bob", "committed at 20", "After the commit wait, A1 applies, unlocks and replies.")
-        .arrow("A1", "B1", "s = 20", "It also sends the outcome to B1.")
-        .arrow("B1", "B2-B3", "outcome", "B1 logs the outcome, applies at 20 and unlocks.")
-
-// %% [markdown]
+// Had B1 prepared at 24, condition 3 would have raised s to 24, and A1 would have waited 4 ms longer. The sketch in section 4 shows the
+// messages from time 12 on. Bob sends each write directly to its group, so that the data crosses the long-distance network only once.
+//
 // Ordinary two-phase commit *blocks*: if the coordinator crashes, the prepared participants must keep their locks until it is back. In
 // Spanner each party is a whole group, and logs its promise or decision before announcing it. If a leader crashes, another replica takes
 // over, normally within about 10 seconds, and reads the log:
@@ -318,11 +712,11 @@ sketch("Two-phase commit, with each promise and decision in a Paxos log", "Bob",
 // Only a group that has lost its majority blocks the others for longer. The price is two rounds of Paxos, one after the other, before the
 // client hears anything. A transaction within one group, like Ann's, skips the prepare phase and needs only one.
 //
-// ## 3 · The protocol in Java
+// ### The protocol in Java
 //
 // What do the two rules look like in code? Our class is one replica of a group. The leader is fixed, and links deliver in order, so Paxos
 // shrinks to "send the record and wait for a majority". A transaction is only a name and touches one group, so there are no locks; several
-// groups are your exercise. A client sends `Commit` and gets `Committed`, or sends `ReadAt` and gets `Found`.
+// groups were your exercise. A client sends `Commit` and gets `Committed`, or sends `ReadAt` and gets `Found`.
 //
 // **First, the clock and the state.** The code counts in microseconds (µs), so Ann's timestamp 18 appears as 18000.
 
@@ -354,7 +748,7 @@ abstract class ReplicaBase extends Node<Object> {
 
 // %% [markdown]
 // **Then the behaviour.** Follow a write: `propose` picks the timestamp and sends the record to the followers. `applyRecords` replies to
-// the client once the commit wait is over and a majority has the record. Skip `ReadAt`, `Advance` and `tryToAnswer` until section 5.
+// the client once the commit wait is over and a majority has the record. We return to `ReadAt`, `Advance` and `tryToAnswer` below.
 
 // %%
 class Replica extends ReplicaBase {
@@ -401,7 +795,7 @@ class Replica extends ReplicaBase {
     void applyRecords() {                      // in timestamp order
         for (long stamp : records.tailMap(safeTime, false).keySet()) {
             if (waitLeft(stamp) > 0) return;                 // RULE 2: commit wait
-            if (2 * copies.get(stamp) <= group().size()) return; // RULE 3: majority
+            if (2 * copies.get(stamp) <= group().size()) return; // RULE 4: majority
             safeTime = stamp;
             toFollowers(new Apply(stamp));
             NodeId client = clients.remove(stamp);
@@ -409,7 +803,7 @@ class Replica extends ReplicaBase {
         }
     }
     void tryToAnswer(Read read) {
-        if (read.at() > safeTime) return;      // RULE 4: safe time
+        if (read.at() > safeTime) return;      // SAFE TIME: rule 3
         var found = new ArrayList<>(records.headMap(read.at(), true).values());
         found.removeIf("no-op"::equals);
         send(read.reader(), new Found(read.at(), found));
@@ -444,47 +838,16 @@ var oneSale = oneShop(() -> new Replica(4, 3))                 // ε, clock erro
 explained(oneSale).title("One commit in one group")
 
 // %% [markdown]
-// ## 4 · How long is the commit wait?
+// ### The intervals during a commit wait
 //
-// Every write pays for the commit wait, so its length matters. In section 2 it took 8 ms, with an ε of 4 ms. Would less have been enough?
-//
-// Let's find out with leaders that wait for a fixed time. We give each shop's clock one of nine errors, from 4 ms slow to 4 ms fast, and
-// let Ann and Bob shop with all 81 combinations. Messages take only 0.1 ms, so that the network's delay cannot do the waiting for us.
+// The next picture shows the commit wait of section 2 as `Replica` does it, with both leaders' intervals at every instant.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: two groups with Ann and Bob; wrongOrders(wait) tries 81 pairs of clocks
+// Helper: two groups of three, with Ann and Bob
 Cluster<Node<?>> shops(Supplier<Replica> shopA, Supplier<Replica> shopB) {
     return cluster(3, shopA).with(3, shopB).with(1, Ann::new).with(1, () -> new Bob(3, 2))
             .names("A1", "A2", "A3", "B1", "B2", "B3", "Ann", "Bob").latency(constant(ms(1))).fifo();
 }
-class FixedWait extends Replica {
-    final int waitMs;
-    FixedWait(int waitMs, int errorMs) { super(4, errorMs); this.waitMs = waitMs; }
-    @Override long waitLeft(long stamp) { return stamp + 1_000 * waitMs - latest(); }
-}
-long wrongOrders(int wait) {
-    return IntStream.range(0, 81).filter(i -> !inOrder(shops(() -> new FixedWait(wait, i / 9 - 4), () -> new FixedWait(wait, i % 9 - 4))
-            .latency(constant(micros(100))).withoutFields().run())).count();
-}
-
-// %%
-double[] waits = IntStream.rangeClosed(0, 10).asDoubleStream().toArray();
-double[] wrong = Arrays.stream(waits).map(wait -> wrongOrders((int) wait)).toArray();
-chart("Which waits keep the timestamps in order?")
-        .subtitle("81 combinations of two clocks, each wrong by at most ε = 4 ms")
-        .x("wait (ms)").y("combinations in the wrong order").yFrom(0)
-        .line("out of 81", waits, wrong).points("out of 81", waits, wrong)
-
-// %%
-reveal(question, IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 0)
-        .mapToObj(wait -> wait + " ms").findFirst().orElse("longer"))
-
-// %% [markdown]
-// The line reaches zero at 2ε. With a wait of 7 ms, one combination still goes wrong: A's clock is the full 4 ms fast, and B's the full
-// 4 ms slow. Then A's timestamp is 2ε in the future, because its clock is ε ahead and it adds another ε to be safe. B's `latest` is
-// exactly the true time. A cannot tell whether this is the case, so it must always wait as if it were.
-//
-// The next picture shows the commit wait of section 2 as `Replica` does it, with both leaders' intervals at every instant.
 
 // %% jupyter={"source_hidden": true}
 // Helper: the true times (µs) of the steps of a leader's first commit
@@ -572,42 +935,10 @@ knob("one way to the followers (ms)", 1, 10,
 // it is the bottleneck. Locks are held throughout, so with ε = 4 ms at most 125 transactions a second can read and update the same row.
 // Transactions on different rows wait in parallel.
 //
-// ## 5 · Reading without locks
-//
-// What do the timestamps buy? Suppose that an audit counts the stock in every shop. With read locks it would stop all sales. Could it just
-// read each shop's newest data? It finds 5 lamps in A, then Bob's purchase commits at timestamp 20, and then it finds 4 bulbs in B. That
-// state never existed: the shops had 5 and 5 before the purchase, and 4 and 4 after it.
-//
-// So the audit picks **one timestamp t and reads every group at t**. With t = 14, B returns the older version, and the audit finds 5 and 5.
-// A transaction has the same timestamp in all groups, so the audit sees all of it or none of it. Bob does not have to wait, and neither of
-// them can abort the other.
-//
-// ### Which timestamp should a read use?
-//
-// In a **snapshot read**, the client names a time in the past, or says how stale the data may be. In a **read-only transaction**, Spanner
-// picks t, and the result must include every transaction that has already ended. The client declares such a transaction read-only before
-// its first read, so that Spanner knows to take no locks. (A transaction that goes on to write commits later than t, and needs locks to
-// keep what it has read unchanged until then.)
-//
-// The reader's own clock will not do for t. Ann's card has timestamp 18, and she has her receipt at true time 20. If an audit then begins
-// on a clock that is 3 ms slow, it reads at 17 and misses the card. So the audit follows the start rule and takes its `latest`, 21. Thanks
-// to commit wait, every transaction that has ended has a timestamp below the true time, and `latest` is at or above the true time.
-//
-// ### Which replica may answer, and when?
-//
-// Reading at t needs neither locks nor two-phase commit, so **a follower can answer**, typically in the reader's own data centre. This is
-// the case that matters: in one day, Google's advertising database F1 served over 300 reads per commit.
-//
-// There is one danger: a replica may not yet have all the writes up to t. Each replica therefore tracks its **safe time**, the timestamp up
-// to which its data is complete and final, and delays a read at t until t ≤ safe time. So **a t that is too small gives a stale answer, but
-// one that is too large only makes the reader wait.** Writes can be missing for two reasons, and each puts a limit on the safe time.
-//
 // ### First reason: the replica is behind
 //
-// Paxos needs only a majority, so a follower may lag. How can it know what it has not received? The timestamps of a group's log records
-// only grow, and each replica applies the records in order. So once it has applied a record with timestamp 18, every record still to come
-// has a larger one. The timestamp of the last applied record is the first limit, the **Paxos safe time** *t_paxos*. In our class it is
-// `safeTime`, and `tryToAnswer` waits for it.
+// Section 5 gave two reasons why a read may have to wait. Here is the first in a whole group. In `Replica`, t_paxos is `safeTime`, and
+// `tryToAnswer` waits for it.
 //
 // In this run, Bob asks the follower A3 for his report, and the link from A1 to A3 is slow.
 
@@ -640,7 +971,7 @@ followerRead(lagging)
 // Bob reads at 23, the timestamp of his payment, and the shaded stretch is his wait. The first step is the card, with timestamp 18. That
 // is not enough: for all A3 knows, a record with timestamp 20 is on its way. But if shop A sells nothing more, no later record will come.
 // So our follower sends `Advance`, and the leader logs an empty record, a *no-op*. That is the second step, to 40, and A3 can answer.
-// *Try it:* delete rule 4, and Bob misses the card.
+// *Try it:* delete rule 3 from `Replica`, and Bob misses the card.
 //
 // If t is still in the future, the leader holds the `Advance` until its `latest` has reached t. Otherwise a single read an hour ahead would
 // push all later timestamps an hour ahead, and every writer would have an hour of commit wait.
@@ -655,7 +986,7 @@ followerRead(lagging)
 // ### Second reason: a transaction is prepared but undecided
 //
 // A participant in two-phase commit must apply its writes at the coordinator's timestamp s, and by the time it hears of s, its own log may
-// be far ahead. Take Bob's purchase from section 2, which B prepared at 15 and A committed at 20, and let the outcome reach B late.
+// be far ahead. Take Bob's purchase from section 4, which B prepared at 15 and A committed at 20, and let the outcome reach B late.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two reads reach group B while Bob's purchase is undecided there
@@ -672,12 +1003,6 @@ chart("A read at 30 must wait for the outcome, although t_paxos is already 40")
 // An unrelated sale raises t_paxos to 40. Yet if B answered the read at 30 then, it would return 5 bulbs while A returns 4 lamps: half a
 // purchase. The read at 14 need not wait, because condition 3 guarantees that s is at least the prepare timestamp, 15. Reads that B
 // answered *before* it prepared stay correct too: they were at or below its t_paxos, and the prepare record got a larger timestamp.
-//
-// So B's safe time stays just below 15 until the outcome is applied. This is the second limit, *t_TM*: just below the smallest prepare
-// timestamp of all undecided transactions, or infinite if there are none. (TM is the *transaction manager*, the part of a leader that runs
-// two-phase commit.) Followers know it too, because prepare records are in the log. A read must respect both:
-//
-// > **safe time = min(t_paxos, t_TM)**
 //
 // ### Can a read avoid the wait?
 //
@@ -696,7 +1021,11 @@ chart("A read at 30 must wait for the outcome, although t_paxos is already 40")
 // | read-only, several groups | no | `latest` | any replica | safe time |
 // | snapshot read | no | in the past | any replica | safe time, if it is recent |
 //
-// ## 6 · What the guarantees rest on
+// The client declares a transaction read-only before
+// its first read, so that Spanner knows to take no locks. (A transaction that goes on to write commits later than t, and needs locks to
+// keep what it has read unchanged until then.)
+//
+// ### What the guarantees rest on
 //
 // We have assumed two things: that each clock's interval contains the true time, and that a group's timestamps only grow. How does Spanner
 // ensure them on real machines, whose clocks drift and whose leaders crash?
@@ -761,8 +1090,8 @@ knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 3
 //
 // - **ε is large but honest**, perhaps because the masters are unreachable. The proof still holds. Only the waits get longer.
 // - **A clock is outside its interval.** The proof fails. As in section 1, timestamps can be in the wrong order and a read can miss a
-//   committed write, without any error being reported. (Set `errorA` to 8 and `errorB` to −8 in section 4.) Google takes machines out of
-//   service if their clocks drift too much, and reports that a bad processor is six times as likely as a bad clock.
+//   committed write, without any error being reported. (Set `errorA` to 8 and `errorB` to −8 in the cell that draws the intervals.) Google
+//   takes machines out of service if their clocks drift too much, and reports that a bad processor is six times as likely as a bad clock.
 //
 // ### What if the leader changes? Disjoint leases
 //
@@ -789,108 +1118,13 @@ knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 3
 // sooner, by releasing its voters. But first it waits until its `earliest` has passed the largest timestamp that it has used, so that the
 // next leader's timestamps are still larger.
 //
-// ## 7 · Your turn: commit wait and safe time (35 min)
-//
-// Write a group's leader whose timestamps respect real-time order and that never has to retract an answer about the past. Transactions
-// may now span groups, so your leader is the coordinator of some and a participant in others. The library sends the messages of two-phase
-// commit; you choose the timestamps and decide when to answer. There are no followers and no no-op records: only the leader answers reads.
-// The check calls a prepare timestamp a *promise*. All times are in microseconds.
-//
-// | method | is called |
-// |---|---|
-// | `prepare(transaction)` | at a participant. Return a promise: the transaction's timestamp will not be smaller than this |
-// | `commit(transaction, prepared)` | at the coordinator, when all participants have prepared; `prepared` has their promises, and is empty if there are none |
-// | `committed(transaction, stamp)` | at a participant, when the coordinator has replied |
-// | `read(read)` | when a client wants to know what was there at `read.at()` |
-// | `look()` | after each of these, and whenever you have asked for it |
-//
-// | you can call | effect |
-// |---|---|
-// | `earliest()`, `latest()` | the true time is between them. In this exercise ε stays the same, so both advance by one microsecond per microsecond |
-// | `lookAgain(micros)` | calls `look()` after this many microseconds |
-// | `release(transaction, stamp)` | makes the transaction's writes visible in this group, and releases its locks. Each group that the transaction touches does this once |
-// | `reply(transaction, stamp)` | tells the client and the participants that the transaction has committed. Only the coordinator does this, once |
-// | `answer(read)` | answers with everything that is visible here and has a timestamp up to `read.at()` |
-//
-// The requirements:
-//
-// 1. Every request is answered.
-// 2. If a transaction begins after another has ended, or after a client has seen what the other wrote, the later transaction
-//    has the larger timestamp.
-// 3. A read at *t* finds all transactions with a timestamp up to *t*, including those that end later.
-// 4. No client waits longer than necessary. A read need not wait for a transaction that can only get a later timestamp.
-//
-// A promise may be `latest()`, or just above every timestamp and every promise that your leader has used.
-// For a read at *t*, either rule of section 5 will
-// do: wait until *t* has passed, or assign only timestamps and promises above *t* once you have answered.
-//
-// **Before you write any code**, try to answer these questions:
+// ### Three questions about the exercise
 //
 // - Which two times does the commit wait compare?
 // - A participant has promised a timestamp of at least 20,000, and the coordinator's latest time is 18,000. Which timestamp does
 //   the transaction get?
 // - A read at 15,000 reaches that participant. Does it have to wait for the transaction? What about a read at 21,000?
-
-// %%
-class MyLeader extends GroupLeader {
-    final Map<String, Long> coming = new TreeMap<>();                       // will become visible here, with this timestamp or a later one
-    final Set<String> mine = new TreeSet<>();                               // those of them that this leader coordinates
-    final List<Read> reads = new ArrayList<>();                             // not answered yet
-
-    @Override protected long prepare(String transaction) {
-        // BEGIN SOLUTION
-        coming.put(transaction, latest());
-        return coming.get(transaction);
-        // END SOLUTION
-    }
-
-    @Override protected void commit(String transaction, List<Long> prepared) {
-        // BEGIN SOLUTION
-        long stamp = latest();
-        for (long promise : prepared) stamp = Math.max(stamp, promise);
-        coming.put(transaction, stamp);
-        mine.add(transaction);
-        lookAgain(stamp - earliest());
-        // END SOLUTION
-    }
-
-    @Override protected void committed(String transaction, long stamp) {
-        // BEGIN SOLUTION
-        coming.remove(transaction);
-        release(transaction, stamp);
-        // END SOLUTION
-    }
-
-    @Override protected void read(Read read) {
-        // BEGIN SOLUTION
-        reads.add(read);
-        lookAgain(read.at() - earliest());
-        // END SOLUTION
-    }
-
-    @Override protected void look() {
-        // BEGIN SOLUTION
-        for (String transaction : List.copyOf(mine)) {
-            long stamp = coming.get(transaction);
-            if (earliest() <= stamp) continue;                              // the commit wait
-            mine.remove(transaction);
-            coming.remove(transaction);
-            release(transaction, stamp);
-            reply(transaction, stamp);
-        }
-        for (Read read : List.copyOf(reads)) {
-            if (earliest() <= read.at() || coming.values().stream().anyMatch(least -> least <= read.at())) continue;
-            reads.remove(read);
-            answer(read);
-        }
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("58-commit-wait", MyLeader.class)
-
-// %% [markdown]
+//
 // <details><summary>Our answers to the three questions</summary>
 //
 // 1. It compares the current *earliest* time with the timestamp, which was at least the *latest* time when it was chosen.
@@ -900,7 +1134,7 @@ grade("58-commit-wait", MyLeader.class)
 // </details>
 
 // %% [markdown]
-// ## The reading
+// ### The reading
 //
 // James C. Corbett and 25 others,
 // [*Spanner: Google's Globally-Distributed Database*](https://static.googleusercontent.com/media/research.google.com/en//archive/spanner-osdi2012.pdf),
@@ -933,7 +1167,7 @@ grade("58-commit-wait", MyLeader.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Suppose that ε is 4 ms and a Paxos round takes 30 ms. How long does a commit within one group take at the leader?
 // 2. All clocks improve, and ε falls to 0.1 ms. What becomes faster, and what does not?
@@ -956,7 +1190,7 @@ grade("58-commit-wait", MyLeader.class)
 // 8. Another replica becomes the leader when the lease has run out. If a decision was logged, it finds it; if not, it can abort.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -969,14 +1203,14 @@ grade("58-commit-wait", MyLeader.class)
 // | snapshot read | a read of the state at a given time, without locks |
 // | safe time | a time up to which nothing can change any more at a replica, so that it can answer reads at that time |
 //
-// ## Further
+// ### Further
 //
 // - Run the audit at the end of the appendix with your own class: `halves(MyLeader::new)`.
-// - In section 4, make the clocks wrong by up to 5 ms while every leader still assumes 4 ms. How long must the wait be now? If the wait
+// - In section 2, make the clocks wrong by up to 5 ms while every shop still assumes 4 ms. How long must the wait be now? If the wait
 //   stays the same, who would notice?
 // - Our no-op goes through the commit wait, although no client ever sees it. Remove that wait. How much sooner does Bob get his report?
 //
-// ## Appendix: the paper's measurements, and a test of t_TM (optional)
+// ### Appendix: the paper's measurements, and a test of t_TM (optional)
 //
 // **Table 3: does the wait really overlap?** The paper says that the commit wait is "typically overlapped with Paxos communication"
 // (§4.2.1). Yet in its table 3, a write to one replica takes 9.4 ms with commit wait disabled and 14.4 ms with it, and the authors
@@ -1057,7 +1291,7 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
     assert sends.get(2).type().equals("PhoneCall") && oneSale.sent("Committed") == 1 && oneSale.sent("Apply") == 2 : sends;
 
     assert wrong[4] > 0 && wrong[7] == 1 && DoubleStream.of(wrong).skip(8).sum() == 0 : Arrays.toString(wrong);
-    assert !inOrder(shops(() -> new FixedWait(7, 4), () -> new FixedWait(7, -4)).latency(constant(micros(100))).run()) : "the extremes";
+    assert !inOrder(twoShops(() -> new Shop(4, 7), () -> new Shop(-4, 7)).latency(constant(micros(100))).run()) : "the extremes";
     for (int a = -4; a <= 4; a += 2) for (int b = -4; b <= 4; b += 2) {
         int first = a, second = b;
         var run = shops(() -> new Replica(4, first), () -> new Replica(4, second)).latency(constant(micros(100))).run();
@@ -1080,7 +1314,10 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
     assert hasCard(lagging) && Steps.when(lagging, 2, Kind.DELIVER, "ReadAt") < Steps.when(lagging, 2, Kind.DELIVER, "Append") : "lag";
     assert Steps.when(lagging, 2, Kind.SEND, "Found") > Steps.when(lagging, 2, Kind.DELIVER, "Apply") && lagging.sent("Advance") == 1;
     assert card(repaired) == 18_000 && inMs(bob(repaired).stamp).equals("23") && hasCard(repaired) : stamps(repaired);
-    assert Steps.when(repaired, 0, Kind.SEND, "Committed") == 19_001 && Steps.when(repaired, 3, Kind.DELIVER, "Commit") == 22_001;
+    assert Steps.when(repaired, 0, Kind.SEND, "Committed") == 19_000 && Steps.when(repaired, 3, Kind.DELIVER, "Commit") == 22_000;
+    assert !inOrder(twoShops(() -> new Shop(8, 8), () -> new Shop(-8, 8)).latency(constant(ms(1))).run()) : "errors beyond ε";
+    var held = lateRecords(Follower::new, ms(20));
+    assert findsCard(held) && timeAt(held, "follower", Kind.SEND, "Found").equals(ms(51)) : "the read waits for the no-op";
     assert steps.interval(19_001).equals("[18, 26]") && Steps.of(waiting, 3).interval(22_001).equals("[15, 23]") : "the marks";
     assert steps.interval(13_000).equals("[12, 20]") && steps.earliest(18_000) == 17_000 && steps.earliest(21_000) == 20_000 : "the table";
     var audit = audited(IgnoresPrepared::new, ms(20)).seed(7).run();
@@ -1115,8 +1352,11 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
     assert 21.5e9 / (31.2e6 + 32.1e6) > 300 : "reads per commit, from the counts in the paper's table 6";
 }
 
-// %% tags=["check"] without="RULE 4"
+// %% tags=["check"] without="SAFE TIME"
 {
     var stale = withLaggingFollower(ms(25));
     assert inOrder(stale) && !hasCard(stale) && followerRead(stale).text().contains("misses") : stamps(stale);
 }
+
+// %% tags=["check"] without="RULE 3"
+assert !findsCard(lateRecords(Follower::new, ms(20))) : "a follower that does not wait";

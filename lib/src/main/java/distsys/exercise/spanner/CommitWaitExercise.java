@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.Event;
@@ -32,6 +33,24 @@ import org.junit.jupiter.api.Order;
                 + "time. Then nothing can be added to the past that it has seen.",
         visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}),
         submission = @Runs(seeds = 507, length = Day.CROWDED, nodes = {2, 3, 4}))
+@Stage(id = "commit-wait", title = "Commit wait", in = CommitWaitStages.class, seeds = 8,
+        checks = {"localCommits", "localOrder"},
+        task = "Write `commit` and `look` for transactions within one group. Choose a timestamp that cannot be in the past. Release and "
+                + "reply as soon as it has certainly passed. Several transactions may be waiting at the same time.",
+        calls = {"earliest(), latest(): the true time is between them, in microseconds",
+                "lookAgain(micros): calls look() just after that delay; each request gets its call",
+                "release(transaction, stamp): makes the writes visible in this group, and releases the locks",
+                "reply(transaction, stamp): tells the client and any participants that the transaction has committed"})
+@Stage(id = "several-groups", title = "Several groups", in = CommitWaitStages.class, seeds = 8,
+        checks = {"sharedCommits", "sharedOrder"},
+        task = "Write `prepare`, which returns a participant's prepare timestamp (its promise), and `committed`, which applies the "
+                + "outcome without waiting. The coordinator's timestamp must respect every promise in `prepared`, and be the same in "
+                + "all groups.")
+@Stage(id = "safe-reads", title = "Safe reads", checks = {"answers", "past", "quickly"},
+        task = "Write `read` and extend `look`. Answer each read as soon as nothing more can appear here at or before its timestamp. "
+                + "Consider transactions that are yet to arrive, prepared, or in their commit wait.",
+        calls = {"read.at(): the read's timestamp, which may be in the future",
+                "answer(read): sends the reader all that has been released here with a timestamp up to read.at()"})
 public final class CommitWaitExercise implements Exercise {
 
     /** Between the moment from which a leader may answer and its answer: it need not look at its clock all the time. */
@@ -55,20 +74,21 @@ public final class CommitWaitExercise implements Exercise {
                         + "In look(), serve all that are ready. Remove each released transaction from coming."})
     @DisplayName("Each transaction and each read is answered")
     void answers(Trials<GroupLeader> trials) {
-        trials.each(trial -> {
-            var market = Market.of(trial);
-            if (!market.isComplete) return;
-            for (Sale sale : market.sales.values()) {
-                if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
-                if (sale.answered != null) continue;
-                throw broken("A client waits forever.", sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
-                        + " at " + at(sale.asked) + ", and heard nothing.").in(market.trace, sale.asked);
-            }
-            for (Event asked : market.unanswered) {
-                throw broken("A reader waits forever.", asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
-                        + at(asked) + ", and heard nothing.").in(market.trace, asked);
-            }
-        });
+        trials.each(trial -> allAnswered(trial, Market.of(trial)));
+    }
+
+    static void allAnswered(Trial<GroupLeader> trial, Market market) {
+        if (!market.isComplete) return;
+        for (Sale sale : market.sales.values()) {
+            if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
+            if (sale.answered != null) continue;
+            throw broken("A client waits forever.", sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
+                    + " at " + at(sale.asked) + ", and heard nothing.").in(market.trace, sale.asked);
+        }
+        for (Event asked : market.unanswered) {
+            throw broken("A reader waits forever.", asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
+                    + at(asked) + ", and heard nothing.").in(market.trace, asked);
+        }
     }
 
     @Order(2)
@@ -83,19 +103,20 @@ public final class CommitWaitExercise implements Exercise {
                         + "greater than that timestamp."})
     @DisplayName("A transaction that begins after another one has ended gets a later timestamp")
     void inOrder(Trials<GroupLeader> trials) {
-        trials.ifNever(ANSWERED).each(trial -> {
-            var market = Market.of(trial);
-            for (Sale first : market.sales.values()) {
-                for (Sale second : market.sales.values()) {
-                    if (first.answered == null || second.answered == null || second.asked.seq() < first.answered.seq()) continue;
-                    trial.acted();
-                    if (second.stamp > first.stamp) continue;
-                    throw broken("Time runs backwards.", first.name + " had ended when " + second.name + " began at " + at(second.asked)
-                            + ". But the timestamp of " + first.name + " is " + time(first.stamp) + ", that of " + second.name + " "
-                            + time(second.stamp) + ".").upTo(market.trace, first.answered, second.answered);
-                }
+        trials.ifNever(ANSWERED).each(trial -> orderedByEnd(trial, Market.of(trial)));
+    }
+
+    static void orderedByEnd(Trial<GroupLeader> trial, Market market) {
+        for (Sale first : market.sales.values()) {
+            for (Sale second : market.sales.values()) {
+                if (first.answered == null || second.answered == null || second.asked.seq() < first.answered.seq()) continue;
+                trial.acted();
+                if (second.stamp > first.stamp) continue;
+                throw broken("Time runs backwards.", first.name + " had ended when " + second.name + " began at " + at(second.asked)
+                        + ". But the timestamp of " + first.name + " is " + time(first.stamp) + ", that of " + second.name + " "
+                        + time(second.stamp) + ".").upTo(market.trace, first.answered, second.answered);
             }
-        });
+        }
     }
 
     @Order(3)
@@ -110,17 +131,18 @@ public final class CommitWaitExercise implements Exercise {
                         + "participant releases in committed(…)."})
     @DisplayName("A transaction that begins after a client has seen another one gets a later timestamp")
     void inOrderOfSight(Trials<GroupLeader> trials) {
-        trials.ifNever("was a transaction seen before another began").each(trial -> {
-            var market = Market.of(trial);
-            for (Report report : market.reports) {
-                if (report.at() != null) continue;
-                for (String name : report.found()) {
-                    for (Sale next : market.sales.values()) {
-                        if (next.asked.seq() > report.answered().seq()) follows(trial, market, report, market.sales.get(name), next);
-                    }
+        trials.ifNever("was a transaction seen before another began").each(trial -> orderedBySight(trial, Market.of(trial)));
+    }
+
+    static void orderedBySight(Trial<GroupLeader> trial, Market market) {
+        for (Report report : market.reports) {
+            if (report.at() != null) continue;
+            for (String name : report.found()) {
+                for (Sale next : market.sales.values()) {
+                    if (next.asked.seq() > report.answered().seq()) follows(trial, market, report, market.sales.get(name), next);
                 }
             }
-        });
+        }
     }
 
     private static void follows(Trial<GroupLeader> trial, Market market, Report report, Sale seen, Sale next) {
@@ -164,7 +186,7 @@ public final class CommitWaitExercise implements Exercise {
     }
 
     /** A broken promise is wrong even if no read happened to rely on it. */
-    private static void promised(Market market, Sale sale) {
+    static void promised(Market market, Sale sale) {
         for (var promise : sale.least.entrySet()) {
             if (sale.stamp >= promise.getValue()) continue;
             throw broken("A promise was broken.", market.trace.nodes().get(promise.getKey()) + " had promised that the timestamp of "
@@ -200,32 +222,33 @@ public final class CommitWaitExercise implements Exercise {
                         + "that you await. In look(), judge each read separately."})
     @DisplayName("No client waits longer than necessary")
     void quickly(Trials<GroupLeader> trials) {
-        trials.ifNever(ANSWERED).each(trial -> {
-            var market = Market.of(trial);
+        trials.ifNever(ANSWERED).each(trial -> prompt(trials, trial, Market.of(trial)));
+    }
+
+    static void prompt(Trials<GroupLeader> trials, Trial<GroupLeader> trial, Market market) {
+        for (Sale sale : market.sales.values()) {
+            if (sale.answered == null) continue;
+            trial.acted();
+            long ready = sale.ready.time();
+            // A timestamp or a promise that is further in the future than any clock is no excuse, unless it has to exceed a read.
+            long fastestClock = ready + market.apart.toNanos();
+            long stamp = Math.min(1_000 * sale.stamp, Math.max(fastestClock, 1_000 * market.readBefore(sale.ready)));
+            if (stamp > fastestClock + SLACK.toNanos()) trials.note(WRITERS_WAIT);
+            late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered");
+        }
+        for (Report report : market.reports) {
+            if (report.at() == null) {
+                unlocked(market, report);
+                continue;
+            }
+            long from = Math.max(report.asked().time(), 1_000 * report.at() + market.apart.toNanos());
             for (Sale sale : market.sales.values()) {
-                if (sale.answered == null) continue;
-                trial.acted();
-                long ready = sale.ready.time();
-                // A timestamp or a promise that is further in the future than any clock is no excuse, unless it has to exceed a read.
-                long fastestClock = ready + market.apart.toNanos();
-                long stamp = Math.min(1_000 * sale.stamp, Math.max(fastestClock, 1_000 * market.readBefore(sale.ready)));
-                if (stamp > fastestClock + SLACK.toNanos()) trials.note(WRITERS_WAIT);
-                late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered");
+                Event decided = sale.told.getOrDefault(report.group(), sale.released.get(report.group()));
+                if (decided == null || decided.seq() > report.answered().seq()) continue;
+                if (market.least(sale, report.group()) <= report.at()) from = Math.max(from, decided.time());
             }
-            for (Report report : market.reports) {
-                if (report.at() == null) {
-                    unlocked(market, report);
-                    continue;
-                }
-                long from = Math.max(report.asked().time(), 1_000 * report.at() + market.apart.toNanos());
-                for (Sale sale : market.sales.values()) {
-                    Event decided = sale.told.getOrDefault(report.group(), sale.released.get(report.group()));
-                    if (decided == null || decided.seq() > report.answered().seq()) continue;
-                    if (market.least(sale, report.group()) <= report.at()) from = Math.max(from, decided.time());
-                }
-                late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered");
-            }
-        });
+            late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered");
+        }
     }
 
     /** A read of the newest state waits for locks, and a participant needs none once the coordinator has replied. */

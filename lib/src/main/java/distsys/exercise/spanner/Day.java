@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 /** The conditions of one {@link Market}. Runs up to length {@link #ORDINARY} are ordinary; each greater length stands for an extreme. */
 final class Day {
 
+    /** What the clients ask for. The early stages leave out reads at a timestamp, and the first also transactions that span groups. */
+    enum Traffic { LOCAL_WRITES, WRITES, ALL }
+
     static final int ORDINARY = 10, FAST = 11, SLOW = 12, CROWDED = 13;
 
     private static final List<Integer> APART = List.of(3, 8, 8, 15);
@@ -46,7 +49,7 @@ final class Day {
     final List<Fault> faults = new ArrayList<>();
     private Distribution latency = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofNanos(500_000));
 
-    Day(Trial<?> trial) {
+    Day(Trial<?> trial, Traffic traffic) {
         isOrdinary = trial.length() <= ORDINARY;
         groups = trial.size();
         apart = Duration.ofMillis(trial.draws(2).pick(APART));
@@ -59,6 +62,11 @@ final class Day {
                 purchases = trial.length();
                 reads = 6 * trial.length();
             }
+        }
+        if (traffic != Traffic.ALL) {
+            isLocal = traffic == Traffic.LOCAL_WRITES;
+            reads = 0;
+            purchases++;                    // even the shortest run, which the learner watches, has one transaction after another
         }
     }
 

@@ -9,6 +9,7 @@ import distsys.algo.spanner.GroupLeader.Found;
 import distsys.algo.spanner.GroupLeader.ReadAt;
 import distsys.algo.spanner.GroupLeader.ReadNewest;
 import distsys.exercise.Interview.Question;
+import distsys.exercise.spanner.Day.Traffic;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
@@ -80,12 +81,14 @@ final class Market {
 
         private final int groups, widest, length;
         private final Duration opens;
+        private final boolean readsBack;
         private int bought, last;
 
         Buyer(Day day) {
             groups = day.groups;
             widest = day.isLocal ? 1 : groups;
             length = day.purchases;
+            readsBack = day.reads > 0;
             opens = day.opens;
         }
 
@@ -102,7 +105,7 @@ final class Market {
 
         @Override protected void receive(NodeId from, Object message) {
             // A read at the very timestamp may reach a participant before the coordinator's reply does.
-            if (message instanceof Committed done) send(members().get(last), new ReadAt(done.stamp()));
+            if (readsBack && message instanceof Committed done) send(members().get(last), new ReadAt(done.stamp()));
             if (bought == length || message instanceof Found) return;
             if (message instanceof Committed && random().nextInt(2) == 0) send(members().get(random().nextInt(groups)), new ReadNewest());
             else buy();
@@ -165,14 +168,14 @@ final class Market {
     /** No two clocks differ by more, and every leader knows it: 2ε. */
     final Duration apart;
 
-    private Market(Trial<GroupLeader> trial) {
-        var day = new Day(trial);
+    private Market(Trial<GroupLeader> trial, Traffic traffic) {
+        var day = new Day(trial, traffic);
         groups = day.groups;
         apart = day.apart;
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < groups; i++) nodes.add(trial.nodes());
         for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(day));
-        nodes.add(() -> new Reporter(day));
+        if (day.reads > 0) nodes.add(() -> new Reporter(day));
         if (!day.script.isEmpty()) nodes.add(() -> new Scripted(day));
         Settings settings = day.settings(trial.settings());
         var outcome = trial.run(groups, settings.withFaults(extremes(settings, trial.draws(1))).withMore(day.faults), nodes);
@@ -200,7 +203,11 @@ final class Market {
     }
 
     static Market of(Trial<GroupLeader> trial) {
-        return trial.once("market", () -> new Market(trial));
+        return of(trial, Traffic.ALL);
+    }
+
+    static Market of(Trial<GroupLeader> trial, Traffic traffic) {
+        return trial.once(traffic, () -> new Market(trial, traffic));
     }
 
     /**
