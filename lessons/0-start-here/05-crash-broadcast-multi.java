@@ -6,7 +6,7 @@
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercise 20–45 min · the assigned reading 30 min |
+// | **Time** | @reading · exercise 30–60 min · the assigned reading 30 min |
 // | **Needs** | lesson 04: the messages `Topology`, `Broadcast`, `Read`, and why a node keeps values in a set; each is briefly recapped |
 // | **You can then** | write a broadcast that terminates; predict its exact cost on any network before it runs; weigh message count against latency and the load on a single node; meet fly.io's two efficiency targets, and use a table to explain why |
 // | **Its model** | network: delays messages, loses none · processes: none fails · timing: asynchronous; where latency is measured, 100 ms per hop |
@@ -547,11 +547,21 @@ scoreboard(stars, 20, 1_000, 2_000)
 // The network loses nothing and no node crashes. You may use the topology that the node is given, or build your own from `members()` (all
 // nodes, in the same order on every node), `peers()` (all but this one) and `id().index()`. Nodes pass values to each other in messages of
 // type `Gossip(List<Integer> messages)`.
+//
+// Work in three stages, and run the check after each:
+//
+// 1. **Flood.** Write `choose` and `spread`, using the topology that the node is given.
+// 2. **Batches.** One of three nodes gets ten values, 2 ms apart. Spread them with at most ten messages between nodes; sending each value
+//    separately takes twenty. Collect values in `spread`, set a timer with `after(ms(…), new Alarm(0))`, and write `sendBatches`. This
+//    stage carries no points.
+// 3. **Both targets.** Keep batching, and choose an overlay and a wait that meet both challenges. Calculate before you run: how many hops
+//    does a value need, and how long can it afford to wait at each?
 
 // %%
 class Spreader extends Node<Talk> {
     final Set<Integer> seen = new TreeSet<>();
     List<NodeId> neighbours = List.of();                                // whom this node tells
+    final Map<Integer, NodeId> fresh = new TreeMap<>();                 // stage 2: unsent value → its sender
 
     @Override protected void receive(NodeId from, Talk msg) {
         switch (msg) {
@@ -559,7 +569,8 @@ class Spreader extends Node<Talk> {
             case Broadcast(int number, int value) -> { spread(value, from); send(from, new BroadcastOk(number)); }
             case Read(int number) -> send(from, new ReadOk(number, List.copyOf(seen)));
             case Gossip(List<Integer> values) -> { for (int value : values) spread(value, from); }
-            case GossipOk _, Digest _, Alarm _ -> { }
+            case Alarm _ -> sendBatches();
+            case GossipOk _, Digest _ -> { }
         }
     }
 
@@ -574,9 +585,20 @@ class Spreader extends Node<Talk> {
     void spread(int value, NodeId from) {
         // BEGIN SOLUTION
         if (!seen.add(value)) return;
+        if (fresh.isEmpty()) after(ms(50), new Alarm(0));
+        fresh.put(value, from);
+        // END SOLUTION
+    }
+
+    /** Stage 2: sends the values that have been collected. */
+    void sendBatches() {
+        // BEGIN SOLUTION
         for (NodeId neighbour : neighbours) {
-            if (!neighbour.equals(from)) send(neighbour, new Gossip(List.of(value)));
+            var values = new ArrayList<>(fresh.keySet());
+            values.removeIf(value -> fresh.get(value).equals(neighbour));
+            if (!values.isEmpty()) send(neighbour, new Gossip(List.copyOf(values)));
         }
+        fresh.clear();
         // END SOLUTION
     }
 }

@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -34,6 +35,22 @@ import org.junit.jupiter.api.Order;
                 + "tree is best depends on latency and on how much a single node can handle. Acknowledgements double the number: "
                 + "that is what the next lesson pays for a network that loses messages.",
         visible = @Runs(seeds = 6, length = 2, nodes = {1, 2, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {1, 2, 5, 9, 16}))
+// Batching comes before the targets because full marks end the exercise, and a star can earn them without it.
+@Stage(id = "flood", title = "Flood", in = SpreaderStages.class, seeds = 2, checks = {"spreads", "everywhere", "quiet"},
+        task = "Write `choose` and `spread`, so that every value reaches every node and the nodes then stop sending. For now, use the "
+                + "neighbours that the topology suggests.",
+        calls = "send(neighbour, new Gossip(List.of(value))): passes a value on")
+@Stage(id = "batches", title = "Batches", in = SpreaderStages.class, seeds = 1, checks = "batches",
+        task = "One of three nodes gets ten values, 2 ms apart. Spread them with at most ten messages between nodes. Collect values in "
+                + "`spread`, and send them together in `sendBatches` when an `Alarm` arrives.",
+        calls = {"after(ms(…), new Alarm(0)): delivers an Alarm to this node after that time; setting it again restarts the wait",
+                "case Alarm _ -> sendBatches(): the line in receive that handles the timer",
+                "new Gossip(values): one message with a whole list of values"})
+@Stage(id = "targets", title = "Both targets", seeds = 1, checks = {"firstTarget", "secondTarget"},
+        task = "Keep batching, on 25 nodes with 100 ms per hop. Choose an overlay and a wait that give fewer than 20 messages per "
+                + "request, a median latency below 400 ms and a maximum below 600 ms.",
+        calls = {"members(): all nodes, in the same order on every node", "peers(): all nodes but this one",
+                "id().index(): this node's position in members()"})
 public final class SpreaderExercise implements Exercise {
 
     /** The large cluster is the same whatever the length, and takes long: it is made for the first length only. */
@@ -142,7 +159,7 @@ public final class SpreaderExercise implements Exercise {
                 "Each hop takes 100 ms, so a median below 400 ms allows three. On a tree each node hears a value once; extra links cost "
                         + "extra messages.",
                 "Ignore the given topology, and let choose build a star: the first of members() tells all its peers(), and they tell "
-                        + "only it. Pass each new value on at once, but not back to its sender."})
+                        + "only it. A batch waits at both hops, so keep the wait short, such as 50 ms."})
     @DisplayName("Challenge 3d: 25 nodes, 100 ms per hop: fewer than 30 messages per request, median below 400 ms, slowest below 600 ms")
     void firstTarget(Trials<Node<?>> trials) {
         trials.each(trial -> {
