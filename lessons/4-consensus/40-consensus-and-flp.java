@@ -1,19 +1,9 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 40 · Consensus and FLP
 //
-// Which server is the leader? Did the payment commit? Which write came first? Whenever several machines must give one answer, and must give
-// it even if one of them fails, they have to solve **consensus**.
+// **Can any consensus protocol guarantee that it will reach a decision?**
 //
-// The surprise: three healthy processes that run a safe protocol, on a network that loses nothing, can stay undecided *forever*. And no
-// protocol that tolerates a crash can rule this out, unless it relies on timing or on chance. Fischer, Lynch and Paterson (**FLP**) proved
-// it in 1985. You will watch it happen, make it happen yourself, and then follow the whole proof.
-//
-// | | |
-// |---|---|
-// | **Time** | @reading · exercises 50–100 min · *A Brief Tour* 20 min · the paper 90 min |
-// | **Needs** | [00](../0-start-here/00-start-here.ipynb): states and steps · [15](../1-the-problem/15-time-and-clocks.ipynb): concurrent events |
-// | **You can then** | say what consensus requires; tell a bivalent configuration from a univalent one; keep a safe protocol undecided forever; prove the FLP theorem; name the assumption that each way around it changes |
-// | **Its model** | network: asynchronous, that is, every message arrives but may take any length of time · processes: three, of which one may crash · timing: none; section 5 adds some |
+// Raft never disagrees, but on a bad network it can stall. You might hope that a cleverer protocol would always finish.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -26,13 +16,34 @@ import java.time.Duration;
 
 lesson("40-consensus-and-flp", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// The opening picture: a sketch of the run in section 3
+StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
+        .label(zero -> IntStream.range(0, 3).mapToObj(i -> "ABC".charAt(i) + " favours " + (i == zero ? 0 : 1))
+                .collect(Collectors.joining("\n")))
+        .title("The 0 goes round and round, and no process ever decides").subtitle("three processes; no crash, no lost message")
+
 // %% [markdown]
-// ## 1 · How it works
+// Three processes, A, B and C, are trying to agree on 0 or 1. Each box shows which value they favour, and each arrow is a round of
+// messages. After three rounds they are back where they began. All three are healthy and the network loses nothing, yet they stay
+// undecided *forever*.
 //
-// ### The problem
+// No safe protocol that tolerates a crash can rule this out, unless it relies on timing or on chance. Fischer, Lynch and Paterson
+// (**FLP**) proved it in 1985. You will watch it happen, make it happen yourself, and see why it cannot be fixed.
 //
-// Each of several **processes** (running programs that share nothing but a network) starts with an **input**, 0 or 1. Think of "abort" and
-// "commit". They exchange messages, and each is to **decide** a value. A consensus protocol must guarantee four properties:
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 30–60 min · *A Brief Tour* 20 min · the paper 90 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): timing models, safety and liveness · [44](44-raft-election.ipynb): consensus and elections |
+// | **You can then** | state the FLP theorem and outline its proof; keep a safe protocol undecided forever; name the assumption that each way around it changes |
+// | **Its model** | *network:* every message arrives, but may take any length of time · *processes:* three, of which one may crash · *timing:* no clocks |
+
+// %% [markdown]
+// ## 1 · The problem
+//
+// Raft's servers need consensus ([lesson 44](44-raft-election.ipynb)) on every entry of their log. We shrink that problem to a single bit:
+// if this is impossible, so is a log. Each process starts with an **input**, 0 or 1. They exchange messages, and each is to **decide** a
+// value. A consensus protocol must guarantee four properties:
 //
 // | property | meaning | without it, a protocol could |
 // |---|---|---|
@@ -56,7 +67,7 @@ lesson("40-consensus-and-flp", "0.1")
 // The whole difficulty comes from one consequence: **a crashed process cannot be told from a slow one**. Either way, the others hear
 // nothing.
 //
-// ### Four attempts
+// ## 2 · Four attempts
 //
 // Take three processes, A, B and C, with inputs 0, 1, 1.
 //
@@ -64,7 +75,7 @@ lesson("40-consensus-and-flp", "0.1")
 // process can afford to wait for only *one* of the other two.
 //
 // **Second: wait for a second input, and decide the smaller of the two.** A hears from B and decides 0, while B hears from C and decides
-// 1. So one copy of a value is too little evidence. Two copies are a **majority**, and only one of the values can have that.
+// 1. So one copy of a value is too little evidence. Two copies are a majority, and only one of the values can have that.
 //
 // **Third: decide if the two values are equal; otherwise take the smaller, and try again.** C hears from B, sees 1 and 1, and decides 1.
 // But A and B hear from each other, so both take 0, and on their next try they decide 0. There was a majority for 1, but only C knew it.
@@ -97,7 +108,7 @@ class MyVoter extends Ballot {
     }
 
     @Override protected void counted(List<Integer> votes) {      // my own is first
-        if (isReport()) propose(votes.get(0), votes.get(1));
+        if (isReport()) propose(votes.get(0), votes.get(1));     // phase 1
         else conclude(votes.get(0), votes.get(1));
     }
     void propose(int mine, int theirs) {         // given two reports
@@ -119,10 +130,11 @@ class MyVoter extends Ballot {
 }
 
 // %% [markdown]
-// Here is a run in which A is down from the start. Collapsed cells only draw and measure: run them, but you need not read them.
+// Here is a run in which A is down from the start. The helper `voters` builds a cluster of A, B and C, and `withoutA` runs it and draws
+// the messages between the other two.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: voters(…), described(view), withoutA(run), ring(…), outcome(run), firstRounds(run), tally(…)
+// Helpers: voters(…), described(view), withoutA(voters), ring(…), outcome(run), firstRounds(run), tally(…)
 <N extends Ballot> Cluster<N> voters(Supplier<N> voter) { return cluster(3, voter).names("A", "B", "C"); }
 
 ClusterView described(ClusterView view) {
@@ -133,9 +145,15 @@ ClusterView described(ClusterView view) {
     return view.label("Decided", "decided {value}");
 }
 
-ClusterView withoutA(Run<?> run) {
-    return described(view(run.spaceTime().without(e -> e.isMessage() && e.to().index() == 0).trace()))
-            .title("The voters and their messages").subtitle("messages to A are not drawn");
+Run<MyVoter> runWithoutA(Cluster<MyVoter> voters) { return voters.fault(new Fault.Join(seconds(1), 0)).run(ms(20)); }
+
+Object withoutA(Cluster<MyVoter> voters) {
+    return described(view(runWithoutA(voters).spaceTime().without(e -> e.isMessage() && e.to().index() == 0).trace()))
+            .title("The voters and their messages").subtitle("messages to A are not drawn")
+            .note("Vote step=0", "Each voter reports its value and waits for one report.")
+            .note("Vote step=1", "If the two reports are equal, it proposes that value.")
+            .note("Decided", "Two equal proposals decide it. The voter tells the others.")
+            .diagram();
 }
 
 /** Every link takes 1 ms, but A→C, C→B and B→A take longer until the given time (null: forever). */
@@ -176,13 +194,7 @@ Chart tally(Cluster<? extends Ballot> voters, int runs) {
 }
 
 // %%
-var normal = voters(() -> new MyVoter(0, 1, 1)).latency(constant(ms(2)))
-        .fault(new Fault.Join(seconds(1), 0)).run(ms(20));     // A never takes part
-withoutA(normal)
-        .note("Vote step=0", "Each voter reports its value and waits for one report.")
-        .note("Vote step=1", "If the two reports are equal, it proposes that value.")
-        .note("Decided", "Two equal proposals decide it. The voter tells the others.")
-        .diagram()
+withoutA(voters(() -> new MyVoter(0, 1, 1)).latency(constant(ms(2))))
 
 // %% [markdown]
 // B and C both report 1, so both propose 1, so both decide 1. They never needed A.
@@ -192,33 +204,12 @@ withoutA(normal)
 // 2). Every voter that finishes this round counts two of the three proposals, so it sees at least one of those two, and decides or adopts v
 // (rule 3). From then on only v is reported, so only v can be decided. Validity holds because voters only pass on values that they have
 // seen.
-//
-// A **model checker** tests such an argument by trying every order of deliveries, here for three rounds.
-
-// %%
-Exploration<MyVoter> search(int... inputs) {
-    return explore(inputs.length, () -> new MyVoter(inputs)).names("A", "B", "C")
-            .ignoring(Ballot::ignores)                       // drop late votes
-            .within(s -> every(s, v -> v.round() < 3))
-            .always("agreement", s -> distinct(s, v -> v.decided()) <= 1);
-}
-var safety = search(0, 1, 1);
-safety.verdict(view -> described(view))
 
 // %% [markdown]
-// *Try it:* delete one `RULE` line, and run the class and the search again. One deletion seems harmless; is it? Afterwards, restore the
-// class.
+// ## 3 · A thousand runs decide, one does not
 //
-// <details><summary>What goes wrong without each rule</summary>
-//
-// 1. Nothing with these inputs, but try 0, 0, 1. Both values are proposed in one round, so one voter decides 0 while two adopt 1.
-// 2. A voter decides on a single proposal of 1. The other two see only dashes, take 0, and decide 0.
-// 3. A voter decides 1, but the others are not bound by it. In later rounds they can both move to 0, and decide it.
-// </details>
-//
-// ## 2 · A thousand runs decide, one does not
-//
-// That leaves termination. With random delays, it looks fine:
+// That leaves termination. The helper `tally` runs the voters with a thousand seeds, and counts the rounds that they need.
+// With random delays, it looks fine:
 
 // %%
 var byLuck = tally(voters(() -> new MyVoter(0, 1, 1))
@@ -226,11 +217,12 @@ var byLuck = tally(voters(() -> new MyVoter(0, 1, 1))
 byLuck
 
 // %% [markdown]
-// Now use a network with nothing random about it. The links A→B, B→C and C→A take 1 ms, and the other three take 2 ms.
+// Now use a network with nothing random about it. The links A→B, B→C and C→A take 1 ms, and the other three take 2 ms. The helper
+// `ring` builds it; `outcome` says who has decided, and `firstRounds` draws the beginning.
 
 // %%
 var endless = ring(() -> new MyVoter(0, 1, 1),
-        ms(1), null).run(seconds(1));            // 1 ms more on the slow links
+        ms(1), null).run(seconds(1));            // slow links: 1 ms more, forever
 System.out.println(outcome(endless));
 firstRounds(endless)
 
@@ -249,7 +241,7 @@ firstRounds(endless)
 // try to fix the rules, but FLP says that every fix which stays within the model has a flaw of its own. To see why, we need a way to talk
 // about *all* protocols.
 //
-// ## 3 · You are the network
+// ## 4 · You are the network
 //
 // A **configuration** is the state of the whole system: every process's state, and all messages in flight. An **initial configuration**, or
 // *start*, is fixed by the inputs. Since processes are deterministic, the only freedom left is which process moves next, and which message
@@ -327,8 +319,8 @@ String shareWithGoodMove(Configurations<?> found) {
 }
 
 // %%
-var votes = configurations(() -> new MyVoter(0, 1, 1));
-tree(votes)
+var votes = configurations(() -> new MyVoter(0, 1, 1));   // finds all of them
+tree(votes)                                              // draws the first few
 
 // %% [markdown]
 // A has the only 0, so it will propose a dash whichever report it hears. That leaves three cases:
@@ -347,9 +339,11 @@ var held = "Both values are still possible. In how many such positions "
 predict(held, "", "about half", "nine in ten", "all but a few", "all")
 
 // %% [markdown]
-// To deliver a message, click it or press its number. The game ends at a univalent configuration, and **Back** undoes a step. Rounds are
-// counted from the slowest voter, which makes the number of configurations finite, and a prime (′) marks the next round. A voter *holds* a
-// vote that came early. Can you get back to the start in six deliveries?
+// In this game you are the network. To deliver a message, click it or press its number. You lose when the configuration becomes univalent,
+// and **Back** undoes a step. Can you get back to the start in six deliveries?
+//
+// The game shows no round numbers, since the same situation in a later round offers the same choices. If a voter is a round ahead of the
+// slowest one, its votes have a prime (′). A voter *holds* a vote that has arrived before it is needed.
 
 // %%
 game(votes).title("Keep both values possible: you choose what arrives next")
@@ -364,25 +358,236 @@ game(votes).title("Keep both values possible: you choose what arrives next")
 // You would be stuck in a **critical** configuration: a bivalent one from which every delivery leads to a univalent one. Let's count them.
 
 // %%
-System.out.println(census(votes));
-reveal(held, shareWithGoodMove(votes))
+System.out.println(census(votes));               // counts configurations by valence
+reveal(held, shareWithGoodMove(votes))           // the share that is not critical
 
 // %% [markdown]
-// There are none. That is no accident of our protocol, as the proof will show.
+// There are none. That is no accident of our protocol, as section 5 will show.
 //
 // <!-- end of reveal -->
+
+// %% [markdown]
+// ### Your turn: the adversary
 //
-// ## 4 · The proof
+// Write a network that keeps three processes, numbered 0, 1 and 2, from ever deciding. It knows their `Protocol`: a graph whose vertices
+// are the configurations, numbered from 0, and whose edges are *moves*. A move delivers one message.
 //
-// ### The idea
+// | call | gives |
+// |---|---|
+// | `protocol.configurations().size()` | the number of configurations |
+// | `protocol.at(c).decided()` | the value that has been decided in configuration c, or −1 if none has |
+// | `protocol.at(c).moves()` | the possible moves, as a list of `Protocol.Move` |
+// | `move.to()`, `move.process()` | the configuration that the move leads to; the process that receives the message |
 //
-// A protocol that tolerates a crash must be able to decide without any one process. So the inputs alone cannot always fix the outcome,
-// since that would sometimes rest on the input of a process that stays silent: some start is bivalent. To decide, the system must get from
-// bivalent to univalent, and if the adversary could not avoid that, the outcome would rest on the order of two steps at a single process.
-// But if that process then falls silent, the others must decide without knowing the order, and may get it wrong. So the adversary can
-// always avoid it, and can go on delivering messages forever without settling anything.
+// **Stage 1: find the valence.** `valence(c)` returns every value that is decided in c or can still be decided from it, in increasing
+// order. Moves may lead back to an earlier configuration. The check also uses made-up protocols, which may have thousands of
+// configurations, never decide, or go on after a decision and even contradict it.
+
+// %%
+class Villain implements Adversary {
+    final Protocol protocol;
+    final int[] waited = new int[3];            // by process, moves since its last
+
+    Villain(Protocol protocol) { this.protocol = protocol; }
+
+    public List<Integer> valence(int configuration) {
+        // BEGIN SOLUTION
+        var values = new TreeSet<Integer>();
+        var seen = new boolean[protocol.configurations().size()];
+        var open = new ArrayDeque<Integer>();
+        open.add(configuration);
+        while (!open.isEmpty() && values.size() < 2) {
+            int c = open.removeLast();
+            if (seen[c]) continue;
+            seen[c] = true;
+            if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
+            for (Protocol.Move m : protocol.at(c).moves()) open.add(m.to());
+        }
+        return List.copyOf(values);
+        // END SOLUTION
+    }
+
+    public int next(int configuration) {
+        // BEGIN SOLUTION
+        List<Protocol.Move> moves = protocol.at(configuration).moves();
+        int best = -1;
+        for (int i = 0; i < moves.size(); i++) {
+            if (valence(moves.get(i).to()).size() < 2) continue;
+            if (best < 0 || waited[moves.get(i).process()] > waited[moves.get(best).process()]) best = i;
+        }
+        for (int p = 0; p < 3; p++) waited[p]++;
+        if (best >= 0) waited[moves.get(best).process()] = 0;
+        return best;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("40-adversary", Villain.class)
+
+// %% [markdown]
+// ### Stage 2: stay bivalent
 //
-// ### The theorem
+// `next(c)` returns the index in `moves()` of a move that keeps both values possible, or −1 if there is none. The check makes that move
+// and calls `next` again, 50 times in all. It is fast enough to search the graph afresh for every move. When you pass, you can watch three
+// voters go through your first twelve moves.
+
+// %%
+grade("40-adversary", Villain.class)
+
+// %% [markdown]
+// ## 5 · Why every protocol has such a run
+//
+// An adversary could block any protocol by delivering nothing, but that would break the model. A run is **admissible**, or *fair*, if all
+// processes, except at most one, keep taking steps, and every message to them is eventually delivered.
+//
+// > **Theorem (FLP).** In the asynchronous model, no deterministic protocol guarantees agreement and validity, and also reaches a decision
+// > in every admissible run.
+//
+// Here is the idea; [the whole proof](#The-proof) is below. Suppose that some protocol did all this. Then **no process is indispensable**:
+// any one of them might crash at any moment, so the others must always be able to decide without it. The adversary turns this strength
+// against the protocol, in three steps.
+//
+// **1. Some start is bivalent.** By validity, the inputs 0, 0, 0 lead to 0, and the inputs 1, 1, 1 lead to 1. Go from one to the other,
+// changing one input at a time. If every start were univalent, a 0-valent one would be next to a 1-valent one, and they would differ only
+// in the input of one process. Let that process stay silent. The others must decide without it, and they cannot tell the two starts apart.
+// So they can decide the same value in both, which is a contradiction. Here is that chain for our voters:
+
+// %% jupyter={"source_hidden": true}
+// The valence of four initial configurations
+int[][] chain = {{0, 0, 0}, {0, 0, 1}, {0, 1, 1}, {1, 1, 1}};
+
+List<Set<Integer>> valences(Function<int[], ? extends Ballot> protocol) {
+    return Arrays.stream(chain).map(inputs -> explore(3, () -> (Ballot) protocol.apply(inputs)).ignoring(Ballot::ignores)
+            .within(s -> decision(s) == null && every(s, v -> v.round() < 3)).space().valence(s -> decision(s)).of(0)).toList();
+}
+StateGraph<Integer> starts(List<Set<Integer>> valences) {
+    long bivalent = valences.stream().filter(v -> v.size() > 1).count();
+    return StateGraph.from(0, c -> c == 3 ? Map.<String, Integer>of() : Map.of("change " + "CBA".charAt(c), c + 1))
+            .label(c -> "inputs " + Arrays.toString(chain[c]).replaceAll("[\\[\\]]", "")).valence(valences::get).goesOn(c -> true)
+            .title("Bivalent initial configurations: " + bivalent + " of these 4")
+            .subtitle("each step changes one input; three rounds searched");
+}
+
+var ofVoter = valences(inputs -> new MyVoter(inputs));
+starts(ofVoter)
+
+// %% [markdown]
+// **2. Any message can be delivered without settling the outcome,** if the adversary may deliver others first. Take a bivalent
+// configuration, and a message m to a process p. Suppose that m settles the outcome whenever it arrives. Since both values are still
+// possible, it must settle on 0 at some moments and on 1 at others. So somewhere a single other delivery tips the balance: say, m before
+// it means 0, and m after it means 1. Where does that other delivery happen?
+//
+// - **At another process?** Steps at different processes *commute*: neither sees the other, so both orders end in the same configuration.
+//   That cannot be both 0-valent and 1-valent.
+// - **At p itself?** Then only p would know the order. Let p fall silent just before both deliveries. The others must decide without it,
+//   say 0. But p was only slow. It wakes up and receives the two messages in the order that means 1. Its steps commute with theirs, so it
+//   might as well have gone first, and they have decided 0 from a 1-valent configuration.
+//
+// Both cases are impossible, so at some moment m can arrive and leave the configuration bivalent.
+//
+// **3. Repeat this fairly, forever.** The adversary begins at the bivalent start, and serves the processes in turn. Each time, it uses
+// step 2 to deliver that process's oldest message. Every message eventually arrives, so the run is admissible. Yet it stays bivalent, so
+// no process ever decides.
+//
+// Notice that **no process crashes in this run**. Because a process *might* crash, the others must be prepared to decide without it, and
+// the adversary exploits that using delays alone.
+
+// %% [markdown]
+// ### Stage 3: be fair
+//
+// So far, your adversary may win by neglecting a process. Make it fair: it must still keep both values possible, but in any 6 consecutive
+// moves, each of the three processes must receive a message. (This stands in for admissibility, which no finite game can test.)
+//
+// A process does not always have a good move when its turn comes, and one that has had few moves in the past must not crowd out the others
+// later. Which process is the most urgent? The field `waited` keeps its contents from one call of `next` to another.
+
+// %%
+grade("40-adversary", Villain.class)
+
+// %% [markdown]
+// ## 6 · What the theorem says, and the ways around it
+//
+// **It asks for very little, which makes it strong.** It allows only one crash, on a network that loses nothing. So it also holds with
+// more crashes, lost messages or processes that lie, since all those models include the runs of this one. More processes do not help
+// either.
+//
+// **It does not say that consensus fails in practice.** It says that a run without a decision *exists*, not that it is likely. A protocol
+// can be safe in every run, as ours is. But to guarantee termination as well, we must change an assumption. Each of these four changes
+// works as long as a majority of the processes is up:
+//
+// | change | what becomes possible | why the proof no longer applies |
+// |---|---|---|
+// | **randomization**: processes toss coins (Ben-Or) | termination with probability 1, though with no deadline | the adversary chooses the schedule, but not the coins |
+// | **partial synchrony**: from some unknown time on, delays are bounded | a decision once timeouts are long enough; Raft relies on this | the adversary can no longer postpone a message for as long as it likes |
+// | a **failure detector**, which reports suspected crashes and eventually becomes accurate enough | a decision once all trust the same live process | its hints tell processes something that messages alone cannot |
+// | **no crashes during the run**: some processes may be dead from the start | a decision in every run | it is now safe to wait for any process that has spoken |
+//
+// **Why a coin helps.** Our argument for agreement never used the rule "take the smaller report", so agreement still holds in every run if
+// a coin replaces it. But now, in every round, the coins may leave all voters with the same value, and then no order of deliveries can
+// prevent a decision. The chance that this never happens is 0.
+//
+// Here are such voters, on the network that kept ours undecided.
+
+// %%
+class Tosser extends MyVoter {                   // nextInt(2) is 0 or 1
+    Tosser(int... inputs) { super(inputs); }
+    @Override int otherwise(int mine, int theirs) { return random().nextInt(2); }
+}
+var byCoin = tally(ring(() -> new Tosser(0, 1, 1), ms(1), null), 500);
+byCoin
+
+// %% [markdown]
+// Long runs become ever rarer, but there is no longest one.
+//
+// **Why timing helps.** Raft lets one process, the *leader*, collect a majority for its value, and replaces it if it seems to have
+// crashed. Once timeouts, or the failure detector, stop accusing one live leader, it has time to finish.
+// Merely adding a timeout is not enough: while delays have no bound, it can expire on a healthy process every time. So Raft never
+// lets *safety* depend on timing. In a bad period it stalls, but it does not disagree. Its random timeouts make
+// split votes unlikely, but cannot help while the network delays every vote past the next election.
+//
+// In a fully synchronous system, where a known bound always holds, silence proves a crash. Consensus can then survive any number *f* of
+// crashes, in *f* + 1 rounds of passing on all known inputs.
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Safety is possible; guaranteed termination on top of it is not,** for a deterministic protocol in an asynchronous system where one
+//    process may crash.
+// 2. **Delays are enough.** A protocol that can do without a crashed process can be kept bivalent by a slow one.
+// 3. **Real protocols are always safe, and live under an extra assumption:** timing or chance.
+//
+// Test yourself:
+//
+// 1. No process has decided yet. Must the configuration be bivalent?
+// 2. No process crashes in the endless run. Where does the argument need the possibility of a crash?
+// 3. Two-phase commit can also wait forever. How does that differ from our voters' endless run?
+// 4. A vendor promises that its cluster never disagrees and always decides within a second. What must it be assuming?
+//
+// <details><summary>Answers</summary>
+//
+// 1. No. The outcome can be settled before any process knows it, as with inputs 0, 0, 0.
+// 2. In step 1, and in the second case of step 2. Both need the others to decide without a silent process.
+// 3. Its coordinator is indispensable: one crash can leave the others unable to decide. Our voters can always still decide, and need bad
+//    luck in every round not to.
+// 4. A bound on the delays of messages and processes, and a limit on crashes. Coins alone give no deadline.
+// </details>
+//
+// [The reading](#The-paper) is the nine-page paper, with a gentler tour to read first.
+//
+// ## The next problem
+//
+// We now know what servers can promise each other: they never disagree, and they make progress when the network lets them. But a client
+// sees neither votes nor logs. It writes a value, reads it back, perhaps from another replica, and expects the system to behave like a
+// single machine. What exactly does that mean, and how could we check it? That is the question of lesson 50.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The proof
+//
+// #### The theorem
 //
 // To make this precise, we treat a protocol as a black box, with any number of processes from two upwards. We need three more terms.
 //
@@ -406,7 +611,7 @@ reveal(held, shareWithGoodMove(votes))
 // we can watch the lemmas at work on them. The plan is to show that the system can start bivalent (Lemma 2), and can stay bivalent while
 // any given message is delivered (Lemma 3). Both rest on what a process *cannot see*.
 //
-// ### Lemma 1: events at different processes commute
+// #### Lemma 1: events at different processes commute
 //
 // *If two schedules are both possible in a configuration, and no process takes a step in both, then applying them in either order gives the
 // same configuration.*
@@ -416,7 +621,7 @@ reveal(held, shareWithGoodMove(votes))
 // messages in the same sequence and, being deterministic, does the same. In the game, deliver one message to A and one to B: it offers to
 // swap them, and you end in the same place.
 //
-// ### Lemma 2: some initial configuration is bivalent
+// #### Lemma 2: some initial configuration is bivalent
 //
 // In the proof, a start has no messages in flight: each process knows its input, and has not yet taken a step. (The game began a moment
 // later, with the first reports already sent.)
@@ -427,31 +632,10 @@ reveal(held, shareWithGoodMove(votes))
 //
 // But p is not indispensable. From the 0-valent start, some schedule without p leads to a decision, which must be 0. Apply the same
 // schedule to the 1-valent start. The only difference is inside p, which takes no step, so the others do exactly the same and decide 0.
-// From a 1-valent start, that is a contradiction. So some start is bivalent. In our voters' chain, it lies between the 0-valent starts and
-// the 1-valent one:
-
-// %% jupyter={"source_hidden": true}
-// Helper: starts(protocol) draws the valence of four initial configurations
-int[][] chain = {{0, 0, 0}, {0, 0, 1}, {0, 1, 1}, {1, 1, 1}};
-
-List<Set<Integer>> valences(Function<int[], ? extends Ballot> protocol) {
-    return Arrays.stream(chain).map(inputs -> explore(3, () -> (Ballot) protocol.apply(inputs)).ignoring(Ballot::ignores)
-            .within(s -> decision(s) == null && every(s, v -> v.round() < 3)).space().valence(s -> decision(s)).of(0)).toList();
-}
-StateGraph<Integer> starts(List<Set<Integer>> valences) {
-    long bivalent = valences.stream().filter(v -> v.size() > 1).count();
-    return StateGraph.from(0, c -> c == 3 ? Map.<String, Integer>of() : Map.of("change " + "CBA".charAt(c), c + 1))
-            .label(c -> "inputs " + Arrays.toString(chain[c]).replaceAll("[\\[\\]]", "")).valence(valences::get).goesOn(c -> true)
-            .title("Bivalent initial configurations: " + bivalent + " of these 4")
-            .subtitle("each step changes one input; three rounds searched");
-}
-
-// %%
-var ofVoter = valences(inputs -> new MyVoter(inputs));
-starts(ofVoter)
+// From a 1-valent start, that is a contradiction. So some start is bivalent. Section 5 shows this chain for our voters.
 
 // %% [markdown]
-// ### Lemma 3: any event can be postponed until it settles nothing
+// #### Lemma 3: any event can be postponed until it settles nothing
 //
 // *Take a bivalent configuration S and any event e that is possible in it, at process p. Then there is a schedule, ending with e, that
 // leads from S to a bivalent configuration.*
@@ -511,7 +695,7 @@ starts(ofVoter)
 //
 // It cannot be both. Each case ends in a contradiction, so Lemma 3 holds.
 //
-// ### The run that never decides
+// #### The run that never decides
 //
 // Staying bivalent is not enough: the run must be admissible, so it must not neglect a process or a message. The adversary puts the
 // processes in a queue, starts from the bivalent configuration of Lemma 2, and repeats this *stage* forever:
@@ -528,39 +712,42 @@ starts(ofVoter)
 // Notice that **no process crashes in this run**. Because a process *might* crash, the others must be prepared to decide without it, and
 // the adversary exploits that using delays alone.
 //
-// ## 5 · What the theorem says, and the ways around it
-//
-// **It asks for very little, which makes it strong.** The paper requires only that *some* process decides. In place of validity, it
-// requires only that 0 and 1 are each decided in some run; Lemma 2 then takes its chain between a 0-valent and a 1-valent start. If this
-// weak problem cannot be solved, neither can a stricter one, such as agreeing whether to commit a transaction. Nor can it be solved with
-// more crashes, lost messages or processes that lie, since all those models include the runs of this one. More processes do not help
-// either.
-//
-// **It does not say that consensus fails in practice.** It says that a run without a decision *exists*, not that it is likely. A protocol
-// can be safe in every run, as ours is. But to guarantee termination as well, we must change an assumption. Each of these four changes
-// works as long as a majority of the processes is up:
-//
-// | change | what becomes possible | why the proof no longer applies |
-// |---|---|---|
-// | **randomization**: processes toss coins (Ben-Or) | termination with probability 1, though with no deadline | the adversary chooses the schedule, but not the coins |
-// | **partial synchrony**: from some unknown time on, delays are bounded | a decision once timeouts are long enough; Paxos and Raft rely on this | the adversary can no longer postpone an event for as long as it likes |
-// | a **failure detector**, which reports suspected crashes and eventually becomes accurate enough | a decision once all trust the same live process | its hints tell processes something that messages alone cannot |
-// | **no crashes during the run** (see the appendix) | a decision in every run | it is now safe to wait for any process that has spoken |
-//
-// **Why a coin helps.** Our argument for agreement never used the rule "take the smaller report", so agreement still holds in every run if
-// a coin replaces it. But now, in every round, the coins may leave all voters with the same value, and then no order of deliveries can
-// prevent a decision. The chance that this never happens is 0.
-//
-// **Why timing helps.** Paxos and Raft let one process, the *leader*, collect a majority for its value, and replace it if it seems to have
-// crashed. Once timeouts, or the failure detector, stop accusing one live leader, it has time to finish.
-// Merely adding a timeout is not enough: while delays have no bound, it can expire on a healthy process every time. So Paxos and Raft never
-// let *safety* depend on timing. In a bad period they stall, but they do not disagree.
+// The paper proves slightly more. It requires only that *some* process decides. In place of validity, it requires only that 0 and 1 are
+// each decided in some run; Lemma 2 then takes its chain between a 0-valent and a 1-valent start. If this weak problem cannot be solved,
+// neither can a stricter one, such as agreeing whether to commit a transaction.
 //
 // **The limits of our experiments.** They cover three voters, which send their first reports at the start and then act only when a message
 // arrives. A search can confirm the lemmas for one protocol; only the proof covers them all.
 
 // %% [markdown]
-// ## 6 · Your turn: the checkers (15 min)
+// ### Check the voters' rules
+//
+// The model checker tests section 2's argument for agreement by trying every order of deliveries, here for three rounds.
+
+// %%
+Exploration<MyVoter> search(int... inputs) {
+    return explore(inputs.length, () -> new MyVoter(inputs)).names("A", "B", "C")
+            .ignoring(Ballot::ignores)                       // drop late votes
+            .within(s -> every(s, v -> v.round() < 3))
+            .always("agreement", s -> distinct(s, v -> v.decided()) <= 1);
+}
+var safety = search(0, 1, 1);
+safety.verdict(view -> described(view))
+
+// %% [markdown]
+// *Try it:* delete one `RULE` line of `MyVoter`, and run it and the search again. One deletion seems harmless; is it? Afterwards, restore
+// the
+// class.
+//
+// <details><summary>What goes wrong without each rule</summary>
+//
+// 1. Nothing with these inputs, but try 0, 0, 1. Both values are proposed in one round, so one voter decides 0 while two adopt 1.
+// 2. A voter decides on a single proposal of 1. The other two see only dashes, take 0, and decide 0.
+// 3. A voter decides 1, but the others are not bound by it. In later rounds they can both move to 0, and decide it.
+// </details>
+
+// %% [markdown]
+// ### Your turn: the checkers
 //
 // When you test a real system, you cannot look inside its processes; all you have is a log. In a `Logbook`, `processes()` returns the
 // number of processes, which are numbered from 0, and `lines()` returns the events in the order in which they happened. There are three
@@ -572,11 +759,13 @@ starts(ofVoter)
 // index (counting from 0) of the **first** line that does, or −1 if there is none. The fourth requires something to happen, so it is
 // checked when the run is over.
 //
-// - `agreement(log)`: no two processes decide differently, whether or not one of them stops afterwards. This is *uniform* agreement. Only the first decision of a process counts, so the line you return is the first decision of its process.
+// - `agreement(log)`: no two processes decide differently, whether or not one of them stops afterwards. This is *uniform* agreement. Only
+//   the first decision of a process counts, so the line you return is the first decision of its process.
 // - `validity(log)`: every decided value was proposed earlier by some process.
 // - `once(log)`: no process decides a second time, not even on the same value.
 // - `termination(log)`: every process that has not stopped decides. Return the numbers of the processes that have neither stopped nor
 //   decided, in increasing order.
+
 // %%
 class MyCheckers implements Checkers {
     public int agreement(Logbook log) {
@@ -627,70 +816,9 @@ class MyCheckers implements Checkers {
 grade("40-checkers", MyCheckers.class)
 
 // %% [markdown]
-// ## 7 · Your turn: the adversary (30 min)
+// ### Appendix · Try to escape
 //
-// A malicious network wants to keep three processes, numbered 0, 1 and 2, from ever deciding. It knows their `Protocol`: a list of
-// `configurations()`, each of which is a state of all processes and all messages in flight. For each configuration, `decided()` is the
-// value that has been decided there (−1 if none), and `moves()` are the possible next steps. For each `Move`, `process()` is the process
-// that receives a message, and `to()` is the number of the configuration that the move leads to. `protocol.at(c)` is configuration c, and 0
-// is the start. Write the network:
-//
-// - `valence(c)`: every value that can still be decided from c, in increasing order. Moves may lead back to an earlier configuration, and a protocol may go on after a decision.
-// - `next(c)`: the index of a move that keeps both values possible, or −1 if there is none. `next` is then called for the configuration
-//   that this move led to, and so on, 50 times. And your network must be **fair**: in any 6 consecutive moves, each of the three processes
-//   must make at least one move.
-//
-// The check plays up to twelve games of 50 moves between your network and three voters. The voters go through round after round until two
-// of them agree, but a network can keep them from ever deciding. Their protocol has 2,192 configurations, and searching all of them again
-// for every move is fast enough. The check also calls your methods on larger protocols and on made-up ones. One of these waits for all
-// processes. On some of the others, the check also plays 50 moves; in those protocols, a given process does not always have a move that
-// keeps both values possible. If every move settles the outcome, the right answer is −1.
-// %%
-class Villain implements Adversary {
-    final Protocol protocol;
-    final int[] waited = new int[3];            // by process, how many moves ago it had one
-
-    Villain(Protocol protocol) { this.protocol = protocol; }
-
-    public List<Integer> valence(int configuration) {
-        // BEGIN SOLUTION
-        var values = new TreeSet<Integer>();
-        var seen = new boolean[protocol.configurations().size()];
-        var open = new ArrayDeque<Integer>();
-        open.add(configuration);
-        while (!open.isEmpty() && values.size() < 2) {
-            int c = open.removeLast();
-            if (seen[c]) continue;
-            seen[c] = true;
-            if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
-            for (Protocol.Move m : protocol.at(c).moves()) open.add(m.to());
-        }
-        return List.copyOf(values);
-        // END SOLUTION
-    }
-
-    public int next(int configuration) {
-        // BEGIN SOLUTION
-        List<Protocol.Move> moves = protocol.at(configuration).moves();
-        int best = -1;
-        for (int i = 0; i < moves.size(); i++) {
-            if (valence(moves.get(i).to()).size() < 2) continue;
-            if (best < 0 || waited[moves.get(i).process()] > waited[moves.get(best).process()]) best = i;
-        }
-        for (int p = 0; p < 3; p++) waited[p]++;
-        if (best >= 0) waited[moves.get(best).process()] = 0;
-        return best;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("40-adversary", Villain.class)
-
-// %% [markdown]
-// ## Appendix · Try to escape
-//
-// ### Stubborn voters
+// #### Stubborn voters
 //
 // The rule "take the smaller report" looks like the culprit. What if a voter keeps its own value instead?
 
@@ -712,22 +840,7 @@ starts(ofStubborn)
 // tolerate one crash, and the lemma does not apply to it.
 // </details>
 //
-// ### A coin
-//
-// Ben-Or's voters toss a coin instead. We run them on the network that kept ours undecided in section 2.
-
-// %%
-class Tosser extends MyVoter {
-    Tosser(int... inputs) { super(inputs); }
-    @Override int otherwise(int mine, int theirs) { return random().nextInt(2); }
-}
-var byCoin = tally(ring(() -> new Tosser(0, 1, 1), ms(1), null), 500);
-byCoin
-
-// %% [markdown]
-// Whenever the coin leaves all three with the same value, the next round decides. Long runs become ever rarer, but there is no longest one.
-//
-// ### Timing
+// #### Timing
 //
 // The library's `Patient` voter waits up to 10 ms for *both* other votes before it settles for one. Two of three reports are always equal,
 // so if all three voters are up, a round in which every vote is on time decides. The timeout affects only how many votes are counted, so it
@@ -745,7 +858,7 @@ String patient(int recovers) {                   // in ms
 knob("recovery (ms)", List.of(50, 100, 200, 400), time -> patient(time))
 
 // %% [markdown]
-// ### Luck
+// #### Luck
 //
 // The endless run needs the right order in every round, which is why random delays end it. Click a message and delay it.
 
@@ -762,7 +875,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 // </details>
 
 // %% [markdown]
-// ### No crashes during the run
+// #### No crashes during the run
 //
 // This is the paper's second theorem. Some processes may be dead from the start, and the others do not know which, but a majority is alive
 // and none dies later. Each live process announces itself and waits until, counting itself, it has heard from a majority. Call those others
@@ -781,7 +894,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 // missing, but that it may fail *at any moment*, even after the others have heard from it.
 
 // %% [markdown]
-// ## The paper
+// ### The paper
 //
 // M. J. Fischer, N. A. Lynch, M. S. Paterson, *Impossibility of Distributed Consensus with One Faulty Process*, Journal of the ACM 32(2),
 // April 1985, pp. 374–382. [Author's copy](http://groups.csail.mit.edu/tds/papers/Lynch/jacm85.pdf) ·
@@ -789,8 +902,10 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 // gentler introduction, read Henry Robinson,
 // [*A Brief Tour of FLP Impossibility*](https://www.the-paper-trail.org/post/2008-08-13-a-brief-tour-of-flp-impossibility/), 2008. For the
 // problem itself, see the Wikipedia article [Consensus (computer science)](https://en.wikipedia.org/wiki/Consensus_(computer_science)).
+
 // %% [markdown] tags=["written:40-consensus"]
-// **Consensus, in your words.** Read the article on consensus. Summarize the basic idea in three or four sentences, and name the properties that a protocol for it must satisfy.
+// **Consensus, in your words.** Read the article on consensus. Summarize the basic idea in three or four sentences, and name the
+// properties that a protocol for it must satisfy.
 //
 // <details><summary>Our summary, and five points yours should cover. Write yours first.</summary>
 //
@@ -818,12 +933,14 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 //
 // <details><summary>Our four boxes, and five points yours should cover. Fill in yours first.</summary>
 //
-// **Claim.** No deterministic protocol for consensus is both always safe and guaranteed to terminate if one process may stop. The paper does not claim that consensus is unattainable.
+// **Claim.** No deterministic protocol for consensus is both always safe and guaranteed to terminate if one process may stop. The paper
+// does not claim that consensus is unattainable.
 //
 // **Assumption.** Delays have no bound, and no process has a clock, so a stopped process cannot be distinguished from a slow one. Every
 // message arrives, exactly once. At most one process stops, and none lies. Processes are deterministic.
 //
-// **Evidence.** A proof: there is a bivalent start, and from any bivalent configuration another can be reached in which any given message has been delivered. Together these give a fair run that never decides.
+// **Evidence.** A proof: there is a bivalent start, and from any bivalent configuration another can be reached in which any given message
+// has been delivered. Together these give a fair run that never decides.
 //
 // **What would break it.** With coin tosses, a protocol can terminate with probability 1. If delays are eventually bounded, it can
 // terminate once the bound holds. If no process can fail, it can simply wait for all of them.
@@ -833,13 +950,14 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 // 1. What fails is termination, not agreement: a protocol can always be safe.
 // 2. The protocol must be deterministic, and delays unbounded; a stopped process looks like a slow one.
 // 3. One fault that *may* happen is enough; in the run that the proof constructs, no process need stop.
-// 4. The proof keeps the system bivalent: there is a bivalent start, and from each bivalent configuration another can be reached in which any given message has been delivered.
+// 4. The proof keeps the system bivalent: there is a bivalent start, and from each bivalent configuration another can be reached in which
+//    any given message has been delivered.
 // 5. Each way out gives up an assumption: determinism (coins), unbounded delays (timing assumptions), or the worst-case network (random
 //    delays).
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. Is a configuration in which no process has decided always bivalent?
 // 2. Name a protocol that satisfies agreement, decide-once and termination, and yet is useless. Which property does it violate?
@@ -863,7 +981,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 //    Raft may fail to elect one, although it stays safe.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -874,7 +992,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 // | admissible, fair run | a run in which all but at most one process keep taking steps, and every message to them arrives |
 // | adversary | an imagined opponent that chooses the order of deliveries |
 //
-// ## Further
+// ### Further
 //
 // - M. Ben-Or, [*Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols*](https://doi.org/10.1145/800221.806707),
 //   PODC 1983, pp. 27–30: the protocol with the coin toss.
@@ -886,7 +1004,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 //   `MyVoter` has a bivalent start *and* critical configurations. Which process can then block the protocol by staying silent?
 
 // %% tags=["check"]
-{   // Sections 1 and 2, and the appendix.
+{   // Sections 2, 3 and 6, and the appendix.
     var waitForAll = explore(3, () -> new WaitForAll(0, 1, 1))
             .eventually("ends", s -> IntStream.range(0, 3).allMatch(i -> !s.isUp(i) || s.node(i).decided() != null));
     assert waitForAll.holds("ends") && waitForAll.crashes(1).hasViolation() : "first attempt";
@@ -894,6 +1012,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
             .finding("agrees").steps() == 2 : "second attempt";
     assert explore(3, () -> new Constant(1, 1, 1)).always("valid", s -> every(s, p -> p.decided() == null || p.decided() == 1))
             .hasViolation() : "a constant is not valid";
+    var normal = runWithoutA(voters(() -> new MyVoter(0, 1, 1)).latency(constant(ms(2))));
     assert normal.node(1).decided() == 1 && normal.node(2).decided() == 1 && normal.node(1).round() == 1 : "normal run";
     assert !safety.hasViolation() && !search(0, 0, 1).hasViolation() : "agreement";
     assert byLuck.text().contains("1,000 of 1,000 runs decide") && byCoin.text().contains("500 of 500 runs decide") : byCoin.text();
@@ -918,7 +1037,7 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 }
 
 // %% tags=["check"]
-{   // Sections 3 and 4: the limit on rounds cuts off nothing; the tree; the loop of six; the lemmas.
+{   // Sections 4 and 5: the limit on rounds cuts off nothing; the tree; the loop of six; the lemmas.
     var all = votes.all();
     assert votes.rounds().states().stream().allMatch(s -> Ballot.lead(s.nodes()) <= 2) : "lead";
     assert all.ends().stream().allMatch(c -> decision(all.state(c)) != null) : "ends";

@@ -1,17 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 41 · Commit protocols
 //
-// A payment changes two databases, and either of them can crash halfway through. Two-phase commit makes sure that both changes happen or
-// neither does. You will derive it, run it, and find the one moment at which a crash really hurts.
+// **How can several machines make a change together, so that either all of them make it or none does?**
 //
-// The surprise: the textbook repair, a third phase, can lose money although no node crashes at all.
-//
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 45–90 min · the assigned reading 30 min |
-// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): disks and duplicates · [14](../1-the-problem/14-failure-modes.ipynb): crashed or slow |
-// | **You can then** | explain what a coordinator's crash does to a transaction over two databases; write a two-phase commit that survives crashes; explain what a third phase gains, and what it costs when the network is partitioned |
-// | **Its model** | *network:* delays, partitions and losses where a section says so · *processes:* crash and come back with their disks; in three-phase commit they stay down · *timing:* two-phase commit needs none to be safe; three-phase commit does |
+// Ann buys a lamp from Bob through a shop. Her bank (`bankA`) must take 30 euros from her account, his bank (`bankB`) must add them to
+// his, and the shop must record the sale.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -20,24 +13,341 @@ import distsys.run.explore.State;
 
 lesson("41-commit-protocols", "0.1")
 
+// %% jupyter={"source_hidden": true}
+// Helpers: Blank, sale(protocol), overdrawnSale(protocol), bars(run), torn(nodes), and the opening picture
+class Blank extends Party {
+    @Override protected void begin() {}
+    @Override protected void prepare() {}
+    @Override protected void vote(NodeId from, boolean vote) {}
+    @Override protected void decision(boolean commit) {}
+    @Override protected void question(NodeId from) {}
+    @Override protected void late() {}
+    @Override protected void recover() {}
+    Blank overdrawn() {
+        if (id().name().equals("bankA")) receive(id(), new Impossible());
+        return this;
+    }
+}
+int SHOP = 0, BANK_B = 2;
+Cluster<Party> sale(Supplier<Party> protocol) { return cluster(3, protocol).names("shop", "bankA", "bankB").latency(constant(ms(5))); }
+Cluster<Party> overdrawnSale(Supplier<Blank> protocol) { return sale(() -> protocol.get().overdrawn()); }
+boolean torn(List<Party> nodes) { return nodes.stream().map(Party::finished).filter(end -> end != null).distinct().count() > 1; }
+String ending(Run<Party> run) {
+    if (torn(run.nodes())) return "The sale is torn";
+    if (run.nodes().stream().anyMatch(node -> node.finished() == null)) return "The sale is still open";
+    return run.node(SHOP).finished() ? "All three commit" : "All three abort";
+}
+distsys.see.StateTimeline bars(Run<Party> run) {
+    var bars = run.timeline().rows("bankA", "shop", "bankB").states("{finished?committed:aborted}")
+            .afterSending("Prepare", "collects votes").afterSending("Vote", "{yes?in doubt:voted no}")
+            .message("Prepare", "prepare").message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}")
+            .message("Question", "decided?").tone("good", "committed").tone("harm", "aborted").tone("wait", "in doubt").title(ending(run));
+    if (!torn(run.nodes())) return bars;
+    return bars.violation(e -> e.kind() == Kind.LOG && e.payload().contains(Party.ABORTS), "one aborts, although others commit");
+}
+bars(overdrawnSale(() -> new Blank() {
+    @Override protected void begin() { finish(true); tell(new Decision(true)); }
+    @Override protected void decision(boolean commit) { finish(commit && possible()); }
+}).run(ms(30))).between(ms(5), ms(30)).title("Bob receives 30 euros that nobody has paid").subtitle("Ann has only 10 euros at bankA")
+
 // %% [markdown]
-// ## 1 · How it works
+// Each row is a node, and time runs to the right. The shop records the sale and tells both banks to *commit*: to make the change for good.
+// Bob's bank does. But Ann has only 10 euros, so her bank must refuse, or *abort*. We call such a sale *torn*. No node crashed and no
+// message was lost: the shop simply decided before it knew enough.
 //
-// Ann buys something from Bob through a shop. Ann's bank (`bankA`) takes the money from her account, Bob's bank (`bankB`) adds it to his,
-// and the shop records the sale. Together these three parts are a **transaction**. Each node does its part provisionally and *locks* the
-// data, so that no other transaction can use it. Then it either **commits**, making its part permanent, or **aborts**, undoing it. Both
-// release the locks, and both are final. An **atomic commit** protocol has three goals:
+// With gossip, nodes could disagree for a while and catch up later. That will not do here, because Bob may already have spent the money.
+// We will repair this sale one failure at a time.
 //
-// - **Agreement:** no node commits while another aborts. We call a sale that violates this *torn*.
-// - **Validity:** the outcome is commit only if every node can do its part. If all can, and nothing fails or is late, it is commit. Other
-//   problems have validity rules of their own.
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 40–75 min · the assigned reading 30 min |
+// | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): disks and duplicates · [14](../1-the-problem/14-failure-modes.ipynb): crashed or slow |
+// | **You can then** | write a two-phase commit that survives lost messages and crashes; argue why it is safe; explain what a coordinator's crash does to the other nodes |
+// | **Its model** | *network:* may lose, delay and duplicate messages · *nodes:* crash and come back with their disks · *timing:* no bound on delays |
+
+// %% [markdown]
+// ## 1 · Ask first
+//
+// The three parts of the sale form a **transaction**: a group of changes that must take effect together or not at all. Each node first
+// does its part provisionally, and locks the data so that no other sale can use it. Then it either **commits**, which makes its part
+// permanent, or **aborts**, which undoes it. Both release the locks, and both are final. Choosing between them is the problem of **atomic
+// commit**, which has three goals:
+//
+// - **Agreement:** no node commits while another aborts.
+// - **Validity:** the outcome is commit only if every node can do its part. If all can, and nothing fails or is late, it is commit.
 // - **Termination:** every node that stays up eventually commits or aborts.
 //
-// Why can't the shop simply send "commit"? Because bankA may refuse, if Ann has too little money, when bankB has already paid Bob. So the
-// shop must *ask first*. And an answer is useful only if it is binding: a bank that says yes must remain able to commit, even after a
-// crash. That gives **two-phase commit** (2PC). The node that asks is the **coordinator**, and the others are the **participants**
-// (databases call them the *transaction manager* and the *resource managers*). A majority of yes votes would not be enough: each
-// participant has a different part, which no other can do for it, so each must have a veto.
+// We put the shop in charge, and call it the **coordinator**. The banks are the **participants**. This time the shop asks before it
+// decides. It sends `Prepare` to each bank, which answers with a `Vote`. The shop commits if every vote is yes, and aborts at the first
+// no.
+//
+// All three nodes run the same class. The library's `Party` is a node that calls `begin` at the coordinator after 10 ms, and turns each
+// message into a call of the method with that name. Our `Blank` is a `Party` whose methods do nothing yet. `finished()` is `null` while a
+// node's part is open, and afterwards says whether it committed.
+
+// %%
+class AskFirst extends Blank {
+    final Set<NodeId> yes = new TreeSet<>();     // a set: a vote may arrive twice
+
+    @Override protected void begin() { tell(new Prepare()); }  // to all participants
+
+    @Override protected void prepare() {         // possible(): can we do our part?
+        if (finished() == null && !possible()) finish(false);
+        boolean aborted = finished() != null && !finished();
+        send(coordinator(), new Vote(!aborted));
+    }
+    @Override protected void vote(NodeId from, boolean vote) {
+        if (finished() != null) return;          // decide only once
+        if (!vote) { decide(false); return; }
+        yes.add(from);
+        if (yes.size() == participants().size()) decide(true);
+    }
+    void decide(boolean commit) {
+        finish(commit);                          // commit or abort our part, on disk
+        tell(new Decision(commit));
+    }
+    @Override protected void decision(boolean commit) {
+        if (finished() == null) finish(commit);
+    }
+}
+// overdrawnSale: our three nodes, 5 ms apart, with Ann short of money. bars draws.
+bars(overdrawnSale(AskFirst::new).run(ms(40)))
+
+// %% [markdown]
+// Now all three abort, and no money moves. This is **two-phase commit** (2PC): one phase to collect the votes, and one to announce the
+// decision. In [lesson 14](../1-the-problem/14-failure-modes.ipynb) a majority was enough, because all replicas held the same data. Here
+// we need every vote, since Bob's bank cannot do the work of Ann's.
+//
+// Look at the amber bar. A yes is useful only if the shop can rely on it, so it is a promise: "I can commit, and I will if you tell me
+// to." A bank that has made this promise is **prepared**. Until it learns the outcome, it is **in doubt**, and must keep the account
+// locked. Here that lasts 10 ms, but it can get much longer.
+
+// %% [markdown]
+// ### Your turn: two-phase commit that survives crashes
+//
+// You will build the whole protocol in `MyCommit`, in four stages. It runs on every node, and there may be one participant or many. The
+// coordinator has a part of its own to finish, but it does not vote.
+//
+// **Stage 1: no faults.** Write `begin`, `prepare`, `vote` and `decision`, from memory if you can. All nodes must commit if every part is
+// possible, and otherwise all must abort. No node may commit before all participants have voted yes. Any message may arrive twice.
+//
+// | you can call | to |
+// |---|---|
+// | `possible()` | find out whether this participant's part can be done |
+// | `finish(commit)`, `finished()` | commit or abort this node's part, on disk; read that outcome, or `null` if there is none |
+// | `coordinator()`, `participants()` | get the coordinator, or the list of all other nodes |
+// | `send(to, message)`, `tell(message)` | send a `Prepare()`, `Vote(yes)` or `Decision(commit)` to one node, or to all participants except this node |
+//
+// In the check's runs, `n0` is the coordinator. The `client` is outside the protocol: it only makes `possible()` false at a participant.
+
+// %%
+class MyCommit extends Party {
+    final Set<NodeId> yes = new TreeSet<>();     // who has voted yes
+
+    @Override protected void begin() {
+        // BEGIN SOLUTION
+        tell(new Prepare());
+        patience(ms(100));
+        // END SOLUTION
+    }
+
+    @Override protected void prepare() {
+        // BEGIN SOLUTION
+        if (finished() == null && !possible()) finish(false);
+        if (finished() == null) {
+            disk().write("prepared", true);
+            disk().sync();
+            patience(ms(50));
+        }
+        send(coordinator(), new Vote(finished() == null || finished()));
+        // END SOLUTION
+    }
+
+    @Override protected void vote(NodeId from, boolean vote) {
+        // BEGIN SOLUTION
+        if (finished() != null) return;
+        if (vote) yes.add(from);
+        if (vote && yes.size() < participants().size()) return;
+        finish(vote);
+        tell(new Decision(vote));
+        // END SOLUTION
+    }
+
+    @Override protected void decision(boolean commit) {
+        // BEGIN SOLUTION
+        if (finished() == null) finish(commit);
+        // END SOLUTION
+    }
+
+    @Override protected void question(NodeId from) {
+        // BEGIN SOLUTION
+        boolean free = !coordinates() && !disk().read("prepared", false);
+        if (finished() == null && free) finish(false);
+        if (finished() != null) send(from, new Decision(finished()));
+        // END SOLUTION
+    }
+
+    @Override protected void late() {
+        // BEGIN SOLUTION
+        if (coordinates()) {
+            finish(false);
+            tell(new Decision(false));
+        } else {
+            send(coordinator(), new Question());
+            tell(new Question());
+            patience(ms(50));
+        }
+        // END SOLUTION
+    }
+
+    @Override protected void recover() {
+        // BEGIN SOLUTION
+        if (coordinates() && finished() != null) tell(new Decision(finished()));
+        else if (coordinates() || finished() == null && disk().read("prepared", false)) late();
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("41-two-phase-commit", MyCommit.class)
+
+// %% [markdown]
+// ## 2 · A message is lost
+//
+// From now on we use `sale`, in which Ann has enough money. We cut off Bob's bank just after it has voted.
+
+// %%
+Run<Party> cutOff(Supplier<Party> protocol) {
+    int from = 17, length = 160;                 // in ms
+    return sale(protocol).partition(ms(from), ms(from + length), BANK_B).run(ms(300));
+}
+bars(cutOff(AskFirst::new)).between(ms(0), ms(260))    // the time to show
+
+// %% [markdown]
+// The sale is not torn, but it never ends, even after the network has recovered. The shop is waiting for a vote, and the banks are waiting
+// for the shop.
+//
+// The shop can safely give up. It has not told any bank to commit, so it is still free to abort. But that decision may be lost too. A bank
+// in doubt therefore sends the shop a `Question`, and repeats it until it gets an answer. Both repairs need a timer: `patience` sets one,
+// which calls `late` unless the node has finished by then.
+
+// %%
+class AskAgain extends AskFirst {
+    @Override protected void begin()   { super.begin();   patience(ms(50)); }
+    @Override protected void prepare() { super.prepare(); patience(ms(100)); }
+
+    @Override protected void late() {
+        if (coordinates()) { decide(false); return; }    // true only at the shop
+        send(coordinator(), new Question());
+        patience(ms(100));
+    }
+    @Override protected void question(NodeId from) {
+        if (finished() != null) send(from, new Decision(finished()));
+    }
+}
+bars(cutOff(AskAgain::new))
+
+// %% [markdown]
+// The shop aborts at 60 ms. Bob's bank misses the decision, and its first question is lost, but its second is answered. Ann will have to
+// order again, but both accounts are unlocked and the money adds up.
+//
+// What if a bank never receives `Prepare`? It has promised nothing, and no node can commit without its vote. So it may abort whenever it
+// likes, provided that it votes no if it is asked later. A real bank sets a timer for this, which our model leaves out.
+
+// %% [markdown]
+// ### Stage 2: timeouts
+//
+// Messages may now be lost or late. Write `late` and `question`, and set timers: `patience(ms(50))` calls `late` once, and `coordinates()`
+// says whether this node is the coordinator. A coordinator that times out aborts. A participant that has voted yes sends it `Question()`
+// until a `Decision` arrives. Both must finish within three seconds once the network works again. An outage can last for minutes, so never
+// stop asking.
+
+// %%
+grade("41-two-phase-commit", MyCommit.class)
+
+// %% [markdown]
+// ## 3 · A bank restarts
+//
+// A crash erases a node's fields and timers. When the node comes back, `recover` is called, and only the disk can tell it what happened
+// before. A database that works alone undoes any unfinished work at this point. Let's try that, and crash Bob's bank while the decision is
+// on its way.
+
+// %%
+class CleanSlate extends AskAgain {
+    @Override protected void recover() {
+        if (finished() == null) finish(false);
+    }
+}
+Run<Party> bankRestarts(Supplier<Party> protocol) {
+    int at = 22, length = 18;                    // in ms
+    return sale(protocol).crash(BANK_B, ms(at), ms(at + length)).run(ms(70));
+}
+bars(bankRestarts(CleanSlate::new))
+
+// %% [markdown]
+// The sale is torn again: Ann has paid, and Bob has nothing. His bank broke its promise because it did not remember making one. A promise
+// must therefore be on disk *before* it is sent. A real bank saves all that it needs to keep the promise: its provisional changes and its
+// locks. Our banks have no real accounts, so a flag, "prepared", stands for these.
+//
+// The library's `TwoPhase` saves that flag. After the same crash, Bob's bank knows that it is in doubt, and asks:
+
+// %%
+bars(bankRestarts(TwoPhase::new))
+
+// %% [markdown]
+// ### Does the shop need the same care?
+//
+// A shop that restarts with no decision on its disk aborts, since it cannot have told any bank to commit. That depends on the order of the
+// two lines in `decide`. It is tempting to swap them: a disk write is slow, and the banks could unlock their accounts sooner if the shop
+// told them first.
+//
+// So far we have chosen each failure by hand. This time we let the model checker look for one. Our helper `search` tries every order of
+// messages and timeouts, with duplicates and at most one crash and restart. `counterexample` draws a run with a torn sale, if there is
+// one.
+
+// %% jupyter={"source_hidden": true}
+// Helpers: search(protocol), counterexample(search)
+Exploration<Party> search(Supplier<Party> protocol) {
+    return explore(3, protocol).names("shop", "bankA", "bankB").duplicating().crashes(1).restarts(1)
+            .always("all or nothing", s -> !torn(s.nodes()));
+}
+Object counterexample(Exploration<Party> found) {
+    return found.verdict(view -> view.colour("{finished?committed:aborted}").rows().label("Prepare", "prepare")
+            .label("Vote", "{yes?yes:no}").label("Decision", "{commit?commit:abort}").label("Question", "decided?"));
+}
+
+// %%
+class TellsFirst extends TwoPhase {
+    @Override protected void decide(boolean commit) {
+        tell(new Decision(commit));
+        finish(commit);
+    }
+}
+counterexample(search(TellsFirst::new))
+
+// %% [markdown]
+// The shop says "commit", crashes, finds no decision on its disk, and aborts. The gap between those two lines is so short that ordinary
+// tests would hardly ever hit it. With the lines in their original order, the search finds nothing.
+
+// %% [markdown]
+// ### Stage 3: restarts
+//
+// Any node may now crash, more than once, and even between two lines of your code. Save a yes vote before you send it, with
+// `disk().write("prepared", true)` and `disk().sync()`; `disk().read("prepared", false)` reads it back. Call `finish` before you announce
+// a decision. Then write `recover`, and remember that a restarted node has no timer running.
+//
+// | its disk says | so the node | because |
+// |---|---|---|
+// | I have finished | keeps that outcome, and repeats it when asked | others may have acted on it |
+// | I am the coordinator, and have not decided | aborts, and tells the participants | it has told no node to commit |
+// | I am a participant, and not prepared | is free to abort | it has promised nothing |
+// | I am prepared, and have not finished | starts asking again | its promise still holds |
+
+// %%
+grade("41-two-phase-commit", MyCommit.class)
+
+// %% [markdown]
+// ## 4 · The whole protocol
 //
 // 1. **Phase 1, voting.** The coordinator sends `Prepare` to every participant.
 // 2. A participant that cannot do its part aborts and votes no. Otherwise it saves its part to disk, keeps its locks and votes yes. It is
@@ -45,53 +355,7 @@ lesson("41-commit-protocols", "0.1")
 // 3. **Phase 2, the decision.** With a yes from *every* participant, the coordinator decides to commit. After a single no, or if it tires
 //    of waiting, it decides to abort. It saves the decision to disk. That write is the **commit point**: it settles the outcome.
 // 4. The coordinator sends the `Decision` to every participant, which obeys and releases its locks.
-
-// %%
-String[] names = {"shop", "bankA", "bankB"};
-cluster(names.length, TwoPhase::new).names(names).latency(constant(ms(5)))
-    .run(ms(500)).view(Views.TWO_PHASE).title("One sale in two phases")
-    .note("Prepare", "The coordinator asks whether each participant can commit.")
-    .note("Vote yes=true", "Each saves its promise to disk, then votes yes.")
-    .note("Decision", "The coordinator saves its decision, then announces it.")
-    .diagram()
-
-// %% [markdown]
-// Here is the same sale from one bank's side, with time running downwards. Each node writes to its disk *before* it speaks.
-//
-// ```text
-// shop (coordinator)                   bankA (participant)
-//  |                                    | does its part, locks the account
-//  |------------- Prepare ------------->|
-//  |                                    | DISK: prepared            -+
-//  |<------------ Vote: yes ------------|                            |
-//  | has a yes from every bank          |                            | in doubt
-//  | DISK: committed (the commit point) |                            |
-//  |--------- Decision: commit -------->|                           -+
-//  |                                    | DISK: committed; unlocks the account
-// ```
-//
-// Between its yes and the decision, a participant is **in doubt**: it holds its locks and does not know the outcome. Now suppose that both
-// banks have voted yes, and the shop falls silent. The banks are healthy and can talk to each other.
-
-// %%
-var question = "What may the two banks do without the shop?";
-predict(question, "", "commit: both have voted yes",
-        "abort: neither has heard of a commit", "only wait")
-
-// %% [markdown]
-// ### When a message does not come
-//
-// A node cannot tell a crashed node from a slow one or from a lost message. All it has is a *timeout*, and what it may do then depends on
-// its own state. A node that restarts reads that state from its disk and follows the same table; if it has
-// already decided, it keeps that decision and repeats it when asked.
-//
-// | state | waits for | after a timeout | because |
-// |---|---|---|---|
-// | participant, `WORKING` | `Prepare` | aborts, and votes no if asked | without its yes, no node can commit |
-// | coordinator, `COLLECTING` | votes | aborts | it has told no node to commit |
-// | participant, `PREPARED` | `Decision` | sends the coordinator a `Question`, again and again | it has promised to obey |
-//
-// The last row is the cautious choice. Section 3 asks whether the banks could do better, and settles your prediction.
+// 5. A participant in doubt keeps asking for the decision, even after a restart. It never decides alone.
 //
 // ### Why a sale is never torn
 //
@@ -102,10 +366,169 @@ predict(question, "", "commit: both have voted yes",
 // The argument never mentions time: lost, late and duplicate messages cannot break it. It does assume that disks survive and that nodes do
 // not lie. And it says nothing about termination.
 //
-// ## 2 · The protocol in Java
+// ### What it costs
 //
-// The diagram used the library's version; here is ours. A crash erases a node's fields but not what it has synced to disk, and a restart
-// calls `start` again. `after` sets a timer: a message that the node sends to itself.
+// With *n* participants and no faults, the protocol sends 3*n* messages. A participant learns the outcome after three message delays and
+// two disk syncs in a row: the promise, then the decision. It holds its locks all that time, so the slowest participant sets the pace, and
+// one that is down forces an abort. Real systems add *n* acknowledgements, so that the coordinator knows when it may forget the
+// transaction. Many databases and message queues offer the protocol through a standard interface called XA.
+
+// %% [markdown]
+// ## 5 · The shop falls silent
+//
+// Both banks have voted yes, and now the shop stops answering. The banks are healthy, and can talk to each other and compare their votes.
+
+// %%
+var question = "What may the two banks do without the shop?";
+predict(question, "", "commit: both have voted yes",
+        "abort: neither has heard of a commit", "only wait")
+
+// %% [markdown]
+// Let's try both ways to act. When a bank in doubt times out, a `Hopeful` one commits and a `Fearful` one aborts.
+
+// %%
+class Hopeful extends TwoPhase {
+    @Override protected void late() { if (coordinates()) decide(false); else guess(); }
+    void guess() { if (isPrepared()) finish(true); }         // isPrepared: in doubt
+}
+class Fearful extends Hopeful {
+    @Override void guess() { if (isPrepared()) finish(false); }
+}
+boolean mayCommit = !search(Hopeful::new).hasViolation();    // violation: a torn sale
+boolean mayAbort = !search(Fearful::new).hasViolation();
+reveal(question, mayCommit ? "commit: both have voted yes"
+        : mayAbort ? "abort: neither has heard of a commit" : "only wait")
+
+// %% [markdown]
+// They can only wait: both guesses tear a sale, and no cleverer rule exists.
+//
+// <!-- end of reveal -->
+//
+// To see why, compare the banks' rows in these two runs.
+
+// %% jupyter={"source_hidden": true}
+// The shop crashes just after it has saved "commit"
+Cluster<Party> silentShop() { return sale(TwoPhase::new).crash(SHOP, ms(19), null, 1); }
+bars(silentShop().run(ms(90))).between(ms(0), ms(90))
+        .mark(e -> e.kind() == Kind.CRASH, "saves commit, then crashes")
+        .title("Run 1: the shop has committed").subtitle("both votes arrive")
+
+// %% jupyter={"source_hidden": true}
+// The shop crashes just after it has saved "abort"
+bars(silentShop().partition(ms(17), ms(22), BANK_B).run(ms(90))).between(ms(0), ms(90))
+        .mark(e -> e.kind() == Kind.CRASH, "saves abort, then crashes")
+        .title("Run 2: the shop has aborted, and the banks see no difference").subtitle("one vote is lost, so the shop times out")
+
+// %% [markdown]
+// If the banks abort, they tear the first sale. If they commit, they tear the second. And they cannot tell which run they are in, because
+// they have received exactly the same messages in both. The runs are indistinguishable, so a longer timeout cannot help. Nor can a new
+// coordinator, which would know only what the banks know.
+//
+// Try it yourself on the fearful banks: click a message and lose it. The helper `torn` compares the nodes' outcomes.
+
+// %%
+var fearful = sale(Fearful::new).run(ms(300));
+fearful.touch().fields("finished").check("all or nothing", run -> !torn(run.nodes()))
+    .title("The banks are fearful. Can a single lost message break the sale?")
+
+// %% [markdown]
+// <details><summary>The answer</summary>
+//
+// Either `Decision`. The shop has committed, and the bank that misses the news aborts.
+// </details>
+//
+// Two-phase commit is therefore **blocking**: one crash can make healthy nodes wait until the crashed node is back. It guarantees
+// agreement and validity, but not termination. Move the crash: when does it stop hurting?
+
+// %%
+knob("the shop crashes at (ms)", 11, 29, at ->
+    bars(sale(TwoPhase::new).crash(SHOP, ms(at), ms(at + 180)).run(ms(260)))
+        .title("The shop crashes at " + at + " ms")).at(18)
+
+// %% [markdown]
+// Once the decision has left the shop, just after 20 ms, the banks no longer need it. Before that, they stay in doubt for the whole
+// outage. If the shop is down until Monday, Ann and Bob cannot use their accounts until Monday. An operator can force an outcome, but such
+// a *heuristic decision* may tear the sale.
+//
+// The banks are not always so unlucky. Suppose that Ann's bank received the decision just before the crash. Then Bob's bank could get it
+// from there. Or suppose that Ann's bank has not voted yet. Then it can still abort, and tell Bob's bank to do the same. Asking the other
+// participants is called **cooperative termination**. It helps unless all those that answer are in doubt too. Here is a recording of our
+// solution, in which the shop crashes for good between its two `Decision` messages.
+
+// %% tags=["recorded"]
+// Recorded: Bob's bank learns the outcome from Ann's
+var helped = sale(MyCommit::new).crash(SHOP, ms(19), null, 2).run(ms(100));
+assert helped.node(BANK_B).finished();
+bars(helped).rows("shop", "bankA", "bankB").title("bankB learns the outcome from bankA")
+
+// %% [markdown]
+// ### Stage 4: ask the others
+//
+// Now the coordinator may never come back. Change `late` and `question` so that the participants help each other. Those in doubt must
+// finish within three seconds whenever they can reach a participant that knows the outcome or has not voted.
+//
+// Before you write, think about this case. A participant that has not voted answers a question with "abort". It crashes, restarts, and
+// then receives a delayed `Prepare`. What stops it from voting yes?
+//
+// <details><summary>Our answer</summary>
+//
+// It must call `finish(false)` before it answers. The abort is then on its disk, and `prepare` will find it there.
+// </details>
+
+// %%
+grade("41-two-phase-commit", MyCommit.class)
+
+// %% [markdown]
+// ## 6 · Can we avoid blocking?
+//
+// **Three-phase commit** adds a round between the vote and the decision. The coordinator first announces that all votes were yes, and
+// commits only when every running participant has acknowledged this *precommit*. If it crashes, the survivors can decide. If none of them
+// has the precommit, no node can have committed, so they abort; otherwise they pass it on and commit. But this assumes that a silent node
+// has crashed. If a partition cuts off Bob's bank before the precommit arrives, it aborts while the others commit. The sale is torn
+// although no node has crashed, as you can [watch below](#A-third-phase).
+//
+// The cure used in practice is to keep the decision on several servers. They must then agree on it, which is the problem of *consensus*.
+// Consensus may choose any value that a server has proposed, and needs only a majority to be up. Atomic commit gives every participant a
+// veto, so consensus does not replace the vote. Google's database Spanner uses both: it runs two-phase commit, but the coordinator and
+// each participant are a group of replicas.
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **Ask before you decide.** A commit needs a yes from every participant, and a node that says yes gives up the right to abort alone.
+// 2. **Save before you speak.** Other nodes act on a vote or a decision, so it must survive a crash of its sender.
+// 3. **The price is waiting.** Two-phase commit never tears a sale, but a participant in doubt keeps its locks until it learns the
+//    outcome.
+//
+// Test yourself:
+//
+// 1. The last yes has just reached the coordinator. Is the transaction certain to commit?
+// 2. Why may the coordinator abort after a timeout, when a prepared participant may not?
+// 3. The coordinator and one of five participants are down. The other four are in doubt. May they decide, as a majority?
+//
+// <details><summary>Answers</summary>
+//
+// 1. No. The commit point is the write of the decision. If the coordinator crashes before that, it aborts when it restarts.
+// 2. An undecided coordinator knows that no node has committed. The participant does not.
+// 3. No. The fifth may have voted no and aborted, or received the decision and committed.
+// </details>
+//
+// [The reading](#The-reading) is two short posts on two-phase and three-phase commit.
+//
+// ## The next problem
+//
+// The banks were stuck because the decision was on a single disk. We could keep it on three servers, and let another take over when the
+// one in charge fails. In lesson 59 a controller chose the successor, but a controller can crash just as the shop did. Can the servers
+// choose a leader themselves, even though they cannot tell a dead one from a slow one? That is the question of lesson 44.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The protocol in Java
+//
+// Here is the whole protocol in one place, as a state machine on a plain `Node`. Its explicit `phase` will let us add a third phase.
+// Unlike the banks above, these also abort if `Prepare` never comes. A restart calls `start` again.
 
 // %%
 abstract class Site extends Node<Object> {
@@ -117,7 +540,7 @@ abstract class Site extends Node<Object> {
     record Begin() {}                                  // two timers
     record Timeout() {}
 
-    Phase phase = disk().read("phase", Phase.WORKING); // PRECOMMITTED: section 4
+    Phase phase = disk().read("phase", Phase.WORKING); // PRECOMMITTED: see below
 
     void save(Phase next) { disk().write("phase", next); disk().sync(); }
     boolean canDoMyPart() { return true; }             // we have no real accounts
@@ -185,17 +608,13 @@ class TwoPC extends Site {
     void inDoubt() { send(coordinator(), new Question()); startTimer(); }
 }
 
-// %% [markdown]
-// Our nodes handle a single transaction. Let's run one in which Ann has too little money. (Collapsed cells are helpers: run them, but you
-// need not read them.)
-
 // %% jupyter={"source_hidden": true}
-// Helpers: torn(nodes), sale(protocol), outcome(run), cards(view), messages(run)
-boolean torn(List<? extends Site> nodes) {
+// Helpers: disagree(nodes), sites(protocol), outcome(run), cards(view), messages(run)
+boolean disagree(List<? extends Site> nodes) {
     var phases = nodes.stream().map(node -> node.phase).toList();
     return phases.contains(Site.Phase.COMMITTED) && phases.contains(Site.Phase.ABORTED);
 }
-Cluster<Site> sale(Supplier<? extends Site> protocol) {
+Cluster<Site> sites(Supplier<? extends Site> protocol) {
     Cluster<Site> nodes = cluster(3, protocol);
     return nodes.names("shop", "bankA", "bankB").latency(constant(ms(5)));
 }
@@ -220,50 +639,20 @@ distsys.see.SpaceTime messages(Run<Site> run) {
     });
 }
 
-// %%
-class Overdrawn extends TwoPC {
-    @Override boolean canDoMyPart() { return !id().name().equals("bankA"); }
-}
-var refused = sale(Overdrawn::new).run(ms(200));
-messages(refused)
-
-// %% [markdown]
-// Time runs to the right. Ann's bank aborts as soon as it is asked, since without its yes no node can commit. Bob's has voted yes, so it
-// has to wait for the shop's decision. One no is enough: every node aborts, and no money moves.
-//
-// One run proves little. The **model checker** `explore` tries every order of messages and timeouts, with duplicates, and with a crash at
-// any moment, even between two lines of a method. After each step it checks that the sale is not torn.
-
-// %%
-Exploration<TwoPC> search(Supplier<TwoPC> protocol) {
-    return explore(names.length, protocol).names(names)
+Exploration<TwoPC> searchSites(Supplier<TwoPC> protocol) {
+    return explore(3, protocol).names("shop", "bankA", "bankB")
         .duplicating().crashes(1).restarts(1)                   // at most
-        .always("all or nothing", s -> !torn(s.nodes()));
+        .always("all or nothing", s -> !disagree(s.nodes()));
 }
-search(TwoPC::new).verdict(view -> cards(view))
 
 // %% [markdown]
-// Would this search notice a bug? This coordinator announces its decision first and saves it afterwards.
-
-// %%
-class TellsFirst extends TwoPC {
-    @Override void decide(boolean commit) {
-        broadcast(new Decision(commit));
-        finish(commit);
-    }
-}
-search(TellsFirst::new).verdict(view -> cards(view))
-
-// %% [markdown]
-// Follow the numbers: the shop says "commit", crashes, finds no decision on its disk, and aborts.
-//
-// Each line marked `RULE` matters just as much. `ruleSwitch` runs a scenario twice: with one of those lines removed from `TwoPC`, and with
+// Each line marked `RULE` matters. `ruleSwitch` runs a scenario twice: with one of those lines removed from `TwoPC`, and with
 // the class as it is. Here bankA crashes just after it has voted yes.
 
 // %%
 var promise = ruleSwitch(1,
-        () -> sale(TwoPC::new).crash(1, ms(22), ms(60)).run(ms(240)))
-    .check("all or nothing", run -> !torn(run.nodes()))
+        () -> sites(TwoPC::new).crash(1, ms(22), ms(60)).run(ms(240)))
+    .check("all or nothing", run -> !disagree(run.nodes()))
     .show(run -> run.timeline("phase").between(ms(0), ms(240)).title(outcome(run)));
 promise
 
@@ -273,7 +662,7 @@ promise
 // then change the 2 below to 3.
 
 // %%
-var anyFault = ruleSwitch(2, () -> search(TwoPC::new))
+var anyFault = ruleSwitch(2, () -> searchSites(TwoPC::new))
     .show(found -> found.verdict(view -> cards(view)));
 anyFault
 
@@ -285,58 +674,12 @@ anyFault
 // 3. The shop commits, restarts as `COLLECTING`, and aborts.
 // </details>
 //
-// ## 3 · Two healthy banks are stuck
-//
-// The shop crashes just before the votes arrive, and restarts at 400 ms.
-
-// %%
-var stuck = sale(TwoPC::new).crash(0, ms(18), ms(400)).run(ms(500));
-stuck.timeline("phase").between(ms(0), ms(500))
-
-// %% [markdown]
-// Each bar shows a node's state. For nearly 400 ms both banks are in doubt, and both accounts stay locked.
-// If the shop is down until Monday, they are locked until Monday. Must they really wait? A `Hopeful` bank commits
-// when it times out, and a `Fearful` one aborts.
-
-// %%
-class Hopeful extends TwoPC { @Override void inDoubt() { finish(true); } }
-class Fearful extends TwoPC { @Override void inDoubt() { finish(false); } }
-
-var fearful = sale(Fearful::new).run(ms(300));
-fearful.touch().fields("phase").check("all or nothing", run -> !torn(run.nodes()))
-    .title("The banks are fearful. Can a single lost message break the sale?")
-
-// %% [markdown]
-// <details><summary>The answer</summary>
-//
-// Either `Decision`. The shop has committed, and the bank that misses the news aborts.
-// </details>
-//
-// The model checker tries both strategies, which settles your prediction:
-
-// %%
-boolean mayCommit = !search(Hopeful::new).hasViolation();
-boolean mayAbort = !search(Fearful::new).hasViolation();
-reveal(question, mayCommit ? "commit: both have voted yes"
-        : mayAbort ? "abort: neither has heard of a commit" : "only wait")
-
-// %% [markdown]
-// A bank in doubt must wait, because either decision may have been made. No cleverer strategy exists.
-// Compare two runs. In one, the shop receives both votes, commits, and crashes before it tells the banks. In
-// the other, a vote is late, so the shop aborts, and crashes before it tells them. The banks have seen *exactly the same messages* in both
-// runs, so whatever they decide is wrong in one. Two-phase commit is therefore **blocking**: a single crash can make healthy nodes wait
-// until the crashed node is back. It guarantees agreement, but not termination.
-//
-// Asking the other participants often helps. If one of them knows the decision, it can pass it on. If one has not voted yet, it can still
-// abort, and then so can the rest. This is **cooperative termination**, which you will write in the exercise. It fails when every
-// participant that answers is in doubt.
+// ### A third phase
 //
 // Could a *backup coordinator* take over, poll the participants and decide afresh? Not while the old coordinator may have committed a part
 // of its own, as our shop may. And even if the coordinator has no part, one silent participant can block the backup. Suppose that the
 // coordinator and bankA have both crashed. The backup hears only "prepared" from bankB. Perhaps bankA has voted yes and committed; perhaps
 // it has voted no and aborted. The backup is as stuck as bankB.
-//
-// ## 4 · A third phase
 //
 // The trouble is that one node may have committed while another does not even know how the vote went. **Three-phase commit** (3PC)
 // separates the two. If all votes are yes, the coordinator first spreads that news in a `PreCommit` message (also called *prepare to
@@ -417,7 +760,7 @@ class ThreePC extends TwoPC {
 
 // %%
 knob("the shop crashes at (ms)", 11, 29, at ->
-    messages(sale(ThreePC::new).crash(0, ms(at)).run(ms(300)))).at(18)
+    messages(sites(ThreePC::new).crash(0, ms(at)).run(ms(300)))).at(18)
 
 // %% [markdown]
 // If the shop lives long enough to receive the votes, at 20 ms, it sends `PreCommit`, and the banks commit without it. Either way they
@@ -436,7 +779,7 @@ Tally everyCrash(Supplier<? extends Site> protocol) {
         var run = nodes.latency(constant(ms(5))).withoutFields().crash(0, ms(1), null, shop).crash(1, ms(1), null, backup).run(ms(600));
         var down = run.orThrow().trace().ofKind(Kind.CRASH).stream().map(e -> e.node().index()).toList();
         runs++;
-        if (torn(run.nodes())) torn++;
+        if (disagree(run.nodes())) torn++;
         if (IntStream.range(0, 4).anyMatch(i -> !down.contains(i) && !run.node(i).decided())) blocked++;
         if (!down.contains(1)) break;                 // the backup has no later moment at which to crash
     }
@@ -458,12 +801,12 @@ thirdPhase
 // %% [markdown]
 // So why does hardly any system use three-phase commit?
 //
-// ## 5 · Break it: a partition
+// ### Break it: a partition
 //
 // This time no node crashes. A network **partition** merely cuts Bob's bank off from the others for a while.
 
 // %%
-var cut = sale(ThreePC::new).run(ms(350)).isolating("bankB", ms(23), ms(300));
+var cut = sites(ThreePC::new).run(ms(350)).isolating("bankB", ms(23), ms(300));
 messages(cut)
 
 // %% [markdown]
@@ -475,8 +818,8 @@ messages(cut)
 // Helper: tornSales(protocol, starts)
 double[] tornSales(Supplier<? extends Site> protocol, double[] starts) {
     return DoubleStream.of(starts).map(at -> IntStream.range(0, 3)
-            .mapToObj(node -> sale(protocol).withoutFields().partition(ms((long) at), ms(300), node).run(ms(600)))
-            .filter(run -> torn(run.nodes())).count()).toArray();
+            .mapToObj(node -> sites(protocol).withoutFields().partition(ms((long) at), ms(300), node).run(ms(600)))
+            .filter(run -> disagree(run.nodes())).count()).toArray();
 }
 
 // %%
@@ -492,7 +835,7 @@ chart("Which partitions tear the sale?")
 // have aborted, so it must not decide anything until it has learned the outcome from them. In short, two-phase commit may wait but is never
 // wrong; three-phase commit does not wait, but is wrong when its timing assumption fails.
 //
-// ### The real cure: replicate the decision
+// #### The real cure: replicate the decision
 //
 // Two-phase commit blocks because the decision is stored on one disk. To store it on several, the nodes that hold it must agree on it,
 // which is the problem of **consensus**. A consensus protocol such as Paxos (lesson 42) or Raft (lesson 44) with 2*F* + 1 servers keeps
@@ -504,7 +847,7 @@ chart("Which partitions tear the sale?")
 // servers, replicated with Paxos. If one server crashes, its group still knows the decision. The appendix describes a leaner combination,
 // Paxos Commit.
 //
-// ## 6 · What the two protocols cost (further)
+// ### What the two protocols cost
 //
 // When nothing fails, two-phase commit takes three message delays, and 3*n* messages for *n* participants. Three-phase commit takes five
 // delays and 5*n* messages. Real systems add *n* acknowledgements, so that the coordinator can forget the transaction. A real coordinator
@@ -520,7 +863,7 @@ double inDoubtMillis(Run<Site> run) {
 }
 double[] lockedFor(Supplier<? extends Site> protocol, double[] outages) {
     return DoubleStream.of(outages).mapToLong(t -> 18 + (long) t)
-            .mapToDouble(back -> inDoubtMillis(sale(protocol).crash(0, ms(18), ms(back)).run(ms(back + 500)))).toArray();
+            .mapToDouble(back -> inDoubtMillis(sites(protocol).crash(0, ms(18), ms(back)).run(ms(back + 500)))).toArray();
 }
 
 // %%
@@ -553,139 +896,14 @@ narayana.stop();
 // transfer is refused.
 
 // %% [markdown]
-// ## 7 · Your turn: two-phase commit that survives crashes (40 min)
-//
-// `MyCommit` runs on every node. The first node is the coordinator. Like the others, it has its own part of the transaction to commit or
-// abort, but it does not vote. Messages may be lost, delayed or duplicated. A node may crash at any moment, even in the middle of one of
-// your methods. When it comes back, its fields have their initial values, and its disk still has everything that was synced.
-//
-// | method | is called |
-// |---|---|
-// | `begin()` | at the coordinator, when all nodes have done their work and are waiting to commit it |
-// | `prepare()` | at a participant that has received `Prepare()` |
-// | `vote(from, yes)` | at the coordinator, for each `Vote(yes)` |
-// | `decision(commit)` | at any node that receives `Decision(commit)`, from the coordinator or from a participant |
-// | `question(from)` | at any node that receives `Question()`: the sender wants to know the outcome |
-// | `late()` | when the timeout that you set with `patience(…)` expires |
-// | `recover()` | at a node that has crashed and is up again |
-//
-// | you can call | what it does |
-// |---|---|
-// | `possible()` | tells you whether this participant's part can be done |
-// | `finish(true)`, `finish(false)` | commits this node's part, or aborts it; the result survives a crash |
-// | `finished()` | tells you how this node's part ended: `true`, `false`, or `null` if it is still open |
-// | `coordinates()`, `coordinator()`, `participants()` | tells you which node has which role; the coordinator is not among the participants |
-// | `send(to, message)`, `tell(message)` | sends a message to one node, or to all participants except this node |
-// | `patience(ms(50))` | calls `late()` on this node after that time, if it has not finished by then |
-// | `disk().write("key", value)`, `disk().sync()`, `disk().read("key", otherwise)` | stores and retrieves what must survive a crash |
-//
-// Your protocol must meet four requirements:
-//
-// 1. As long as nothing fails, all nodes commit if every part can be done, and otherwise all abort.
-// 2. The transaction is all or nothing, whatever happens, and no node commits before all participants have voted yes.
-// 3. When all nodes are up again, the coordinator finishes, and so does every participant that has voted yes.
-// 4. If the coordinator never comes back, the participants finish as soon as one of them either knows the outcome or has not yet voted.
-//
-// A node that can finish must do so within three seconds. Build the protocol in four stages:
-//
-// 1. **No faults.** Write `begin`, `prepare`, `vote` and `decision`. Messages may already arrive twice.
-// 2. **Timeouts.** Messages are lost or late. Set timers with `patience`, and write `late` and `question`.
-// 3. **Restarts.** A crash erases fields and timers. Save what a node has promised, and write `recover`.
-// 4. **Ask the others.** The coordinator may be gone for good. Extend `late` and `question` so that the participants help each other.
-//
-// In the check's runs, `n0` is the coordinator. The `client` is outside the protocol: it only makes `possible()` false at a participant.
-//
-// **Before you write,** try to answer these questions.
-//
-// - What must be on a participant's disk before it votes yes?
-// - The coordinator comes back, and its own part is still unfinished. Can any participant have committed?
-// - A participant that has not voted is asked for the outcome. What may it do, and what must it not do afterwards?
-// %%
-class MyCommit extends Party {
-    final Set<NodeId> yes = new TreeSet<>();                                // who has voted yes, as the coordinator knows
-
-    @Override protected void begin() {
-        // BEGIN SOLUTION
-        tell(new Prepare());
-        patience(ms(100));
-        // END SOLUTION
-    }
-
-    @Override protected void prepare() {
-        // BEGIN SOLUTION
-        if (finished() == null && !possible()) finish(false);
-        if (finished() == null) {
-            disk().write("prepared", true);
-            disk().sync();
-            patience(ms(50));
-        }
-        send(coordinator(), new Vote(finished() == null));
-        // END SOLUTION
-    }
-
-    @Override protected void vote(NodeId from, boolean vote) {
-        // BEGIN SOLUTION
-        if (finished() != null) return;
-        if (vote) yes.add(from);
-        if (vote && yes.size() < participants().size()) return;
-        finish(vote);
-        tell(new Decision(vote));
-        // END SOLUTION
-    }
-
-    @Override protected void decision(boolean commit) {
-        // BEGIN SOLUTION
-        if (finished() == null) finish(commit);
-        // END SOLUTION
-    }
-
-    @Override protected void question(NodeId from) {
-        // BEGIN SOLUTION
-        boolean free = !coordinates() && !disk().read("prepared", false);
-        if (finished() == null && free) finish(false);
-        if (finished() != null) send(from, new Decision(finished()));
-        // END SOLUTION
-    }
-
-    @Override protected void late() {
-        // BEGIN SOLUTION
-        if (coordinates()) {
-            finish(false);
-            tell(new Decision(false));
-        } else {
-            send(coordinator(), new Question());
-            tell(new Question());
-            patience(ms(50));
-        }
-        // END SOLUTION
-    }
-
-    @Override protected void recover() {
-        // BEGIN SOLUTION
-        if (coordinates() && finished() != null) tell(new Decision(finished()));
-        else if (coordinates() || finished() == null && disk().read("prepared", false)) late();
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("41-two-phase-commit", MyCommit.class)
-
-// %% [markdown]
-// <details><summary>Our answers</summary>
-//
-// A record that it is prepared. Otherwise, after a crash, it would consider itself free to choose, and might abort what others have
-// committed. · No: the coordinator finishes its own part before it announces the decision. So it can safely abort. · The participant may
-// abort and reply that the outcome is an abort. Then it must not vote yes if `Prepare()` arrives later.
-// </details>
-//
-// ## The reading
+// ### The reading
 //
 // Henry Robinson, *The Paper Trail*, 2008:
 // [*Consensus Protocols: Two-Phase Commit*](https://www.the-paper-trail.org/post/2008-11-27-consensus-protocols-two-phase-commit/) and
 // [*Consensus Protocols: Three-phase Commit*](https://www.the-paper-trail.org/post/2008-11-29-consensus-protocols-three-phase-commit/), ten
 // minutes each. For more, see Jim Gray and Leslie Lamport, [*Consensus on Transaction Commit*](https://arxiv.org/abs/cs/0408036), 2006,
 // which presents Paxos Commit, and the specification whose states we count in the appendix.
+
 // %% [markdown] tags=["written:41-reading"]
 // **Read both posts and summarize.** One to three sentences per box, in your own words.
 //
@@ -710,7 +928,7 @@ grade("41-two-phase-commit", MyCommit.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A participant has voted yes and hears nothing more. Why must it not abort on its own?
 // 2. A participant has voted no. Must it wait?
@@ -734,7 +952,7 @@ grade("41-two-phase-commit", MyCommit.class)
 // with *compensating transactions*, as a **saga** does. Lesson 54 is about such patterns.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -745,15 +963,15 @@ grade("41-two-phase-commit", MyCommit.class)
 // | in doubt | said of a prepared participant that does not know the decision |
 // | three-phase commit | two-phase commit with a round that announces the result of the vote before any node commits; it does not block, but is safe only if silence means a crash |
 //
-// ## Further
+// ### Further
 //
-// - Let two nodes crash: use `crashes(2).restarts(2)` in `search`. Is it still all or nothing?
+// - Let two nodes crash: use `crashes(2).restarts(2)` in `searchSites`. Is it still all or nothing?
 // - Write a class `Helpful extends TwoPC` with cooperative termination, and pass it to `everyCrash`. How many runs still block, and why?
 // - Let the backup of `ThreePC` commit as soon as it finds a precommitted node. Which two crashes tear the sale?
-// - In the chart of section 6, two-phase commit keeps the account locked for slightly longer than the coordinator is down. By how much, and
+// - In the second chart, two-phase commit keeps the account locked for slightly longer than the coordinator is down. By how much, and
 //   why?
 //
-// ## Appendix: Paxos Commit, and Gray and Lamport's specification (optional)
+// ### Appendix: Paxos Commit, and Gray and Lamport's specification (optional)
 //
 // This part is easier after lesson 42. Gray and Lamport's **Paxos Commit** merges two-phase commit with Paxos. It runs one instance of
 // Paxos for each participant's *vote*, on 2*F* + 1 shared servers called *acceptors*. The transaction commits if and only if every instance
@@ -775,23 +993,16 @@ specification.states() + " states"
 
 // %% tags=["check"]
 {
-    var intact = search(TwoPC::new);
+    var intact = searchSites(TwoPC::new);
     assert intact.isExhaustive() && intact.holds("all or nothing") : intact;
-    assert search(TellsFirst::new).hasViolation() && !mayCommit && !mayAbort : "a broken variant passes";
     for (var both : List.of(promise, anyFault, thirdPhase)) assert both.text().contains("holds; without the rule, it fails") : both;
     assert promise.text().contains("bankA has aborted and bankB has committed") : promise;
-    for (int rule : List.of(1, 3)) assert ruleSwitch(rule, () -> search(TwoPC::new)).text().contains("Rule off: ✗ “") : rule;
-    assert refused.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(refused);
-    assert stuck.nodes().stream().allMatch(node -> node.phase == Site.Phase.ABORTED) : outcome(stuck);
-    assert inDoubtMillis(stuck) > 380 && inDoubtMillis(stuck) < 400 : inDoubtMillis(stuck);
-    assert !torn(fearful.nodes()) : outcome(fearful);
-    for (Event sent : fearful.trace().ofKind(Kind.SEND))
-        assert torn(fearful.losing(sent.seq()).nodes()) == sent.type().equals("Decision") : sent;
+    for (int rule : List.of(1, 3)) assert ruleSwitch(rule, () -> searchSites(TwoPC::new)).text().contains("Rule off: ✗ “") : rule;
     assert explore(3, TwoPC::new).duplicating().crashes(1).alwaysPossibly("no participant waits",
             s -> IntStream.range(1, 3).noneMatch(i -> s.isUp(i) && s.node(i).phase == Site.Phase.PREPARED)).hasViolation() : "blocking";
 
     for (int at = 11; at <= 29; at++) {
-        var ended = sale(ThreePC::new).crash(0, ms(at)).run(ms(300));
+        var ended = sites(ThreePC::new).crash(0, ms(at)).run(ms(300));
         var expected = at <= 20 ? Site.Phase.ABORTED : Site.Phase.COMMITTED;
         assert ended.node(1).phase == expected && ended.node(2).phase == expected : at;
     }
@@ -806,11 +1017,29 @@ specification.states() + " states"
     assert DoubleStream.of(torn2).sum() == 0 && DoubleStream.of(torn3).sum() > 0 : Arrays.toString(torn3);
     for (int i = 0; i < starts.length; i++) assert torn3[i] == 0 || starts[i] >= 20 && starts[i] <= 25 : starts[i];
     var lag = new distsys.run.Fault.Lag(ms(20), ms(400), List.of(0, 1), List.of(2), ms(300));
-    assert torn(sale(ThreePC::new).fault(lag).run(seconds(1)).nodes()) : "a slow network";
+    assert disagree(sites(ThreePC::new).fault(lag).run(seconds(1)).nodes()) : "a slow network";
 
     for (int n = 1; n <= 8; n++) assert cluster(n + 1, TwoPC::new).latency(constant(ms(5))).run(ms(200)).sent() == 3 * n
             && cluster(n + 1, ThreePC::new).latency(constant(ms(5))).run(ms(200)).sent() == 5 * n : n;
-    assert inDoubtMillis(sale(TwoPC::new).run(ms(99))) == 2 * 5 && inDoubtMillis(sale(ThreePC::new).run(ms(99))) == 4 * 5 : "delays";
+    assert inDoubtMillis(sites(TwoPC::new).run(ms(99))) == 2 * 5 && inDoubtMillis(sites(ThreePC::new).run(ms(99))) == 4 * 5 : "delays";
     assert lockedFor(TwoPC::new, outages)[4] > 1000 && lockedFor(ThreePC::new, outages)[4] < 150 : "locks";
     assert specification.states() == 288 : specification.states();
+
+    assert search(TellsFirst::new).hasViolation() && !mayCommit && !mayAbort : "a broken variant passes";
+    assert !torn(fearful.nodes()) : ending(fearful);
+    for (Event sent : fearful.trace().ofKind(Kind.SEND))
+        assert torn(fearful.losing(sent.seq()).nodes()) == sent.type().equals("Decision") : sent;
+    var correct = search(TwoPhase::new);
+    assert correct.isExhaustive() && !correct.hasViolation() : correct;
+    assert ending(overdrawnSale(AskFirst::new).run(ms(40))).equals("All three abort");
+    assert cutOff(AskFirst::new).nodes().stream().allMatch(node -> node.finished() == null);
+    assert ending(cutOff(AskAgain::new)).equals("All three abort");
+    assert torn(bankRestarts(CleanSlate::new).nodes()) && ending(bankRestarts(TwoPhase::new)).equals("All three commit");
+    for (boolean commit : List.of(true, false)) {
+        var silent = commit ? silentShop() : silentShop().partition(ms(17), ms(22), BANK_B);
+        assert silent.run(ms(90)).nodes().stream().map(Party::finished).toList().equals(Arrays.asList(commit, null, null)) : commit;
+    }
+    for (int at = 11; at <= 29; at++) {
+        assert (sale(TwoPhase::new).crash(SHOP, ms(at)).run(ms(260)).node(BANK_B).finished() == null) == (at <= 20) : at;
+    }
 }

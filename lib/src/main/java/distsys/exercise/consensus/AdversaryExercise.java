@@ -6,6 +6,7 @@ import distsys.algo.consensus.Adversary;
 import distsys.algo.consensus.Protocol;
 import distsys.algo.consensus.Protocol.Configuration;
 import distsys.algo.consensus.Protocol.Move;
+import distsys.algo.consensus.Voter;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
@@ -13,8 +14,12 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.see.view.Description;
+import distsys.see.view.MessagePattern;
+import distsys.see.view.Template;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -34,6 +39,19 @@ import org.junit.jupiter.api.Order;
                 + "the outcome open forever. Where every move settles it, the right answer is -1: such a configuration is critical, or "
                 + "settled already.",
         visible = @Runs(seeds = 6, length = 6, nodes = 3), submission = @Runs(seeds = 12, length = 12, nodes = 3))
+@Stage(id = "valence", title = "Find the valence", seeds = 2, checks = "valence",
+        task = "Write `valence`: the values decided in this configuration or in any that can be reached from it, in increasing order. "
+                + "Moves may form cycles, and may go on after a decision.",
+        calls = {"protocol.at(c).decided(): the value decided in configuration c, or -1 if there is none",
+                "protocol.at(c).moves(): the possible deliveries, as a list of Protocol.Move",
+                "move.to(): the number of the configuration that a move leads to"})
+@Stage(id = "stay-bivalent", title = "Stay bivalent", seeds = 2, checks = {"fromTheStart", "open", "honest"},
+        task = "Write `next`: choose a move after which both values can still be decided, and return its index in `moves()`. "
+                + "Return -1 if there is no such move.")
+@Stage(id = "fairness", title = "Be fair", seeds = 2, checks = {"fromTheStart", "fair"},
+        task = "Stay bivalent, but neglect no process: each of the three must move at least once in any 6 consecutive moves. "
+                + "A process does not always have a move that keeps both values possible.",
+        calls = "move.process(): the process that receives the message: 0, 1 or 2")
 public final class AdversaryExercise implements Exercise {
 
     /**
@@ -55,6 +73,22 @@ public final class AdversaryExercise implements Exercise {
     private static final int FORCED = 35;
     /** More moves from one configuration than a byte can count; and a path that is long, but still fits on a recursive search's stack. */
     private static final int WIDE = 140, DEEP = 520;
+
+    /** How many moves of a game the learner watches. */
+    private static final int SHOWN = 12;
+
+    @Override public Description view() {
+        var labels = new ArrayList<>(List.of(new Description.Rule(MessagePattern.of("Vote value=-1"), Template.of("proposal –"))));
+        for (int step = 0; step <= SHOWN; step++) {
+            String words = step % 2 == 0 ? "report {value}" : "proposal {value}";
+            labels.add(new Description.Rule(MessagePattern.of("Vote step=" + step), Template.of(words)));
+        }
+        var rows = List.of(new Description.Row("phases done", Template.of("{step}")),
+                new Description.Row("decided", Template.of("{decisions.first} | not yet")));
+        return new Description(null, "Your first " + SHOWN + " moves. The other votes arrive too late to count.",
+                new Description.Cards(null, null, null, rows), new Description.Messages(labels, List.of(), List.of(), List.of(), null),
+                Description.NONE.places(), Description.NONE.focus(), List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
@@ -127,12 +161,28 @@ public final class AdversaryExercise implements Exercise {
     @DisplayName("From a bivalent configuration, both values are still possible 50 moves later")
     void open(Trials<Adversary> trials) {
         trials.each(trial -> {
-            Game game = game(trial);
-            if (!game.problem().isEmpty()) {
-                throw broken(game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
-                        .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled()));
-            }
+            requireOpen(game(trial));
             trial.saw("fifty moves");
+        });
+    }
+
+    private static void requireOpen(Game game) {
+        if (game.problem().isEmpty()) return;
+        throw broken(game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
+                .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled()));
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Print the valence that each move leads to from the configuration in the report. Which move does `next` choose?",
+            "Undecided is not the same as bivalent. A move is good only if both values can still be decided after it.",
+            "Consider only moves for which `valence(move.to())` has two values. Return an index in `moves()`, or -1 if none is good."})
+    @DisplayName("Your network keeps three voters with inputs 0, 1, 1 undecided")
+    void fromTheStart(Trials<Adversary> trials) {
+        trials.each(trial -> {
+            Protocol voters = Protocols.voters();
+            Game game = play(trial.make(voters), voters, Protocols.truth(voters), 0);
+            requireOpen(game);
+            trial.run(new Replay(game.moves().subList(0, SHOWN)).network(trial.settings()), () -> new Voter(0, 1, 1));
         });
     }
 
@@ -190,10 +240,11 @@ public final class AdversaryExercise implements Exercise {
      * The moves that a network chose, one after another.
      *
      * @param processes which process had a message, move after move
+     * @param moves     the index of each move
      * @param settled   what can be decided where it ended; 0 if it was given up
      * @param problem   why it ended too soon; empty if it did not
      */
-    private record Game(List<Integer> processes, int settled, String problem) {}
+    private record Game(List<Integer> processes, List<Integer> moves, int settled, String problem) {}
 
     /** Against the voters, once for both properties that judge it: a search for each move costs more than all the rest of the check. */
     private static Game game(Trial<Adversary> trial) {
@@ -206,21 +257,23 @@ public final class AdversaryExercise implements Exercise {
 
     private static Game play(Adversary adversary, Protocol p, int[] truth, int start) {
         var processes = new ArrayList<Integer>();
+        var moves = new ArrayList<Integer>();
         for (int c = start; processes.size() < STEPS; ) {
-            Move move = chosen(p, c, adversary.next(c));
+            moves.add(adversary.next(c));
+            Move move = chosen(p, c, moves.getLast());
             int step = processes.size() + 1;
             if (move == null) {
-                return new Game(processes, 0, "For move " + step + ", at configuration " + c + ", next(" + c
+                return new Game(processes, moves, 0, "For move " + step + ", at configuration " + c + ", next(" + c
                         + ") returned -1, although a move there keeps both values possible.");
             }
             processes.add(move.process());
             if (truth[move.to()] != BOTH) {
-                return new Game(processes, truth[move.to()], "Move " + step + ", at configuration " + c + ", leads to configuration "
-                        + move.to() + ", where the outcome is settled.");
+                return new Game(processes, moves, truth[move.to()], "Move " + step + ", at configuration " + c
+                        + ", leads to configuration " + move.to() + ", where the outcome is settled.");
             }
             c = move.to();
         }
-        return new Game(processes, BOTH, "");
+        return new Game(processes, moves, BOTH, "");
     }
 
     @Order(4)

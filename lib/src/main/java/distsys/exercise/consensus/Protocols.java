@@ -44,6 +44,11 @@ final class Protocols {
         return Explored.ALL_OF_VOTERS;
     }
 
+    /** The voters' states. A state's steps are in the same order as its moves in {@link #voters}. */
+    static StateSpace<Voter> spaceOfVoters() {
+        return Explored.OF_VOTERS;
+    }
+
     /** Three that wait for all, from 0, 1, 1: settled from the start. */
     static Protocol waiting() {
         return Explored.WAITERS;
