@@ -25,15 +25,15 @@ String whoLed(Run<?> run) {
 }
 var usual = cluster(5, Raft::new).latency(constant(ms(2)))
         .crash(s -> s.role() == Role.LEADER, ms(500)).run(ms(900));
-usual.timeline("role", "currentTerm").title(whoLed(usual))
+usual.timeline("role", "currentTerm").title("The leader crashes, and the other servers elect a new one")
 
 // %% [markdown]
 // Five servers keep copies of a database. One of them, the **leader**, decides the order of all writes, and keeps telling the others that
 // it is alive. A server that has not heard from a leader for 150 to 300 ms becomes a candidate: it votes for itself and asks the others for
 // their votes. Three votes win.
 //
-// Each row is a server, and each numbered *term* begins with one election. The first server to time out wins within a few milliseconds.
-// When it crashes, another takes over in the same way.
+// Each row is a server; those that neither lead nor ask for votes are *followers*. Each numbered *term* begins with one election.
+// The first server to time out wins within a few milliseconds. When it crashes, another takes over in the same way.
 //
 // | | |
 // |---|---|

@@ -29,7 +29,7 @@ var repaired = week.client("client", c -> {
 repaired.logs("log").terms().asBlocks()
         .at(repaired.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst().orElse(ms(0)))
         .title("A new leader is about to delete thirteen entries")
-        .subtitle("the logs before their repair; a number in a block is the term of an entry")
+        .subtitle("the logs before their repair; it deletes the entries marked “differs” or “extra”")
 
 // %% [markdown]
 // Each row is one server's log, its list of clients' commands. An entry holds one command and the term of the leader that received it, and
@@ -45,7 +45,7 @@ repaired.logs("log").terms().asBlocks()
 // %% [markdown]
 // ## 1 · Thirteen entries vanish
 //
-// A leader that crashes halfway leaves the logs unequal. The seven servers below have had a bad week, in which that happened several times.
+// A leader that crashes halfway leaves the logs unequal. The seven servers above have had a bad week, in which that happened several times.
 // Now the first server wins an election, and a client writes once.
 //
 // These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones after index 10, and e and
@@ -169,7 +169,7 @@ single.touch().between(ms(writeAt - 2), ms(writeAt + 10))
 // index, which must never fall below the present one, `now.commitIndex()`. There are three stages; until the last, our code handles the
 // cases that you have not reached.
 //
-// **Stage 1: count copies.** Write `leader`, which is called whenever some server has stored an entry. Commit all that a majority has
+// **Stage 1: count copies.** Write `leader`, which is called whenever some server has stored an entry. Commit whatever a majority has
 // stored. The leader has `now.lastIndex()` entries, and for now it created them all itself. `now.matchIndex()` is a read-only list with one
 // number for each **other** server. Clusters have three to five servers.
 //

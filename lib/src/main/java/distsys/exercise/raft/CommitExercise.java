@@ -15,6 +15,7 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.see.view.Description;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -47,6 +48,10 @@ public final class CommitExercise implements Exercise {
 
     /** The terms of longer logs are not listed. */
     private static final int LONG = 100;
+
+    @Override public Description view() {
+        return Scene.showing("commit index", "commitIndex");
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {

@@ -17,6 +17,7 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
+import distsys.see.view.Description;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -48,6 +49,10 @@ import org.junit.jupiter.api.Order;
 public final class VoteExercise implements Exercise {
 
     private static final String VOTED = "did your rule give a vote";
+
+    @Override public Description view() {
+        return Scene.showing("voted for", "votedFor");
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {

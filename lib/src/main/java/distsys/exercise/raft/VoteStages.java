@@ -33,7 +33,10 @@ final class VoteStages {
                     + "null. Keep nothing in fields."})
     @DisplayName("Each term's vote goes to the first candidate, and a crashed leader is replaced")
     void firstCandidate(Trials<VoteRule> trials) {
-        check(trials, false, Scene::leaderCrashes, v -> VoteExercise.isUpToDate(v.asked().last(), v.last()) ? wrongVote(v) : wrongTerm(v));
+        check(trials, false, scene -> {
+            scene.voteSplits();
+            scene.leaderCrashes();
+        }, v -> VoteExercise.isUpToDate(v.asked().last(), v.last()) ? wrongVote(v) : wrongTerm(v));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {

@@ -81,6 +81,7 @@ class IncidentsTest {
         assertTrue(room.diagnose(keys.get(0), keys.get(1), keys.get(2)).text().contains("default "));
         String after = room.debrief().text();
         assertTrue(after.contains(culprit.story()) && after.contains(company) && after.contains("Diagnosis: 4 of 4"), after);
+        for (String defence : exercise.scenario().defences()) assertTrue(after.contains(defence) && !before.contains(defence), defence);
         assertTrue(room.view().text().startsWith("cluster view: Your run"));
         for (String lesson : exercise.scenario().postmortem().lessons()) {
             assertTrue(Files.exists(Path.of("..", "notebooks", lesson + ".ipynb")), lesson);

@@ -12,7 +12,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The report on a rule of Raft")
 class ReportPictureTest {
 
-    private static final Report REPORT = Lab.grade("44-vote", VoteMutants.VotesTwice.class);
+    private static final Report REPORT = secondReport();
+
+    /** The first report shows the working run of the stages that this answer passes. */
+    private static Report secondReport() {
+        Lab.grade("44-vote", VoteMutants.NoLogCheck.class);
+        return Lab.grade("44-vote", VoteMutants.NoLogCheck.class);
+    }
 
     @Test @DisplayName("tells the failing run as a story, in a few steps")
     void story() {
