@@ -539,11 +539,24 @@ StateGraph.from("in service", state -> nextStates(state)).label(state -> state)
 // | 6 | The database fails. From 1 s to 3 s, all requests fail, except on one server. From 3 s to 5 s, 70% fail on every server, and from 5 s to 6 s all do. Then it recovers. These errors take as long as a success. | 1 | 99% of all requests get a response, good or bad, within 400 ms |
 //
 // The check that counts uses other random draws, so aim well inside the targets. For each target that you meet, the report shows your
-// worst result. Before you write, decide:
+// worst result.
+//
+// Meet the targets in five stages. Extend the same class each time, and check it again.
+//
+// - **Two choices** (situations 1 and 2). Choose the less loaded of two random servers. A server's load is its reported queue plus your
+//   own open requests, so all four methods must keep `open` up to date.
+// - **Eject** (3). Stop choosing a server after about three errors or timeouts in a row. If that leaves none, choose among all of them.
+// - **Readmit** (4). End each ejection after about half a second. If the server fails again before it has had a success, eject it again
+//   immediately.
+// - **Slow start** (5). Make a returning server a candidate with a probability that rises from 0 to 1 over about four seconds. One second
+//   after its ejection ends, it is a candidate in one `pick` out of four; after two seconds, in half of them.
+// - **Panic** (6). If too few candidates remain to carry the load, draw your two choices from all servers.
+//
+// As you go, think about these design questions:
 //
 // 1. Which load figure reveals the slow server, and which the silent one?
 // 2. If you stop using a server (*eject* it), how do you find out that it works again? How do you keep its first second quiet?
-// 3. When should you ignore your own ejections?
+// 3. When should you ignore your own ejections? Work out how many servers the load needs.
 
 // %%
 class MyPicker implements Picker {

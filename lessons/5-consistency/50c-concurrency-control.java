@@ -8,7 +8,7 @@
 // |---|---|
 // | **Time** | @reading · exercise 70–130 min · the assigned readings 60 min |
 // | **Needs** | [41 · commit protocols](../4-consensus/41-commit-protocols.ipynb): two-phase commit · [50b · isolation levels](50b-isolation-levels.ipynb): serializability, write skew, the dependency graph |
-// | **You can then** | build locking, optimistic control and snapshot isolation across shards; prevent a deadlock that no server can see; predict how each scheme behaves under contention |
+// | **You can then** | build locking, optimistic control and snapshot isolation across shards; prevent a deadlock that no server can see; say what a conflict costs under each scheme |
 // | **Its model** | network: delays but loses nothing · processes: shards crash only in the exercise, clients never · timing: perfect clocks, on which only snapshots depend |
 
 // %% tags=["setup"]
@@ -342,6 +342,33 @@ sketch("Wound-wait: B settles the conflict without asking A", "Ann", "A B", "Bob
         .arrow("B", "Ann", "Value", "Ann has both locks, and goes on to commit.")
 
 // %% [markdown]
+// Here are the two transfers that deadlocked in section 3, in a recording of our solution to the exercise. Ann counts as the older one.
+
+// %% tags=["recorded"]
+// Recorded: with wound-wait, both transfers commit
+class Watched extends MyShard {
+    List<Read> queued = List.of();             // the picture needs a list
+    @Override protected void receive(NodeId from, Object msg) {
+        super.receive(from, msg);
+        queued = List.copyOf(waiting.values());
+    }
+}
+var wounded = cluster(2, Watched::new)
+        .with(1, () -> new Teller(List.of("update x, update y").iterator()))
+        .with(1, () -> new Teller(List.of("update y, update x").iterator()))
+        .names("A", "B", "Ann", "Bob").fifo().latency(constant(ms(1))).run(ms(100));
+assert commits(wounded) == 2 && tellers(wounded).getLast().attempts == 2
+        && wounded.sent("Aborted") == 1;
+wounded.timeline().holds("locks", "txn.client", "key")
+        .waits("queued", "txn.client", "key")
+        .mark(e -> e.type().equals("Aborted"), "B wounds Bob")
+        .title("Ann takes y from Bob, and both transfers commit")
+        .subtitle("the locks of both shards: x is on A, y is on B")
+
+// %% [markdown]
+// At 3 ms, where the deadlock began, B wounds Bob and gives y to Ann. Bob aborts, which also ends his wait for x. His second attempt
+// waits for y until Ann has committed, and then gets both locks.
+//
 // **Why is there no deadlock?** Under wound-wait, every arrow of the wait-for graph points to an older transaction. Along a path they get
 // older and older, so it cannot return to its start. Clocks need not be accurate for this: it is enough that all shards compare the same
 // numbers.

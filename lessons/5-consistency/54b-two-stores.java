@@ -9,7 +9,7 @@
 // |---|---|
 // | **Time** | @reading · exercise 40–80 min · the assigned reading 35 min |
 // | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): what `sync` does · [54](54-life-beyond-distributed-transactions.ipynb): entities that exchange messages |
-// | **You can then** | explain how dual writes fail; keep a copy in step through a log or an outbox; spot the polling trap; say what a saga guarantees, and what it does not |
+// | **You can then** | explain how dual writes fail; keep a copy in step through a log or an outbox; spot the polling trap |
 // | **Its model** | network: delays, reorders, loses, duplicates · processes: crash, even inside a handler, and restart with their disk · timing: matters only for how far the copy lags |
 
 // %% tags=["setup"]
@@ -444,11 +444,24 @@ knob("Ann's transaction stays open (ms)", List.of(2, 14, 28, 34),
 //    200 ms for each sale in the run. (4 points)
 // 4. After the deadline, the shop sends no more events. (2 points)
 //
-// A run is cut off, and fails, after 20,000 deliveries and polls. Before you start, decide:
+// A run is cut off, and fails, after 20,000 deliveries and polls.
+//
+// Build it in four stages. Extend the same class each time, and check it again.
+//
+// - **Commit a sale** (rule 1). Write `sell` and `row`, and confirm a sale only when its row would survive a crash. `poll()` is already
+//   being called, so delete its `throw` and leave it empty.
+// - **Outbox and relay** (rules 2 and 4). Store an event in the same transaction as its sale, and send it at every poll until it is
+//   acknowledged. The index updates its row and syncs before it acknowledges. Any `version` will do for now.
+// - **Duplicates** (the pieces in rule 3). The index records which events it has applied, in the same transaction as the row. It
+//   acknowledges a duplicate, but does not apply it.
+// - **Late events** (the price in rule 3). Take the versions from a counter that is committed with each sale. The index stores each
+//   item's highest version with its row, and takes the price only from a higher one.
+//
+// As you go, think about these design questions:
 //
 // - Which writes must share a transaction at the shop, and which at the index?
 // - An event arrives after a newer one for the same item. Which part of it still counts?
-// - What should the index do about a duplicate?
+// - Why must the index acknowledge a duplicate?
 
 // %%
 class MyStore extends Store {
@@ -506,7 +519,7 @@ grade("54b-outbox", MyStore.class)
 // - At the shop: the row, the event, and the counter from which its version comes. At the index: the row, its version, and the note that
 //   this event has been applied.
 // - Its pieces count, but its price does not. Alternatively, the index can accept events only in the order of their versions.
-// - Change nothing, but acknowledge it: the first `Ack` may have been lost.
+// - The first `Ack` may have been lost, and the relay keeps sending the event until it gets one.
 // </details>
 
 // %% [markdown]

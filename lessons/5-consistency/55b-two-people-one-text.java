@@ -422,6 +422,29 @@ knob("characters typed", 1, 60, n -> "the last number: " + lastNumber(n)
 // RGA uses causal delivery, so that a parent is applied before its children. It also needs tombstones: a deleted character must stay in
 // the tree, because a concurrent insertion may name it as its parent.
 //
+// Here is a recording of our solution to the exercise, which combines the two. Ann types `x` after the C while Bob types `y` there. Then
+// Bob types `z` after Ann's `x`. The link from Ann to Eve is slow.
+
+// %% tags=["recorded"]
+// Recorded: RGA with causal delivery
+var overtaken = people(MyText::new, "x2", "y2 z4", "").cluster()
+        .latency(constant(ms(5)))
+        .fault(new distsys.run.Fault.Lag(ms(0), ms(15), List.of(0), List.of(2), ms(22)))
+        .run(ms(50));
+assert overtaken.nodes().stream().allMatch(p -> p.text.equals("BCyxz"))
+        && overtaken.node(2).early == 1;
+overtaken.timeline().states("{text}").message("Sent", "{edit.character}")
+        .between(ms(5), ms(45)).tone("good", "BCyxz")
+        .mark(e -> e.time() == ms(25).toNanos(), "Eve holds z back")
+        .mark(e -> e.time() == ms(37).toNanos(), "Ann's x reaches Eve")
+        .title("Eve applies z only when x has arrived")
+        .subtitle("each bar is a person's text, and each arrow is an insertion")
+
+// %% [markdown]
+// The `x` (3@Ann) and the `y` (3@Bob) have the same parent. Bob's id is greater, so every replica puts `y` first, whichever arrives
+// first. The `z` reaches Eve at 25 ms, but her text does not change: its counts show that Bob had applied an edit that she lacks. When
+// the `x` arrives, she applies both.
+//
 // ## 5 · What real editors do
 //
 // The older approach, **operational transformation** (OT), keeps positions and corrects them. Each replica remembers its recent edits, and
@@ -462,9 +485,23 @@ knob("characters typed", 1, 60, n -> "the last number: " + lastNumber(n)
 //
 // We suggest RGA. A new character's time is greater than that of every insertion applied so far. Its parent is the visible character to
 // its left, or `Id.START`. In the text, each character is followed by its children, greatest id first, each with all its descendants.
-// You may change the fields and helpers. Before you start, decide:
+// You may change the fields and helpers.
 //
-// - `all` is a flat list, not a tree. Starting at the parent, how do you find a new character's place?
+// Build it in four stages. Extend the same class each time, and check it again.
+//
+// - **One author** (rule 1). `insert` and `delete` create an edit, with `applied` as its `seen`, apply it and return it. For now,
+//   `receive` just calls `apply`. That puts a new character directly after its parent in `all` and updates `time`, or adds a target to
+//   `deleted`.
+// - **Concurrent edits** (rules 3 and 4), which still arrive in causal order. Starting after its parent, a new character skips greater
+//   ids until it meets a smaller one or the end of the list.
+// - **Causal delivery** (rule 2). Count each author's edits in `applied`, including your own. Hold an edit back until your counts have
+//   reached all those in its `seen`; a missing name means 0. Applying one edit can release others.
+// - **Duplicates** (rule 5). An edit's `seen` says how many edits its author had made before it. If you have applied more of them than
+//   that, drop it.
+//
+// As you go, think about these design questions:
+//
+// - `all` is a flat list, not a tree. Why does skipping greater ids find a new character's place?
 // - One arrival can release several edits. When can you stop looking?
 // - What if a duplicate arrives while the original is still held back?
 

@@ -8,7 +8,7 @@
 // |---|---|
 // | **Time** | @reading · exercise 30–60 min · the paper 60 min |
 // | **Needs** | [50 · consistency models](50-consistency-models.ipynb): linearizability · [59 · replication and failover](59-replication-and-failover.ipynb): primary and backups |
-// | **You can then** | explain why a chain is linearizable; repair it after any crash; calculate its throughput; say what a false suspicion breaks |
+// | **You can then** | explain why a chain is linearizable; repair it after any crash; say what a false suspicion breaks |
 // | **Its model** | network: delivers every message, in order · processes: fail-stop, and the master never fails · timing: none, until section 4 |
 
 // %% tags=["setup"]
@@ -263,7 +263,28 @@ sketch("The predecessor fills the gap from its sent list", "master", "n0 n2")
         .arrow("n0", "n2", "updates 6, 7", "The predecessor sends the rest of its sent list, and only then new updates.")
 
 // %% [markdown]
-// These repairs take two to four message delays. Detecting the crash takes far longer, and until then no new write can commit, because a
+// The exercise uses a simpler repair, in which the master only announces the new chain. The predecessor resends its *whole* sent list,
+// and the successor ignores the updates that it already has. The successor also repeats its last acknowledgement, in case that was lost.
+// Here is a recording of our solution. This time, two messages are lost with n1: ack 1 and update 2.
+
+// %% tags=["recorded"]
+// Recorded: our solution repairs the chain
+var repaired = cluster(3, MyServer::new).fifo().latency(constant(ms(10)))
+        .client("Ann", writes(0, 0, "x", 1)).client("Bob", writes(25, 0, "y", 2))
+        .client("master", removes(50, 1)).crash(1, ms(33)).run();
+assert repaired.sent("Reply") == 2 && repaired.sent("Update") == 5
+        && repaired.node(0) instanceof MyServer first && first.sent.isEmpty();
+repaired.spaceTime().without(e -> e.type().equals("Wake")).saying(text -> inWords(text))
+        .mark(e -> e.kind() == Kind.DELIVER && e.time() == ms(70).toNanos()
+                && inWords(e.payload()).equals("update 1"), "ignores update 1")
+        .title("n0 resends both updates, and n2 applies only the one that it lacks")
+
+// %% [markdown]
+// n0 cannot tell how far its updates got, so it sends both again. n2 ignores update 1, applies update 2 and replies to Bob. Its
+// acknowledgements empty n0's sent list. Had the tail crashed instead, replies might have been lost, so a new tail replies to every write
+// in its sent list.
+//
+// A repair takes two to four message delays. Detecting the crash takes far longer, and until then no new write can commit, because a
 // write needs every server. Reads stop only if it is the tail that has crashed.
 //
 // ### Extending the chain
@@ -353,8 +374,6 @@ knob("lease (ms)", List.of(1000, 200, 150, 80),
 //
 // A wrongly suspected head needs no clock: if servers reject updates from a removed server, it can commit nothing more. That is the
 // fencing of [lesson 59](59-replication-and-failover.ipynb). Reads are harder to fence because they involve no second server.
-//
-// You now have all that the exercise needs. Sections 5 and 6 can wait until after it.
 
 // %% [markdown]
 // ## Your turn: repair the chain
@@ -384,6 +403,15 @@ knob("lease (ms)", List.of(1000, 200, 150, 80),
 // You inherit the list `chain`, and `isHead()`, `isTail()`, `predecessor()` and `successor()`, which consult it; a missing neighbour is
 // null. Servers may send each other `Update`, `Ack` and, if you want to report a server's last update, `Have(seq)`. Timers are allowed, but
 // a run may have at most 100,000 events.
+//
+// **Five stages.** The master only announces the chain, so the servers repeat whatever may have been lost. Extend the same class each
+// time, and check it again.
+//
+// - **A new head.** Nothing is lost yet: `onUpdate` applies the update, and `repair` adopts the new chain.
+// - **Lost updates.** In a repair, send your successor your sent list, oldest first. Keep the updates until they are acknowledged.
+// - **Duplicates.** Apply each update only once. Go by its number, not its sender, which may have learned of a new chain before you.
+// - **A new tail** replies to the clients of the updates in its sent list, and acknowledges those updates.
+// - **Lost acknowledgements.** In every repair, acknowledge again all that you know the tail has, and no more.
 //
 // **Design questions.** Which three kinds of message can be lost with a server, and which server can repeat each? What harm can a repeated
 // update do? How much may a server in the middle acknowledge?

@@ -14,6 +14,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.NodeId;
@@ -40,6 +41,28 @@ import org.junit.jupiter.api.Order;
                 + "repeat what a crashed server may have swallowed: updates going down, acknowledgements going up, and replies. "
                 + "Sequence numbers make the repetition harmless.",
         visible = @Runs(seeds = 18, length = 8, nodes = {3, 4, 4}), submission = @Runs(seeds = 180, length = 12, nodes = {2, 3, 4, 5, 4}))
+@Stage(id = "new-chain", title = "A new head", in = ChainRepairStages.class, seeds = 2, checks = {"newHead"},
+        task = "The head crashes while no write is in progress, so nothing is lost. Make `onUpdate` apply the update, and make "
+                + "`repair` adopt the new chain.",
+        calls = {"apply(update): stores an update, and forwards it or, at the tail, replies",
+                "chain: the list that isHead(), isTail(), predecessor() and successor() consult"})
+@Stage(id = "lost-updates", title = "Lost updates", in = ChainRepairStages.class, seeds = 2, checks = {"fillsGap"},
+        task = "A middle server crashes, and updates are lost with it. In `repair`, send your successor, if you have one, every "
+                + "update that it may have missed, oldest first. Keep them until they are acknowledged.",
+        calls = {"sent: the updates that you have forwarded and that are not yet acknowledged",
+                "send(successor(), update): forwards an update"})
+@Stage(id = "duplicates", title = "Duplicates", in = ChainRepairStages.class, seeds = 2, checks = {"appliesOnce"},
+        task = "An update can now arrive twice, and overwrite a newer value. Apply each only once. Go by its number, not its "
+                + "sender, which may have learned of a new chain before you.",
+        calls = {"update.seq(), last: the number of this update, and of the last one that you applied"})
+@Stage(id = "new-tail", title = "A new tail", in = ChainRepairStages.class, seeds = 2, checks = {"newTail"},
+        task = "The tail crashes before it has replied. When a server becomes the tail, everything in its sent list is "
+                + "committed. Reply to those clients, and acknowledge the updates.",
+        calls = {"reply(update): replies to the update's client",
+                "acknowledge(seq): removes the updates up to seq from sent, and tells your predecessor"})
+@Stage(id = "lost-acks", title = "Lost acknowledgements", in = ChainRepairStages.class, seeds = 2, checks = {"repeatsAck"},
+        task = "An `Ack` can be lost with a server too, so a sent list never drains. In every repair, acknowledge again all that "
+                + "you know the tail has, and no more. Several servers may now crash.")
 public final class ChainRepairExercise implements Exercise {
 
     private static void onEachRun(Trials<ChainServer> trials, BiConsumer<Trial<ChainServer>, ChainRun> property) {
@@ -69,26 +92,28 @@ public final class ChainRepairExercise implements Exercise {
                         + "resend sent to your successor, oldest first, or, if you are the tail, call reply(…) for each update in it."})
     @DisplayName("The history is linearizable, so no acknowledged write is lost")
     void linearizable(Trials<ChainServer> trials) {
-        onEachRun(trials.ifNever("did a client read a value that had been written"), (trial, run) -> {
-            var byKey = new TreeMap<String, List<Operation>>();
-            for (Call call : run.script.calls) {
-                Event reply = run.replied.get(call.number());
-                if (reply == null && !call.writes()) continue;
-                if (reply != null && call.writes() && number(reply, "value") != call.number()) {
-                    throw broken("A write's reply has the wrong value.", reply.from() + " sent " + reply.payload()
-                            + ", but that request wrote " + call.number() + "." + run.crashesBy(reply.time())).upTo(run.trace, reply);
-                }
-                if (!call.writes() && number(reply, "value") != 0) trial.acted();
-                byKey.computeIfAbsent(call.key(), _ -> new ArrayList<>()).add(operation(call, run.asked.get(call.number()), reply));
+        onEachRun(trials.ifNever("did a client read a value that had been written"), ChainRepairExercise::requireLinearizable);
+    }
+
+    static void requireLinearizable(Trial<ChainServer> trial, ChainRun run) {
+        var byKey = new TreeMap<String, List<Operation>>();
+        for (Call call : run.script.calls) {
+            Event reply = run.replied.get(call.number());
+            if (reply == null && !call.writes()) continue;
+            if (reply != null && call.writes() && number(reply, "value") != call.number()) {
+                throw broken("A write's reply has the wrong value.", reply.from() + " sent " + reply.payload()
+                        + ", but that request wrote " + call.number() + "." + run.crashesBy(reply.time())).upTo(run.trace, reply);
             }
-            byKey.forEach((key, operations) -> {
-                Ruling ruling = Linearizable.of(new Register(false)).check(History.of(operations));
-                if (ruling.verdict() != Verdict.FAIL) return;
-                long time = ruling.part().stream().mapToLong(Operation::returnedAt).max().orElseThrow();
-                String lines = ruling.part().stream().map(o -> "\n" + ruling.line(o).replace("Process ", "")).collect(Collectors.joining());
-                throw broken("The history of key " + key + " is not linearizable.", "No order of these requests explains the replies."
-                        + run.crashesBy(time) + lines).upTo(run.trace, run.trace.lastBy(time));
-            });
+            if (!call.writes() && number(reply, "value") != 0) trial.acted();
+            byKey.computeIfAbsent(call.key(), _ -> new ArrayList<>()).add(operation(call, run.asked.get(call.number()), reply));
+        }
+        byKey.forEach((key, operations) -> {
+            Ruling ruling = Linearizable.of(new Register(false)).check(History.of(operations));
+            if (ruling.verdict() != Verdict.FAIL) return;
+            long time = ruling.part().stream().mapToLong(Operation::returnedAt).max().orElseThrow();
+            String lines = ruling.part().stream().map(o -> "\n" + ruling.line(o).replace("Process ", "")).collect(Collectors.joining());
+            throw broken("The history of key " + key + " is not linearizable.", "No order of these requests explains the replies."
+                    + run.crashesBy(time) + lines).upTo(run.trace, run.trace.lastBy(time));
         });
     }
 
@@ -119,22 +144,24 @@ public final class ChainRepairExercise implements Exercise {
                         + "keep it until it is acknowledged. In onUpdate, apply every new seq, from any sender."})
     @DisplayName("Every request that a surviving server has taken on gets its reply")
     void replies(Trials<ChainServer> trials) {
-        onEachRun(trials, (trial, run) -> {
-            if (run.script.survivors().size() == 1) trial.saw("a single survivor");
-            if (run.script.survivors().size() < run.script.servers - 1) trial.saw("several crashes");
-            int[] heard = new int[run.script.servers];                  // how many announcements have reached each server
-            for (Event e : run.trace.events()) {
-                if (!e.isMessage() || e.node() == null || !run.script.survivors().contains(e.node())) continue;
-                if (is(e, Kind.DELIVER, "NewChain") && e.from().index() == run.script.servers) heard[e.node().index()]++;
-                List<NodeId> chain = run.script.announcements.get(heard[e.node().index()]).chain();
-                boolean takesOn = is(e, Kind.SEND, "Update") || is(e, Kind.DELIVER, "Write") && chain.getFirst().equals(e.node())
-                        || is(e, Kind.DELIVER, "Read") && chain.getLast().equals(e.node());
-                if (!takesOn || run.replied.containsKey(number(e, "request"))) continue;
-                throw broken("A client gets no reply.", e.node() + (e.kind() == Kind.SEND ? " sent " : " received ") + e.payload() + " at "
-                        + Times.text(e.time()) + " and never crashed, but no reply to that request reached the client."
-                        + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
-            }
-        });
+        onEachRun(trials, ChainRepairExercise::requireReplies);
+    }
+
+    static void requireReplies(Trial<ChainServer> trial, ChainRun run) {
+        if (run.script.survivors().size() == 1) trial.saw("a single survivor");
+        if (run.script.survivors().size() < run.script.servers - 1) trial.saw("several crashes");
+        int[] heard = new int[run.script.servers];                  // how many announcements have reached each server
+        for (Event e : run.trace.events()) {
+            if (!e.isMessage() || e.node() == null || !run.script.survivors().contains(e.node())) continue;
+            if (is(e, Kind.DELIVER, "NewChain") && e.from().index() == run.script.servers) heard[e.node().index()]++;
+            List<NodeId> chain = run.script.announcements.get(heard[e.node().index()]).chain();
+            boolean takesOn = is(e, Kind.SEND, "Update") || is(e, Kind.DELIVER, "Write") && chain.getFirst().equals(e.node())
+                    || is(e, Kind.DELIVER, "Read") && chain.getLast().equals(e.node());
+            if (!takesOn || run.replied.containsKey(number(e, "request"))) continue;
+            throw broken("A client gets no reply.", e.node() + (e.kind() == Kind.SEND ? " sent " : " received ") + e.payload() + " at "
+                    + Times.text(e.time()) + " and never crashed, but no reply to that request reached the client."
+                    + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
+        }
     }
 
     @Order(3)
@@ -149,22 +176,24 @@ public final class ChainRepairExercise implements Exercise {
                         + "resend all of sent in order, so that the tail has no gaps."})
     @DisplayName("A server acknowledges only updates that have reached every running server")
     void honest(Trials<ChainServer> trials) {
-        onEachRun(trials.ifNever("did a server send an Ack"), (trial, run) -> {
-            var running = new ArrayList<>(run.script.announcements.getFirst().chain());
-            List<BitSet> got = Stream.generate(BitSet::new).limit(run.script.servers).toList();
-            for (Event e : run.trace.events()) {
-                if (e.kind() == Kind.CRASH) running.remove(e.node());
-                if (is(e, Kind.DELIVER, "Update") && number(e, "seq") > 0) got.get(e.node().index()).set(number(e, "seq"));
-                if (!is(e, Kind.SEND, "Ack")) continue;
-                trial.acted();
-                for (NodeId server : running.subList(1, running.size())) {          // the first may have made its updates itself
-                    int missing = got.get(server.index()).nextClearBit(1);
-                    if (missing > number(e, "seq")) continue;
-                    throw broken("An acknowledgement comes too early.", e.node() + " sent " + e.payload() + " at " + Times.text(e.time())
-                            + ", but update " + missing + " had not reached " + server + "." + run.crashesBy(e.time())).upTo(run.trace, e);
-                }
+        onEachRun(trials.ifNever("did a server send an Ack"), ChainRepairExercise::requireHonestAcks);
+    }
+
+    static void requireHonestAcks(Trial<ChainServer> trial, ChainRun run) {
+        var running = new ArrayList<>(run.script.announcements.getFirst().chain());
+        List<BitSet> got = Stream.generate(BitSet::new).limit(run.script.servers).toList();
+        for (Event e : run.trace.events()) {
+            if (e.kind() == Kind.CRASH) running.remove(e.node());
+            if (is(e, Kind.DELIVER, "Update") && number(e, "seq") > 0) got.get(e.node().index()).set(number(e, "seq"));
+            if (!is(e, Kind.SEND, "Ack")) continue;
+            trial.acted();
+            for (NodeId server : running.subList(1, running.size())) {          // the first may have made its updates itself
+                int missing = got.get(server.index()).nextClearBit(1);
+                if (missing > number(e, "seq")) continue;
+                throw broken("An acknowledgement comes too early.", e.node() + " sent " + e.payload() + " at " + Times.text(e.time())
+                        + ", but update " + missing + " had not reached " + server + "." + run.crashesBy(e.time())).upTo(run.trace, e);
             }
-        });
+        }
     }
 
     @Order(4)
@@ -181,25 +210,27 @@ public final class ChainRepairExercise implements Exercise {
                         + "otherwise with the highest seq that has left sent."})
     @DisplayName("Sent lists drain: every forwarded update is acknowledged, and then never sent again")
     void drains(Trials<ChainServer> trials) {
-        onEachRun(trials.ifNever("did a server forward an update"), (trial, run) -> {
-            int[] acked = new int[run.script.servers];
-            var furthest = new TreeMap<NodeId, Event>();                // the update with the highest number that each server has sent
-            for (Event e : run.trace.events()) {
-                if (is(e, Kind.DELIVER, "Ack")) acked[e.node().index()] = Math.max(acked[e.node().index()], number(e, "seq"));
-                if (!is(e, Kind.SEND, "Update")) continue;
-                trial.acted();
-                furthest.merge(e.node(), e, (before, now) -> number(now, "seq") > number(before, "seq") ? now : before);
-                if (number(e, "seq") > acked[e.node().index()]) continue;
-                throw broken("An acknowledged update is sent again.", e.node() + " sent update " + number(e, "seq") + " at "
-                        + Times.text(e.time()) + ", although it had received Ack(" + acked[e.node().index()] + ")."
-                        + run.crashesBy(e.time())).upTo(run.trace, e);
-            }
-            furthest.forEach((server, e) -> {
-                boolean isExcused = !run.script.survivors().contains(server) || server.equals(run.script.survivors().getLast());
-                if (isExcused || acked[server.index()] >= number(e, "seq")) return;
-                throw broken("A sent list never drains.", server + " forwarded update " + number(e, "seq") + " at " + Times.text(e.time())
-                        + ", and no Ack for it ever came back." + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
-            });
+        onEachRun(trials.ifNever("did a server forward an update"), ChainRepairExercise::requireDrained);
+    }
+
+    static void requireDrained(Trial<ChainServer> trial, ChainRun run) {
+        int[] acked = new int[run.script.servers];
+        var furthest = new TreeMap<NodeId, Event>();                // the update with the highest number that each server has sent
+        for (Event e : run.trace.events()) {
+            if (is(e, Kind.DELIVER, "Ack")) acked[e.node().index()] = Math.max(acked[e.node().index()], number(e, "seq"));
+            if (!is(e, Kind.SEND, "Update")) continue;
+            trial.acted();
+            furthest.merge(e.node(), e, (before, now) -> number(now, "seq") > number(before, "seq") ? now : before);
+            if (number(e, "seq") > acked[e.node().index()]) continue;
+            throw broken("An acknowledged update is sent again.", e.node() + " sent update " + number(e, "seq") + " at "
+                    + Times.text(e.time()) + ", although it had received Ack(" + acked[e.node().index()] + ")."
+                    + run.crashesBy(e.time())).upTo(run.trace, e);
+        }
+        furthest.forEach((server, e) -> {
+            boolean isExcused = !run.script.survivors().contains(server) || server.equals(run.script.survivors().getLast());
+            if (isExcused || acked[server.index()] >= number(e, "seq")) return;
+            throw broken("A sent list never drains.", server + " forwarded update " + number(e, "seq") + " at " + Times.text(e.time())
+                    + ", and no Ack for it ever came back." + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
         });
     }
 }

@@ -75,6 +75,41 @@ final class Script {
         return script.readBack();
     }
 
+    /** The head crashes between two writes, while no message is in flight. */
+    static Script idleHead() {
+        var script = new Script(3);
+        script.call(10, 0, true, HOT);
+        script.call(script.crash(0, 80, 10) + 30, 1, true, HOT);
+        return script.readBack();
+    }
+
+    /** Two updates are sent to a server that has crashed. */
+    static Script lostUpdates(int victim) {
+        var script = new Script(3);
+        script.call(10, 0, true, HOT);
+        script.call(25, 1, true, "y");
+        script.crash(victim, 5, 60);
+        return script.readBack();
+    }
+
+    /** A crashed server's update reaches the tail after a newer write to the same key. */
+    static Script lateUpdate() {
+        var script = new Script(3);
+        script.hold(0, 170, 1);
+        script.call(10, 0, true, HOT);
+        script.call(script.crash(1, 50, 10) + 50, 1, true, HOT);
+        return script.readBack();
+    }
+
+    /** An Ack is lost with n1, and no later write makes up for it. */
+    static Script lostAck(int servers) {
+        var script = new Script(servers);
+        script.clog(0, 10 * PATIENCE, 1, List.of(0));
+        script.call(10, 0, true, HOT);
+        script.crash(1, 80, 10);
+        return script.readBack();
+    }
+
     /** The cases that random faults reach too seldom. */
     static List<Script> rare(Keyed draws) {
         return List.of(loses(draws, 4, 0, 4, 0), loses(draws, 4, 0, 4, 2), loses(draws, 4, 2, 4, 2), loses(draws, 5, 0, 5, 2),

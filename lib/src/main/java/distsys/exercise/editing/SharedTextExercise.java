@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -26,6 +27,28 @@ import org.junit.jupiter.api.Order;
         explanation = "The two layers share the work. Causal delivery applies each edit once, and after everything that its author had "
                 + "seen. Permanent ids make the remaining edits, the concurrent ones, commute. So no copy ever has to ask another.",
         visible = @Runs(seeds = 42, length = 7, nodes = {2, 3, 4}), submission = @Runs(seeds = 180, length = 10, nodes = {2, 3, 4}))
+@Stage(id = "one-author", title = "One author", seeds = 12, checks = {"alone"},
+        task = "One person types, and edits arrive in order. `insert` and `delete` create an edit, apply it and return it; "
+                + "`receive` just applies it. In `apply`, put a new character directly after its parent, or mark the target as "
+                + "deleted.",
+        calls = {"new Insert(me, applied, id, parent, \"\" + character): the parent is the visible character to the left, or "
+                        + "Id.START",
+                "new Id(time + 1, me): a new id, provided that apply keeps time up to date",
+                "new Delete(me, applied, target): deletes the character with that id",
+                "visible().get(position).id(): the id of the character at a position"})
+@Stage(id = "concurrent", title = "Concurrent edits", seeds = 42, checks = {"converges", "words"},
+        task = "Several people now type at the same place. Starting after its parent, a new character skips greater ids until it "
+                + "meets a smaller one. Your own ids must be greater than all that you have applied.",
+        calls = {"a.compareTo(b) > 0: whether id a is greater than id b"})
+@Stage(id = "causal", title = "Causal delivery", seeds = 42, checks = {"causal"},
+        task = "Edits now arrive in any order. Count each author's edits in `applied`, including your own. Hold an edit back "
+                + "until your counts have reached all those in its `seen()`. Applying one edit can release others.",
+        calls = {"edit.seen(): how many of each person's edits its author had applied; a missing name means 0",
+                "applied.merge(edit.author(), 1, Integer::sum): counts an edit"})
+@Stage(id = "duplicates", title = "Duplicates", seeds = 12, checks = {"duplicates"},
+        task = "An edit may arrive twice, even while the original is held back. Apply it only if it is its author's next edit, "
+                + "and drop it if you have already applied it.",
+        calls = {"edit.seen().getOrDefault(edit.author(), 0): how many edits its author had made before it"})
 public final class SharedTextExercise implements Exercise {
 
     /** The most edits that the exercise's text promises. */

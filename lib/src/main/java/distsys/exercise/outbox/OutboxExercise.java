@@ -15,6 +15,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.run.Settings;
@@ -35,6 +36,25 @@ import org.junit.jupiter.api.Order;
         explanation = "Two local transactions replace a distributed one. The shop commits the sale together with its event, and the index "
                 + "commits the effect together with the fact that it has seen the event. Between them, the relay only has to keep trying.",
         visible = @Runs(seeds = 40, length = 6, nodes = 2), submission = @Runs(seeds = 300, length = 12, nodes = 2))
+@Stage(id = "commit", title = "Commit a sale", seeds = 12, checks = {"commits"},
+        task = "Write `sell` and `row`, and replace the stub in `poll` with an empty body. A sale adds its pieces to the item's "
+                + "row and sets its price. Confirm it only when the row would survive a crash.",
+        calls = {"disk().read(\"row/\" + item, new Row(item, 0, 0)): the stored row, or an empty one",
+                "disk().write(key, value), disk().sync(): the writes up to a sync are one transaction",
+                "send(customer, new Committed(sale.id())): confirms a sale"})
+@Stage(id = "relay", title = "Outbox and relay", in = OutboxStages.class, seeds = 12, checks = {"relays", "truthful", "finishes"},
+        task = "Store an event in the same transaction as its sale. Every `poll` sends all stored events. `consume` updates the "
+                + "index's row, syncs, and acknowledges the event. Only `acknowledged` deletes it from the outbox.",
+        calls = {"send(index(), new Sold(sale, version)): sends an event; any version will do for now",
+                "send(shop(), new Ack(number)): acknowledges the event that the number identifies",
+                "disk().keys(), disk().delete(key): lists the keys, and deletes one"})
+@Stage(id = "duplicates", title = "Duplicates", in = OutboxStages.class, seeds = 1, checks = {"countsOnce"},
+        task = "If an `Ack` is lost, its event arrives again, perhaps after the index has restarted. Record which events you "
+                + "have applied, in the same transaction as the row. Acknowledge a duplicate, but don't apply it.")
+@Stage(id = "order", title = "Late events", in = OutboxStages.class, seeds = 1, checks = {"keepsNewest"},
+        task = "Events can overtake each other. Take their versions from a counter that is committed with each sale. The index "
+                + "stores each item's highest version with its row. An older event adds its pieces, but leaves the price alone.",
+        calls = {"disk().read(\"version\", 0L): reads a long, which is 0 at first"})
 public final class OutboxExercise implements Exercise {
 
     private static final Duration PATIENCE = Duration.ofMillis(200);
@@ -169,7 +189,7 @@ public final class OutboxExercise implements Exercise {
         }).each(trial -> requireAgreement(trial, Trading.of(trial)));
     }
 
-    private static void requireAgreement(Trial<Store> trial, Trading run) {
+    static void requireAgreement(Trial<Store> trial, Trading run) {
         if (!run.crashes(INDEX).isEmpty()) trial.saw("a crash of the index");
         for (String item : ITEMS) {
             Report shop = run.report(SHOP, item), index = run.report(INDEX, item);

@@ -101,6 +101,35 @@ final class Script {
         return script;
     }
 
+    /** The shop restarts before its first poll, and its first event is lost. Nothing arrives twice or out of order. */
+    static Script lostEvent() {
+        var script = new Script();
+        script.add(new Fault.Crash(ofMillis(50), ofMillis(80), SHOP));
+        script.faults.add(new Fault.LoseOne(new MessageName("Sold", SHOP, INDEX, 1)));
+        script.sell(new Sale(2, "lamp", 1, 10), 500);
+        script.sell(new Sale(1, "desk", 2, 80), 10);
+        return script;
+    }
+
+    /** The first Ack is lost, and the index restarts before the next poll. A second sale differs only in its lower ID. */
+    static Script lostAck() {
+        var script = new Script();
+        script.faults.add(new Fault.LoseOne(new MessageName("Ack", INDEX, SHOP, 1)));
+        script.add(new Fault.Crash(ofMillis(140), ofMillis(170), INDEX));
+        script.sell(new Sale(2, "lamp", 1, 10), 500);
+        script.sell(new Sale(1, "lamp", 1, 10), 10);
+        return script;
+    }
+
+    /** Two sales of one item share a poll. The first or second event is lost, so the other overtakes it. */
+    static Script reordered(int lost) {
+        var script = new Script();
+        script.faults.add(new Fault.LoseOne(new MessageName("Sold", SHOP, INDEX, lost)));
+        script.sell(new Sale(2, "lamp", 1, 10), 30);
+        script.sell(new Sale(1, "lamp", 2, 12), 10);
+        return script;
+    }
+
     /** By then the stores must agree. */
     Duration deadline() {
         return ofMillis(Math.max(now, quiet) + 1_000 + 200L * steps.size());

@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import java.util.ArrayList;
@@ -30,6 +31,25 @@ import org.junit.jupiter.api.Order;
         explanation = "Randomness limits what a stale or misleading figure can do to one server. Errors count against a server, but "
                 + "only for a while, and only as long as enough other servers remain to do its work.",
         visible = @Runs(seeds = 2, length = 1, nodes = 1), submission = @Runs(seeds = 3, length = 1, nodes = 1))
+@Stage(id = "two-choices", title = "Two choices", seeds = 2, checks = {"spreads"},
+        task = "In `pick`, choose the less loaded of two random servers. A server's load is its reported queue plus your own "
+                + "open requests. Keep `open` up to date in all four methods.",
+        calls = {"latest.queues().get(s): the queue length that server s last reported",
+                "Collections.shuffle(list, random): puts a list in random order"})
+@Stage(id = "eject", title = "Eject", seeds = 2, checks = {"avoids"},
+        task = "A broken server looks idle. Stop choosing a server after about three errors or timeouts in a row. If that leaves "
+                + "no server, choose among all of them.")
+@Stage(id = "readmit", title = "Readmit", seeds = 2, checks = {"readmits"},
+        task = "Servers get repaired. End each ejection after about half a second. If the server fails again before it has had a "
+                + "success, eject it again immediately.",
+        calls = {"backAt.put(server, time): remembers when an ejection ends, in ms"})
+@Stage(id = "slow-start", title = "Slow start", seeds = 2, checks = {"warms"},
+        task = "A returning server is cold. In each `pick`, make it a candidate with a probability that rises from 0, when its "
+                + "ejection ends, to 1 about four seconds later.",
+        calls = {"random.nextDouble() < p: true with probability p"})
+@Stage(id = "panic", title = "Panic", seeds = 2, checks = {"keepsCapacity"},
+        task = "When the database fails, ejections overload the remaining servers. Six would be fully busy. If too few "
+                + "candidates remain to carry the load, draw your two choices from all servers.")
 public final class BalancerExercise implements Exercise {
 
     private static final int LOST_PERCENT = 3, P99_MS = 400, COLD_RUNS = 5, COLD_REQUESTS = 25, BACK_MS = 6_000, BACK_REQUESTS = 30;

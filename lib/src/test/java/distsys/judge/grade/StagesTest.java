@@ -1,7 +1,6 @@
 package distsys.judge.grade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -22,6 +21,8 @@ import org.junit.jupiter.api.TestFactory;
 class StagesTest {
 
     private static final Path FROM_THE_CORE = Path.of("src", "test", "resources", "from-the-core");
+    /** Their checks call the answer directly, so there is no trace to draw. */
+    private static final List<String> NOT_SIMULATED = List.of("19c-balancer", "55b-shared-text");
 
     private static Stream<Exercise> staged() {
         return Exercises.ids().stream().map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
@@ -69,7 +70,8 @@ class StagesTest {
         for (int i = 0; i < stages.size(); i++) {
             Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
             if (i == stages.size() - 1 && !Files.exists(file)) break;
-            assertFalse(passes(i + 1, exercise, compiled(id, file)).workingRun(i).picture().isEmpty(), file + " has no run to show");
+            CheckedRun run = passes(i + 1, exercise, compiled(id, file)).workingRun(i);
+            assertEquals(!NOT_SIMULATED.contains(id), !run.picture().isEmpty(), "whether " + file + " has a run to show");
         }
         passes(stages.size(), exercise, Answers.right(id));
     }
