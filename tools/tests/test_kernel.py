@@ -428,6 +428,14 @@ class Errors(KernelCase):
         self.assertEqual(self.cell("%%expectError\nint zero = 0;\n1 / zero").out, "as expected: ArithmeticException: / by zero\n")
         self.assertIn("expected to fail, but it worked", self.cell("%%expectError\n1").error)
 
+    def test_a_class_is_rebased_on_a_saved_answer(self) -> None:
+        rebase = 'distsys.kernel.SavedAnswers.rebase(Upper.class, Lower.class, "46-raft-persistence").getSuperclass().getSimpleName()'
+        self.assertIn("Lower", self.cell("class Lower {}\nclass Upper extends Lower {}\n" + rebase).value)
+        self.cell('distsys.judge.progress.Progress.here()'
+                  '.passed("46-raft-persistence", List.of("idle"), "class MyRaft { void save() {} }");')
+        self.assertIn("MyRaft", self.cell(rebase).value)
+        self.assertIn("Rename the method save in Upper", self.cell("class Upper extends Lower { void save() {} }\n" + rebase).error)
+
     def test_a_seed_is_a_number(self) -> None:
         self.assertEqual(self.cell("%seed seven").error, "%seed wants one whole number, as in %seed 7")
 

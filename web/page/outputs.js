@@ -19,6 +19,11 @@ export function show(outputs, type, content) {
     for (const link of outputs.querySelectorAll('a[href^="../"][href$=".ipynb"]')) link.href = link.href.replace(/ipynb$/, 'html');
   } else if (type === 'stream' && outputs.lastChild?.classList.contains('stream')) {
     outputs.lastChild.append(content.text);
+  } else if (type === 'download') {
+    // Not text/html: opened in a tab, such a blob would run with the site's origin.
+    const href = URL.createObjectURL(new Blob([content.content], { type: 'application/octet-stream' }));
+    const download = content.path.split('/').pop();
+    outputs.prepend(element('p', {}, element('a', { href, download }, element('strong', {}, `Download ${download}`))));
   } else if (type !== 'saved') {
     outputs.append(element('pre', { className: `printed ${type}`, tabIndex: 0 }, plain(content.text ?? content['text/plain'])));
   }

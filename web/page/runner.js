@@ -8,7 +8,7 @@ import { parse } from './snippets.js';
 import { PROGRESS } from './storage.js';
 
 /** What these show depends on the learner's progress, so a result that was computed ahead is only a warm-up. */
-const PERSONAL = /\b(?:grade|submit|answers|questions|predict|reveal|progress|review|lesson|incident|room|SelfTest)\b/;
+const PERSONAL = /\b(?:grade|submit|answers|questions|predict|reveal|progress|review|lesson|incident|room|SelfTest|publish)\b/;
 /** In milliseconds. */
 const REST = 1_000;
 const PROGRESS_FILE = new RegExp(`^${DESK}/(progress[^/]*\\.json)$`);
@@ -95,6 +95,7 @@ export class Runner {
     });
     if (!error || cell.mayFail) succeed();
     if (!error) for (const line of parse(source).imports) imports.add(line);
+    for (const file of written) if (file.content && /\/[^./][^/]*\.html$/.test(file.path)) hear('download', file);
     if (counts) await keep();
     return error;
   }

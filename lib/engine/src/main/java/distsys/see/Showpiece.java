@@ -30,19 +30,24 @@ public final class Showpiece implements Shown {
 
     private record Passage(String heading, String text) {}
 
+    private record Figure(String heading, Shown picture) {}
+
     private final String name, finding;
     private final List<Target> targets;
     private final List<Chart> charts;
     private final List<SpaceTime> runs;
     private final List<Passage> words;
+    private final List<Figure> figures;
 
-    private Showpiece(String name, String finding, List<Target> targets, List<Chart> charts, List<SpaceTime> runs, List<Passage> words) {
+    private Showpiece(String name, String finding, List<Target> targets, List<Chart> charts, List<SpaceTime> runs, List<Passage> words,
+            List<Figure> figures) {
         this.name = name;
         this.finding = finding;
         this.targets = List.copyOf(targets);
         this.charts = List.copyOf(charts);
         this.runs = List.copyOf(runs);
         this.words = List.copyOf(words);
+        this.figures = List.copyOf(figures);
     }
 
     /**
@@ -54,7 +59,7 @@ public final class Showpiece implements Shown {
     public static Showpiece of(String name, String finding) {
         if (finding.isBlank()) throw new IllegalArgumentException("a page's title is its finding, in one sentence: it cannot be empty");
         if (name.length() > LONGEST_NAME) throw new IllegalArgumentException("a name of " + name.length() + " characters does not fit into a line; " + LONGEST_NAME + " do");
-        return new Showpiece(name.strip(), finding.strip(), List.of(), List.of(), List.of(), List.of());
+        return new Showpiece(name.strip(), finding.strip(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /**
@@ -66,22 +71,28 @@ public final class Showpiece implements Shown {
      * @param wanted    {@code below 30}
      */
     public Showpiece target(String challenge, String what, String measured, String wanted, boolean met) {
-        return new Showpiece(name, finding, with(targets, new Target(challenge, what, measured, wanted, met)), charts, runs, words);
+        return new Showpiece(name, finding, with(targets, new Target(challenge, what, measured, wanted, met)), charts, runs, words,
+                figures);
     }
 
     /** A chart, with its data. */
     public Showpiece chart(Chart chart) {
-        return new Showpiece(name, finding, targets, with(charts, chart), runs, words);
+        return new Showpiece(name, finding, targets, with(charts, chart), runs, words, figures);
     }
 
     /** A run, to step through. */
     public Showpiece run(SpaceTime run) {
-        return new Showpiece(name, finding, targets, charts, with(runs, run), words);
+        return new Showpiece(name, finding, targets, charts, with(runs, run), words, figures);
     }
 
     /** What the author has to say; an empty line begins a paragraph. */
     public Showpiece words(String heading, String text) {
-        return new Showpiece(name, finding, targets, charts, runs, with(words, new Passage(heading, text)));
+        return new Showpiece(name, finding, targets, charts, runs, with(words, new Passage(heading, text)), figures);
+    }
+
+    /** Any other picture, such as a checked history, under its own heading. The preview in the notebook leaves it out. */
+    public Showpiece picture(String heading, Shown picture) {
+        return new Showpiece(name, finding, targets, charts, runs, words, with(figures, new Figure(heading, picture)));
     }
 
     private static <T> List<T> with(List<T> list, T more) {
@@ -97,7 +108,7 @@ public final class Showpiece implements Shown {
 
     private String body() {
         var out = new StringBuilder("<header><h1>").append(Markup.xml(finding)).append("</h1><p class=\"by\">")
-                .append(name.isEmpty() ? "" : "<bdi>" + Markup.xml(name) + "</bdi> · ").append("distributed systems, the two-week crash course</p></header>\n");
+                .append(name.isEmpty() ? "" : "<bdi>" + Markup.xml(name) + "</bdi> · ").append("Distributed Systems, Live</p></header>\n");
         if (!targets.isEmpty()) targets(out);
         for (Passage w : words) {
             out.append("<section class=\"words\"><h2>").append(Markup.xml(w.heading())).append("</h2>");
@@ -107,6 +118,11 @@ public final class Showpiece implements Shown {
         if (!charts.isEmpty()) out.append("<section><h2>Measured</h2>");
         for (Chart c : charts) out.append(c.html());
         if (!charts.isEmpty()) out.append("</section>\n");
+        for (Figure figure : figures) {
+            String html = figure.picture().html();
+            out.append("<section><h2>").append(Markup.xml(figure.heading())).append("</h2>")
+                    .append(html == null ? "<pre>" + Markup.xml(figure.picture().text()) + "</pre>" : html).append("</section>\n");
+        }
         if (!runs.isEmpty()) out.append("<section><h2>").append(runs.size() == 1 ? "One run" : "Runs").append(", step by step</h2>");
         for (SpaceTime run : runs) out.append(new Page(run.diagram()).whole());
         if (!runs.isEmpty()) out.append("</section>\n");

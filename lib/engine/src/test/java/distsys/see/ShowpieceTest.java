@@ -20,7 +20,7 @@ class ShowpieceTest {
 
     private static Showpiece page(String words) {
         return Showpiece.of(words, words).target(words, words, words, words, false).words(words, words).chart(Chart.of(words).line(words, new double[] {0, 1}, new double[] {0, 1}))
-                .run(SpaceTime.of(Traces.lostUpdate()).title(words));
+                .run(SpaceTime.of(Traces.lostUpdate()).title(words)).picture(words, chart());
     }
 
     @Test @DisplayName("holds the name, the score, the words, the chart and the run, and says when a target is missed")

@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -20,6 +21,15 @@ import org.junit.jupiter.api.Order;
         explanation = "A request may be in the log twice, and that does no harm: all servers see the second copy at the same index, and "
                 + "skip it. So the table of last replies is not a cache of the leader's. It is part of the replicated state.",
         visible = @Runs(seeds = 10, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {3, 5}))
+@Stage(id = "reply", title = "Serve requests", checks = "replies", in = KvStages.class, seeds = 2,
+        task = "Nothing fails yet. Write `request`, which proposes a client's request or replies `NotLeader`, and `applied`, which "
+                + "executes it and replies. A missing key counts as the empty string.",
+        calls = {"propose(command): returns the command's log index, or 0 if this server is not the leader",
+            "new NotLeader(number): tells the client to try another server",
+            "new ClientReply(number, answer): the answer is new Done(), or new Value(text) for a Get"})
+@Stage(id = "duplicates", title = "Filter duplicates", checks = {"lostReply", "once", "answered"}, in = KvStages.class, seeds = 2,
+        task = "Now servers crash, and messages are lost, late or duplicated. Keep a session for each client, so that every request is "
+                + "executed once, however late a copy arrives, and every waiting client gets its reply.")
 public final class KvOnceExercise implements Exercise {
 
     @Order(1)

@@ -22,7 +22,7 @@ public final class CellClasses {
     }
 
     /** Null if there is none that can be used. */
-    static Class<?> type(String name) {
+    public static Class<?> type(String name) {
         return LATEST.containsKey(name) ? LATEST.get(name).type().get() : null;
     }
 
