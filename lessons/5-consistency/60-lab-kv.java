@@ -194,7 +194,7 @@ conversation(twice).title("Ann orders one coffee, and reads " + lastRead(twice))
 //
 // **Stage 1: serve requests.** Write a store that works when nothing fails. `request` proposes each request as a `Wanted`, and `applied`
 // executes it and replies. Try it without looking back at `Naive`. You can do without its `pending` list: every server may reply, since a
-// client takes the first reply and ignores the rest.
+// client ignores extra replies.
 //
 // | a client sends | the server replies |
 // |---|---|
@@ -349,6 +349,7 @@ Predicate<Event> secondCopy = e -> e.payload().contains("committed 2:") && e.pay
 var skipped = filtered.events().stream().filter(secondCopy).findFirst().orElseThrow();
 var answered = filtered.trace().ofKind(Kind.SEND).stream().filter(e -> e.seq() > skipped.seq() && e.type().equals("ClientReply"));
 assert lastRead(filtered).equals("“coffee”");
+assert storePage("", MyStore.class, 1).page().contains("3 of 3 targets met");
 conversation(filtered).mark(answered.findFirst().orElseThrow().seq(), "second copy: stored reply")
         .title("The order is in the log twice, but Ann reads one coffee")
 
@@ -557,6 +558,10 @@ distsys.see.Showpiece storePage(String name, Class<?> store, int seeds) {
     Object random = stress(instancesOf(store), seeds);
     boolean isLinearizable = answered > 0 && verdict(run).equals("linearizable"), isRobust = random instanceof String;
     boolean survives = answered == 4 && isLinearizable && isRobust;
+    // timeline(…) knows a get only as a read of [key, value].
+    var calls = run.history().operations().stream().map(o -> !o.f().equals("get") ? o
+            : new distsys.trace.Operation(o.index(), o.process(), "read", List.of("order"), o.outcome(), Arrays.asList("order", o.output()),
+                    o.called(), o.returned(), o.calledAt(), o.returnedAt())).toList();
     var page = showpiece(name, subject + (survives ? "survives a crashed leader and a partition" : "does not pass its tests yet"))
             .target("Crash and partition", "calls answered", answered + " of 4", "all, by the end of the run", answered == 4)
             .target("Crash and partition", "history", answered == 0 ? "no replies" : verdict(run), "must be linearizable", isLinearizable)
@@ -569,7 +574,9 @@ distsys.see.Showpiece storePage(String name, Class<?> store, int seeds) {
                     A history of calls and replies is linearizable if a single server could have produced it. Each random run (seeds 1 \
                     to %d) has 40 calls, and faults such as crashes, partitions and lost messages. These are tests, not a proof.\
                     """.formatted(seeds))
-            .picture("The history, checked", check(run.history(), linearizable(keyValue())))
+            .picture("The history, checked", isLinearizable
+                    ? timeline(distsys.trace.History.of(calls)).title("What Ann and Bob saw is linearizable")
+                    : check(run.history(), linearizable(keyValue())))
             .run(conversation(run).title("A crashed leader, then a partition: the last read returns " + lastRead(run)));
     if (random instanceof distsys.see.Shown failure) return page.picture("The first random run that fails", failure);
     return isRobust ? page : page.words("The first random run that fails", random.toString());
