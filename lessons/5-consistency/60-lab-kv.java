@@ -528,6 +528,7 @@ Run<?> badDay(Supplier<? extends Node<?>> store) {
     var day = cluster(3, store).latency(constant(ms(5))).seed(78).client("Ann", client -> {
         client.pause(ms(600));
         ask(client, 1, new Append("order", "coffee "));
+        client.pause(ms(10));                          // or the two calls would be drawn as overlapping
         ask(client, 2, new Get("order"));
         client.pause(ms(Math.max(0, 2000 - client.now().toMillis())));
         ask(client, 3, new Append("order", "cake "));
