@@ -1,16 +1,9 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 50 · Consistency models
 //
-// You save a change, reload the page, and the change is gone. A second later it is back. Is that a bug? A store that keeps several copies
-// of its data can do such things while working exactly as designed. Its *consistency model* tells you which surprises your program must be
-// ready for.
+// **Do the copies of your data act as one?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 30–60 min · the assigned reading 25 min |
-// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums |
-// | **You can then** | judge a history by hand and by machine; tell linearizable, sequential, causal, PRAM and the four session guarantees apart with a few operations; build a linearizable register from majorities, and explain why it works |
-// | **Its model** | network: delays, loses, partitions · processes: do not crash in our runs · clocks: not used, except in section 10 |
+// You save a change, reload the page, and the change is gone. A replicated store can do that while working exactly as designed.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -29,40 +22,38 @@ import java.util.function.Supplier;
 
 lesson("50-consistency-models", "0.1")
 
-// %% [markdown]
-// ## 1 · Is this store broken?
-//
-// Ann works at an airport. She enters gate 12 for a flight, and later changes it to gate 31. The store confirms both writes. Only then
-// does Bob look up the flight, and he is sent to gate 12.
-
-// %%
+// %% jupyter={"source_hidden": true}
+// Drawing: Bob is sent to the old gate
 var gate = Story.of("""
         ann: write gate 12
         ann: write gate 31
         bob: read gate 12
         """);
-timeline(gate, Model.LINEARIZABLE, Model.SEQUENTIAL)
+timeline(gate, Model.LINEARIZABLE).title("The change is confirmed, but Bob is sent to the old gate")
 
 // %% [markdown]
-// Each row is a client, each bar is an operation, and time runs to the right. The title gives a checker's verdicts. Bob's read is
-// highlighted because it is **stale**: it misses a write that was acknowledged before the read began.
+// Ann works at an airport. She enters gate 12 for a flight, and later changes it to gate 31. The store confirms both writes. Only then
+// does Bob look up the flight, and he is sent to gate 12.
 //
-// Is the store broken? That depends on what it promised. A *linearizable* store promises to behave like a single, up-to-date copy, so it
-// would be broken. A *sequentially consistent* store promises only that all clients see the same operations in the same order, and that
-// this order preserves each client's own order. It would have done nothing wrong, even if Bob had asked an hour later.
+// Each row is a client, each bar is an operation, and time runs to the right. Bob's read is **stale**: it misses a write that was
+// acknowledged before the read began. A single copy could not have done that. The subtitle says so with the word *linearizable*, which
+// we will now make precise.
 //
-// We start with the strongest promise, see what it costs, and then weaken it step by step. Every operation touches one key; transactions,
-// which touch several, follow in [lesson 50b](50b-isolation-levels.ipynb).
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 30–50 min · the assigned reading 25 min |
+// | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): replicas and quorums |
+// | **You can then** | judge whether copies act as one, by hand and with your own checker; explain how majorities achieve it; tell the weaker promises apart |
+// | **Its model** | network: delays, loses, partitions · processes: a minority may crash, though none does in our runs · clocks: not used |
 //
-// ## 2 · How it works
+// ## 1 · Is this store broken?
 //
-// ### A model is a set of allowed histories
-//
-// A store keeps copies of its data on several servers, its **replicas**. A write cannot reach them all at the same instant, so for a while
+// That depends on what it promised. A write cannot reach all replicas at the same instant, so for a while
 // they disagree. How much of that may the clients notice?
 //
 // To answer, we watch only the clients. For each operation we note who called it, when it was called, when it returned, and its result.
-// This record is a **history**. Each client does one thing at a time. Two operations are **concurrent** if their bars overlap.
+// This record is a **history**. Each client does one thing at a time. Two operations are **concurrent** if their bars overlap in real
+// time. (In lesson 15, the word meant that neither event could have influenced the other.)
 //
 // A **consistency model** says which histories are allowed. A store provides the model if *every* history that it can produce is allowed.
 // One model is **stronger** than another if it allows only some of the other's histories: fewer surprises for you, and more work for the
@@ -78,7 +69,8 @@ timeline(gate, Model.LINEARIZABLE, Model.SEQUENTIAL)
 // > A history is **linearizable** if we can choose one instant within each operation, its *linearization point*, such that every read
 // > returns the value of the last write to its key, in the order of these points.
 //
-// In the next history, Ann's second write is slow, and Bob and Eve both read while it is in progress.
+// In the next history, Ann's second write is slow, and Bob and Eve both read while it is in progress. `Story.of` turns text into a
+// history, and `timeline` draws it with a verdict for each model that we name.
 
 // %%
 var slowWrite = Story.of("""
@@ -95,15 +87,54 @@ timeline(slowWrite, Model.LINEARIZABLE)
 // to right, the points say: write 12, read 12, write 31, read 31. A single copy could have done that, so the history is linearizable.
 //
 // A read that is concurrent with a write may thus return the old or the new value. But a read that begins after a write has returned must
-// see that write or a later one, because the write's point is already in the past. That rules out the history in section 1.
+// see that write or a later one, because the write's point is already in the past. That rules out Bob's stale read at the top of the page.
+// *Try it:* let Eve read 12, and watch the points move.
 //
 // A write that gets no response has a bar that never ends: it may take effect at any later time, or never.
 //
-// ### A register made of majorities
+// ### Your turn: a checker for one register
 //
-// Can we get this behaviour from three replicas, any one of which may be down? An operation cannot wait for all three, so it waits for a
-// **majority**, two of the three. Any two majorities share a replica, so a read always meets a replica that the last completed write
-// reached.
+// Testers find bugs in real databases by recording histories and giving them to a *checker*. Write one that decides whether the history of
+// one register is linearizable.
+//
+// Each operation is a `Call`: `write()` says whether it is a write, and `value()` is what it wrote or read. The list is in the order in
+// which the calls began. The register is empty at first, which is `null` and not 0, so compare values with `Objects.equals`.
+//
+// In stage 1, no calls overlap. Write `explains`: could a single register that now holds `value` have produced the calls in `left`? If you
+// handle one call and recurse on the rest, you can build on that in stage 2.
+
+// %%
+class MyChecker implements RegisterChecker {
+    public boolean linearizable(List<Call> calls) {
+        return explains(calls, null);
+    }
+
+    /** Whether the calls in left can be explained, if the register holds value. */
+    boolean explains(List<Call> left, Long value) {
+        // BEGIN SOLUTION
+        if (left.stream().noneMatch(Call::isAnswered)) return true;             // what is left may never have happened
+        long firstReturn = left.stream().mapToLong(Call::returned).min().getAsLong();
+        for (Call c : left) {
+            if (c.called() > firstReturn) continue;                             // something returned before it was called
+            if (!c.write() && !Objects.equals(c.value(), value)) continue;      // the register holds something else
+            var rest = new ArrayList<>(left);
+            rest.remove(c);
+            if (explains(rest, c.write() ? c.value() : value)) return true;
+        }
+        return false;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("50-register-checker", MyChecker.class)
+
+// %% [markdown]
+// ## 2 · A register made of majorities
+//
+// Can three replicas provide a linearizable register without a leader, if any one of them may be down? An operation cannot wait for all
+// three, so it waits for a majority, two of the three. Any two majorities share a replica, so a read always meets a replica that the last
+// completed write reached.
 //
 // The reader may then get two different values, and must know which is newer. So each replica stores a **version**: the value together
 // with a counter. We write `v2: 31` for the value 31 with counter 2. A client may ask any replica, which then *coordinates* the operation.
@@ -172,10 +203,18 @@ reveal(question, ModelMap.of(newThenOld).verdict(Model.LINEARIZABLE) == Verdict.
 //
 // Bob was given a value that only a minority had. So before a read returns, it must make sure that a majority has its value, by running
 // the store phase with the version that it found. This is the **write-back**. It can be skipped if all replies in the majority carried the
-// same version. The result is the **ABD** algorithm, after Attiya, Bar-Noy and Dolev (1995), here in its form for several writers. The
-// first cell holds its messages and state, and the second its behaviour.
+// same version. The result is the **ABD** algorithm, after Attiya, Bar-Noy and Dolev (1995), here in its form for several writers.
+//
+// 1. **Query** a majority, and pick the newest version.
+// 2. **Choose.** A write pairs its value with the next higher counter. A read keeps the version that it found.
+// 3. **Store** that version on a majority, and only then respond. No replica ever goes back to an older version.
+//
+// A client sends `Read` or `Write`, and gets a `Value`. The collapsed class `ReplicaBase` declares the messages, the size of a
+// `majority()`, and `stored`, this replica's version. Its map `pending` collects the replies and acks for each operation id `op`.
+// `Version.ORDER` compares counters and then ids, and `sendToAll` includes the sender.
 
-// %%
+// %% jupyter={"source_hidden": true}
+// Helper: ReplicaBase, the messages and the state of a replica
 abstract class ReplicaBase extends Node<Object> {
     record Write(long value) {}                      // between client and coordinator
     record Read() {}
@@ -255,12 +294,19 @@ class Replica extends ReplicaBase {
 // Our version does not resend lost messages, clear away finished operations, or save `stored` to disk, as it must if replicas can restart.
 //
 // Let's run the case from the table: only s1 has Ann's 31 when Bob reads there. Its own version, v2, counts as one reply. The next reply
-// says v1, so s1 writes v2 back before it responds.
+// says v1, so s1 writes v2 back before it responds. The helper `threeOf` builds the cluster, `slowFromS1` delays messages to the other
+// replicas, `write` and `read` call the named replica, and `labelled` draws the run.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: a cluster of three replicas, a client's write and read, what Bob read, and labels for the pictures
 Cluster<Replica> threeOf(Supplier<Replica> replica) { return cluster(3, replica).names("s1", "s2", "s3"); }
 void write(Client c, int replica, long value) { ask(c, replica, new Replica.Write(value)); }
+void write(Client c, String replica, long value) { write(c, indexOf(replica), value); }
+void read(Client c, String replica) { read(c, indexOf(replica)); }
+int indexOf(String replica) { return List.of("s1", "s2", "s3").indexOf(replica); }
+Fault slowFromS1(Duration start, Duration length, Duration delay) {
+    return new Fault.Lag(start, start.plus(length), List.of(0), List.of(1, 2), delay);
+}
 void read(Client c, int replica) { ask(c, replica, new Replica.Read()); }
 void ask(Client c, int replica, Object request) {
     try {
@@ -290,14 +336,15 @@ distsys.see.SpaceTime withValues(Run<?> run) {
 }
 
 // %%
-var slowStores = new Fault.Lag(ms(17), ms(19), List.of(0), List.of(1, 2), ms(200));
+var slowStores = slowFromS1(ms(17), ms(2), ms(200));     // start, length, extra delay
 var normal = threeOf(Replica::new).latency(constant(ms(2))).fault(slowStores)
-        .partition(ms(45), ms(200), 0)             // later, s1 is cut off
-        .client("Ann", c -> { write(c, 0, 12); write(c, 0, 31); })     // at s1
-        .client("Bob", c -> { c.pause(ms(30)); read(c, 0); })          // at s1
-        .client("Eve", c -> { c.pause(ms(50)); read(c, 2); })          // at s3
+        .partition(ms(45), ms(200), 0)                   // later, s1 is cut off
+        .client("Ann", c -> { write(c, "s1", 12); write(c, "s1", 31); })
+        .client("Bob", c -> { c.pause(ms(30)); read(c, "s1"); })
+        .client("Eve", c -> { c.pause(ms(50)); read(c, "s3"); })
         .run(ms(100));
-labelled(normal).request("Read").title("What does Bob’s read leave behind for Eve?")
+labelled(normal).request("Read")                         // follow the first read
+        .title("What does Bob’s read leave behind for Eve?")
 
 // %% [markdown]
 // Step 3 shows that s2 and s3 still had 12. The write-back in step 4 gives them 31. Then s1 is cut off, and Eve reads at s3 (her request is
@@ -316,6 +363,194 @@ labelled(normal).request("Read").title("What does Bob’s read leave behind for 
 // the last write before it, and B never comes before A. Since this order never contradicts real time, we can place the points in this
 // order, each inside its bar.
 //
+// ### What it costs
+//
+// You need linearizability when clients also communicate outside the store, as when Ann changes the gate and then phones Bob, or when they
+// must agree on a current fact, such as who holds a lock. That is why etcd, a store for such facts, is linearizable by default.
+//
+// The price is waiting. ABD needs one or two round trips to a majority for every operation, so a replica that is cut off cannot answer. No
+// algorithm avoids this: if a write completes on one side of a partition, the other side must either keep a reader waiting or risk a stale
+// answer. [Lesson 52](52-cap-and-pacelc.ipynb) explores that choice.
+//
+// ABD also cannot provide compare-and-set. Two coordinators could both see 12 in the query phase, and both go ahead. Choosing one winner
+// takes consensus, such as [Raft](../4-consensus/45-raft-log.ipynb).
+//
+// ### Stage 2: concurrent calls
+//
+// Make your checker tell a harmless slow write from a new value followed by an old one. Calls may now overlap; `called()` and `returned()`
+// give their times, and no two calls begin or return at the same time.
+//
+// - Each call takes effect at one moment between its call and its return. This gives one order, the same for all clients.
+// - A read must return what the register holds at the moment when it takes effect.
+// - A write that was never answered may take effect once, at any time after its call, or never. For such a write, `isAnswered()` is false,
+//   and `returned()` is later than every other time.
+// - The same value may be written more than once. Histories have at most twenty calls.
+//
+// You need not search for the moments, only for an order that *explains* every read: the read returns the last write before it. Which of
+// the remaining calls could take effect first? And what should happen if that choice leads to a read that you cannot explain?
+
+// %%
+grade("50-register-checker", MyChecker.class)
+
+// %% [markdown]
+// Your search may take exponential time. Fortunately, linearizability is **local**: a history is linearizable if the history of each key
+// is, because all the points lie on one time axis. So testers check one key at a time.
+//
+// ## 4 · Sequential consistency: order without recency
+//
+// What can we give up in order to wait less? Linearizability makes two promises. One is **order**: all clients see the same sequence of
+// operations. The other is **recency**: that sequence agrees with real time. Let's keep only the first. We say that an order of operations
+// **explains** a read if the read returns the last write to its key in that order.
+//
+// > A history is **sequentially consistent** if one order of all its operations explains every read, and keeps each client's operations in
+// > the order in which that client issued them.
+//
+// To look for such an order, slide the bars left or right, without changing their order within a row. Here is Bob's stale read again:
+
+// %% jupyter={"source_hidden": true}
+// Drawing: Bob's stale read, slid into the past
+distsys.see.Timeline.of("Slide Bob’s read to the left, and one order explains it", "the order: write 12, read 12, write 31", List.of(
+        new distsys.see.Timeline.Bar("Ann", "write gate=12", 1, 2, "1", "2", false),
+        new distsys.see.Timeline.Bar("Ann", "write gate=31", 5, 6, "5", "6", false),
+        new distsys.see.Timeline.Bar("Bob, real", "read gate→12", 7, 8, "7", "8", false),
+        new distsys.see.Timeline.Bar("Bob, slid", "read gate→12", 3, 4, "3", "4", false)))
+
+// %% [markdown]
+// Linearizability forbids this move, because Ann's second write had returned before Bob began. Under sequential consistency, Bob may live
+// in the past, but he can only move forwards through it: had he read 31 and *then* 12, no sliding would help.
+//
+// This makes reads cheap. One server puts all writes in order, and every replica applies them in that order. A client always reads from
+// the same replica, however far behind that is. Only a write waits, until this replica has applied it; otherwise the client could miss its
+// own write.
+//
+// Could we drop that wait too? Ann and Bob share a printer. Each raises a flag, checks the other's flag, and prints if it is not raised.
+// If they are on different sides of a partition and neither has to wait, both print:
+
+// %%
+var flags = Story.of("""
+        ann: write annFlag 1 | bob: write bobFlag 1
+        ann: read bobFlag nothing | bob: read annFlag nothing
+        """);                                        // | means concurrent
+timeline(flags, Model.SEQUENTIAL)
+
+// %% [markdown]
+// In any single order, one of the two writes comes first. The other client's read comes after both writes, so it must see the flag. No
+// order explains this history, so a sequentially consistent store cannot keep answering on both sides of a partition either.
+//
+// ## 5 · Causal consistency: order only what is related
+//
+// How much order can we keep if no client is to wait? An answer must follow its question, but two unrelated posts may appear in either
+// order. So let's demand an order only where one operation may have *caused* another. Operation A **causally precedes** B if
+//
+// - the same client issued A before B, or
+// - B is a read that returned the value written by A, or
+// - a chain of such steps leads from A to B.
+//
+// > A history is **causally consistent** if each client has its own order, of all writes and its own reads, that explains those reads and
+// > never puts an operation ahead of one that causally precedes it.
+//
+// Two clients may now have different orders. That allows the two flags: neither write causally precedes the other, so each client may put
+// the other's write last. But it forbids the next history. In a forum, Ann posts a question (Q), Bob reads it and posts an answer (A), and
+// Eve sees the answer but no question:
+
+// %%
+var forum = Story.of("""
+        ann: write Q 1
+        bob: read Q 1
+        bob: write A 2
+        eve: read A 2
+        eve: read Q nothing
+        """);
+timeline(forum, Model.PRAM, Model.CAUSAL)
+
+// %% [markdown]
+// A chain leads from Ann's write through Bob's answer to Eve's last read, so that read had to return the question. The broken link, from
+// what Bob read to what he wrote, is called *writes follow reads*. The title also names a weaker model, **PRAM** (*pipelined RAM*), in
+// which a client's order need only keep *each single client's* operations in sequence. The two posts have different writers, so PRAM lets
+// Eve see them in either order.
+//
+// A causal store answers a write immediately, and then sends it to the other replicas with a list of the writes that it depends on. They
+// hold it back until they have applied those. This works even in a partition, provided that each client is **sticky**: it stays with one
+// replica.
+//
+// [Eventual consistency](../3-gossip/30-epidemics.ipynb) is a separate promise: replicas converge once writes stop. It says nothing about
+// what you read until then.
+//
+// ## 6 · The session guarantees
+//
+// Many web applications send all writes to one database server, the leader, and spread the reads over followers, which copy its
+// writes a little later. Each read may go to a different server. Here Ann uploads picture 1, and the follower lags behind:
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a leader, a lagging follower, and two clients that move between them
+class Lagging extends Node<Object> {
+    record Copy(long value) {}
+    record Done() {}
+    Long picture;
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Replica.Read) send(from, new Replica.Value(picture));
+        if (msg instanceof Copy(long value)) picture = value;
+        if (msg instanceof Replica.Write(long value)) {
+            picture = value;
+            send(from, new Done());
+            send(group().get(1), new Copy(value));
+        }
+    }
+}
+var lagging = cluster(2, Lagging::new).names("leader", "follower").latency(constant(ms(4)))
+        .fault(new Fault.Lag(ms(0), null, List.of(0), List.of(1), ms(48)))
+        .client("Ann", c -> { write(c, 0, 1); c.pause(ms(3)); read(c, 1); })
+        .client("Bob", c -> { c.pause(ms(24)); read(c, 0); c.pause(ms(3)); read(c, 1); }).run(ms(60));
+withValues(lagging).rows("Ann", "leader", "follower", "Bob").toScale()
+        .title("A lagging follower hides Ann’s own write, and takes Bob back in time").subtitle("the leader’s copy arrives last")
+
+// %% [markdown]
+// Ann's upload is confirmed, but her next read goes to the follower, and her picture is missing. Bob sees the picture at the leader,
+// reloads the page, and it is gone. A *session* is one client's sequence of operations. Four **session guarantees** each rule out one
+// surprise:
+//
+// - **Read your writes:** after a client has written a key, its reads of that key return that write or a later one. This protects Ann, but
+//   not Bob.
+// - **Monotonic reads:** once a client has seen a write, its later reads never return an older state. This protects Bob, but not Ann.
+// - **Monotonic writes:** a client's writes take effect everywhere in the order in which it issued them.
+// - **Writes follow reads:** a client's write takes effect everywhere only after the writes that it had read. The forum lacked this.
+//
+// Followers that apply one leader's log in order provide the last two. For the first two, the client remembers the highest log position
+// that it has written or seen, and reads only from a replica that has reached it.
+//
+// ## What to remember
+//
+// - A consistency model is a set of allowed histories. Linearizability means one order that agrees with real time, as if there were one
+//   copy.
+// - Overlapping majorities are not enough: a read must also make sure that a majority has the value that it returns.
+// - From strong to weak: linearizable, sequential, causal, PRAM. Only the first rules out stale reads, and only the last two let both
+//   sides of a partition keep answering.
+//
+// Test yourself, and then try [the reading](#The-reading):
+//
+// 1. Ann's write of 31 times out. Bob reads 12, and an hour later 31. Is that linearizable?
+// 2. Why does an ABD write begin with a query?
+// 3. Ann changes the gate and phones Bob, who then reads the old gate. Which models does that violate?
+// 4. Is sequential consistency local? Look at each of the two flags alone.
+//
+// <details><summary>Answers</summary>
+//
+// 1. Yes. A write without a response may take effect at any later time.
+// 2. Otherwise it might pick a low counter, and lose against a write that had completed earlier.
+// 3. Only linearizability. The phone call is not in the history, so only real time connects the two operations.
+// 4. No. For each flag alone, we can put the read before the write. No order does so for both.
+// </details>
+//
+// ## The next problem
+//
+// You can now say exactly what it means for copies to act as one, and check it. Raft gives every server the same log. Is that enough for a
+// linearizable store, when clients retry and leaders change? In [lab 60](60-lab-kv.ipynb) you build one, and a checker judges its
+// histories.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
 // ### Take the write-back away
 //
 // Can you produce the bug yourself? Ann writes at s1, and Bob then reads at s1 and at s3. Which two messages would you lose? Click a
@@ -346,68 +581,7 @@ clickable(puzzle)
 // and his second read finds it.
 // </details>
 //
-// ### What it costs
-//
-// You need linearizability when clients also communicate outside the store, as when Ann changes the gate and then phones Bob, or when they
-// must agree on a current fact, such as who holds a lock. That is why etcd, a store for such facts, is linearizable by default.
-//
-// The price is waiting. ABD needs one or two round trips to a majority for every operation. And no linearizable store can stay
-// **available** in a partition, which would mean that every running replica keeps answering. If a write completes on one side, a replica
-// on the other side cannot know of it, so it must either keep a reader waiting or risk a stale answer. That is the CAP theorem (lesson
-// 52).
-//
-// ## 4 · Sequential consistency: order without recency
-//
-// What can we give up in order to wait less? Linearizability makes two promises. One is **order**: all clients see the same sequence of
-// operations. The other is **recency**: that sequence agrees with real time. Let's keep only the first. We say that an order of operations
-// **explains** a read if the read returns the last write to its key in that order.
-//
-// > A history is **sequentially consistent** if one order of all its operations explains every read, and keeps each client's operations in
-// > the order in which that client issued them.
-//
-// To look for such an order, slide the bars left or right, without changing their order within a row. Here is the history of section 1:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: Bob's stale read, slid into the past
-distsys.see.Timeline.of("Slide Bob’s read to the left, and one order explains it", "the order: write 12, read 12, write 31", List.of(
-        new distsys.see.Timeline.Bar("Ann", "write gate=12", 1, 2, "1", "2", false),
-        new distsys.see.Timeline.Bar("Ann", "write gate=31", 5, 6, "5", "6", false),
-        new distsys.see.Timeline.Bar("Bob, real", "read gate→12", 7, 8, "7", "8", false),
-        new distsys.see.Timeline.Bar("Bob, slid", "read gate→12", 3, 4, "3", "4", false)))
-
-// %% [markdown]
-// Linearizability forbids this move, because Ann's second write had returned before Bob began. Under sequential consistency, Bob may live
-// in the past, but he can only move forwards through it: had he read 31 and *then* 12, no sliding would help.
-//
-// This makes reads cheap. One server puts all writes in order, and every replica applies them in that order. A client always reads from
-// the same replica, however far behind that is. Only a write waits, until this replica has applied it; otherwise the client could miss its
-// own write. ZooKeeper (lesson 48) works much like this.
-//
-// Could we drop that wait too? Ann and Bob share a printer. Each raises a flag, checks the other's flag, and prints if it is not raised.
-// If they are on different sides of a partition and neither has to wait, both print:
-
-// %%
-var flags = Story.of("""
-        ann: write annFlag 1 | bob: write bobFlag 1
-        ann: read bobFlag nothing | bob: read annFlag nothing
-        """);                                        // | means concurrent
-timeline(flags, Model.SEQUENTIAL)
-
-// %% [markdown]
-// In any single order, one of the two writes comes first. The other client's read comes after both writes, so it must see the flag. No
-// order explains this history, so a sequentially consistent store cannot stay available in a partition either.
-//
-// ## 5 · Causal consistency: order only what is related
-//
-// How much order can we keep if no client is to wait? An answer must follow its question, but two unrelated posts may appear in either
-// order. So let's demand an order only where one operation may have *caused* another. Operation A **causally precedes** B if
-//
-// - the same client issued A before B, or
-// - B is a read that returned the value written by A, or
-// - a chain of such steps leads from A to B.
-//
-// > A history is **causally consistent** if each client has its own order, of all writes and its own reads, that explains those reads and
-// > never puts an operation ahead of one that causally precedes it.
+// ### Causal clients may disagree forever
 //
 // Unlike in sequential consistency, two clients may have different orders. Here Ann and Bob each set the title of a document. Each write
 // then arrives at the other's replica, and replaces the value there.
@@ -436,18 +610,7 @@ timeline(crossed, Model.CAUSAL, Model.SEQUENTIAL)
 // > A history satisfies **PRAM** (*pipelined RAM*) if each client has its own order, of all writes and its own reads, that explains those
 // > reads and keeps every client's operations in the order in which they were issued.
 //
-// What we lose is the link from a write to another client's read. In a forum, Ann posts a question (Q), Bob reads it and posts an answer
-// (A), and Eve sees the answer but no question:
-
-// %%
-var forum = Story.of("""
-        ann: write Q 1
-        bob: read Q 1
-        bob: write A 2
-        eve: read A 2
-        eve: read Q nothing
-        """);
-timeline(forum, Model.PRAM, Model.CAUSAL)
+// What we lose is the link from a write to another client's read. Here is the chain in the forum of section 5:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the causal chain in the forum
@@ -464,39 +627,9 @@ distsys.see.StateGraph.from(0, i -> i < 4 ? Map.of("", i + 1) : Map.<String, Int
 // The guarantee that PRAM lacks is **writes follow reads**: a client's write takes effect everywhere only after the writes that this
 // client had read.
 //
-// ## 6 · The session guarantees
+// ### Providing the session guarantees
 //
-// Many web applications send all writes to one database server, the **leader**, and spread the reads over **followers**, which copy its
-// writes a little later. PostgreSQL's read replicas work like this by default. A load balancer picks the server for each read, so clients
-// are not sticky. Here Ann uploads picture 1, and the follower lags behind:
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a leader, a lagging follower, and two clients that move between them
-class Lagging extends Node<Object> {
-    record Copy(long value) {}
-    record Done() {}
-    Long picture;
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Replica.Read) send(from, new Replica.Value(picture));
-        if (msg instanceof Copy(long value)) picture = value;
-        if (msg instanceof Replica.Write(long value)) {
-            picture = value;
-            send(from, new Done());
-            send(group().get(1), new Copy(value));
-        }
-    }
-}
-var lagging = cluster(2, Lagging::new).names("leader", "follower").latency(constant(ms(4)))
-        .fault(new Fault.Lag(ms(0), null, List.of(0), List.of(1), ms(48)))
-        .client("Ann", c -> { write(c, 0, 1); c.pause(ms(3)); read(c, 1); })
-        .client("Bob", c -> { c.pause(ms(24)); read(c, 0); c.pause(ms(3)); read(c, 1); }).run(ms(60));
-withValues(lagging).rows("Ann", "leader", "follower", "Bob").toScale()
-        .title("A lagging follower hides Ann’s own write, and takes Bob back in time").subtitle("the leader’s copy arrives last")
-
-// %% [markdown]
-// Ann's upload is confirmed, but her next read goes to the follower, and her picture is missing. Bob sees the picture at the leader,
-// reloads the page, and it is gone. A *session* is one client's sequence of operations, wherever they are served. Four **session
-// guarantees** each rule out one surprise in a session. *Writes follow reads* is one, and the other three follow from PRAM:
+// Three of the four guarantees follow from PRAM. Here is how applications get them, for Ann and Bob of section 6.
 //
 // - **Read your writes:** after a client has written a key, its reads of that key return that write or a later one. This protects Ann, but
 //   not Bob, who wrote nothing. A common remedy is to read from the leader after a write. Ruby on Rails can do so automatically, by default
@@ -529,7 +662,7 @@ timeline(deadLink, Model.MONOTONIC_WRITES, Model.MONOTONIC_READS, Model.PRAM)
 // Azure Cosmos DB's default level, *session*, uses such tokens. MongoDB's causally consistent sessions give all four guarantees, if reads
 // and writes both use its `majority` setting.
 //
-// ## 7 · The models side by side
+// ### The models side by side
 //
 // Which model should you ask for? The weakest one that rules out the surprises that your program cannot handle.
 
@@ -550,13 +683,13 @@ distsys.see.StateGraph.from(Model.LINEARIZABLE, model -> {
 // | causal | causes before effects | the answer without its question | to sticky clients |
 // | PRAM | each writer's writes in order | the dead link | to sticky clients |
 // | read your writes | I see what I wrote | Ann's missing picture | to sticky clients |
-// | monotonic reads | what I saw does not vanish | Bob's reload | yes; see section 8 |
-// | monotonic writes | my writes appear in order | the dead link | yes; see section 8 |
-// | writes follow reads | my writes appear after what I read | the answer without its question | yes; see section 8 |
+// | monotonic reads | what I saw does not vanish | Bob's reload | yes; see below |
+// | monotonic writes | my writes appear in order | the dead link | yes; see below |
+// | writes follow reads | my writes appear after what I read | the answer without its question | yes; see below |
 //
-// Only the first row guarantees that you see *other* clients' recent writes. You can now go to the exercise.
+// Only the first row guarantees that you see *other* clients' recent writes.
 //
-// ## 8 · Four loose ends (further)
+// ### Four loose ends
 //
 // **Can we check one key at a time?** With linearizability, yes. If each register is linearizable, each operation has a point in real
 // time. Sort all the points, and you have one order for the whole history. This property, **locality**, also lets you build a linearizable
@@ -573,12 +706,12 @@ distsys.see.StateGraph.from(Model.LINEARIZABLE, model -> {
 // writes accepted by s1, and the first seven accepted by s2. A replica that has `{s1: 5, s2: 6}` lacks one of these, so it must not answer
 // his read yet.
 //
-// **How can three session guarantees stay available to a client that moves?** Section 6's mechanism would make it wait. Instead, a store
+// **How can three session guarantees stay available to a client that moves?** A session token would make it wait. Instead, a store
 // can hide each write until every replica has it, and all that came before it. Any replica can then show a client whatever that client has
 // seen elsewhere. This does not work for *read your writes*: if Ann writes on one side of a partition and then moves to the other, her
 // write is not there. Lesson 53 builds these stores.
 //
-// ## 9 · A causal store (further)
+// ### A causal store
 //
 // What does the store of section 5 look like in code? Each update lists all the updates that its origin had applied. Real stores compress
 // this list, for example into a vector clock (lesson 15).
@@ -656,7 +789,7 @@ timeline(forumRun(slowLink), Model.CAUSAL, Model.LINEARIZABLE)
 // checker highlights only one, which is enough to refute linearizability.) *Try it:* shorten the delay to 10 ms. Then restore it and
 // delete rule 3, which gives you the forum history of section 5.
 //
-// ## 10 · Testing stores from the outside (further)
+// ### Testing stores from the outside
 //
 // How do you find out what a store really provides? The Jepsen project runs random clients, injects faults, records the history, and
 // checks it. We begin with our own register: two clients write and three read, each time at a random replica.
@@ -752,54 +885,14 @@ tested
 // monotonic reads and monotonic writes together. For that to hold, one order must explain all that a client sees. Our table tests each
 // session guarantee separately, so a store can pass those tests and still violate PRAM.
 //
-// ## Exercise · A checker for one register (30 min)
+// ### How long a checker takes
 //
-// Write a `RegisterChecker`. A *register* holds a single value that clients can read and write. Your checker receives the calls to one
-// register in the order in which they were made; `called()` and `returned()` give the times, and no two times are equal. The register is
-// empty at first, which is not the same as holding 0.
-//
-// - Each call takes effect at one moment between its call and its return. This gives one order, the same for all clients.
-// - A read must return what the register holds at the moment when it takes effect.
-// - A write that was never answered may take effect once, at any time after its call, or never. For such a write, `isAnswered()` is false,
-//   and `returned()` is later than every other time.
-// - The same value may be written more than once. Histories have at most twenty calls.
-//
-// Hint: ask which call can come first. It must be one that was made before any call had returned. Remove that call, and ask the same
-// question about the rest.
-
-// %%
-class MyChecker implements RegisterChecker {
-    public boolean linearizable(List<Call> calls) {
-        return explains(calls, null);
-    }
-
-    /** Whether the calls that are left can be explained, if the register holds {@code value} now. */
-    boolean explains(List<Call> left, Long value) {
-        // BEGIN SOLUTION
-        if (left.stream().noneMatch(Call::isAnswered)) return true;             // what is left may never have happened
-        long firstReturn = left.stream().mapToLong(Call::returned).min().getAsLong();
-        for (Call c : left) {
-            if (c.called() > firstReturn) continue;                             // something returned before it was called
-            if (!c.write() && !Objects.equals(c.value(), value)) continue;      // the register holds something else
-            var rest = new ArrayList<>(left);
-            rest.remove(c);
-            if (explains(rest, c.write() ? c.value() : value)) return true;
-        }
-        return false;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("50-register-checker", MyChecker.class)
-
-// %% [markdown]
 // Your search may try every order. For n concurrent writes and a read that no order explains, that takes S(n) = 1 + n · S(n − 1) steps,
 // which is over 100,000 for n = 8. Remembering the states that you have visited helps, but the general problem is NP-complete (Gibbons and
 // Korach, 1997). Testers therefore keep histories short, check each key separately, and write each value only once, so that every read
 // identifies its write.
 //
-// ## The reading
+// ### The reading
 //
 // Jepsen, [*Consistency Models*](http://jepsen.io/consistency): read the page with the map, and the page for each model from
 // *linearizable* downwards. The other half of the map belongs to lesson 50b. Then make a glossary from the map: for each name, write in
@@ -831,7 +924,7 @@ grade("50-register-checker", MyChecker.class)
 // </details>
 
 // %% [markdown]
-// ## Eight questions
+// ### Eight questions
 //
 // 1. A history violates PRAM. What do you know about causal consistency, and about monotonic reads?
 // 2. Which models does a history without any reads satisfy?
@@ -855,7 +948,7 @@ grade("50-register-checker", MyChecker.class)
 // 8. Causal consistency. The writes are unrelated, so Eve's order may have x first and Dan's y first. No single order explains both.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -867,13 +960,13 @@ grade("50-register-checker", MyChecker.class)
 // | causal, PRAM | each client may see its own order of the writes; PRAM: it preserves the order of each client's writes; causal: it also puts a write after everything that its writer had written or read, and whatever causally precedes those |
 // | session guarantee | what a single client can rely on, such as reads that never go back in time, or seeing its own writes |
 //
-// ## Further
+// ### Further
 //
 // - M. Herlihy, J. Wing, *Linearizability: a correctness condition for concurrent objects*, TOPLAS 12(3), 1990.
 // - H. Attiya, A. Bar-Noy, D. Dolev, *Sharing memory robustly in message-passing systems*, JACM 42(1), 1995.
 // - D. Terry and others, *Session guarantees for weakly consistent replicated data*, PDIS 1994.
 // - M. Kleppmann, *Designing Data-Intensive Applications*, first edition, chapters 5 and 9.
-// - In section 10's `fourStores` helper, `new Quorum(3, true)` adds the write-back. Which violations disappear?
+// - In the `fourStores` helper, `new Quorum(3, true)` adds the write-back. Which violations disappear?
 
 // %% tags=["check"]
 {

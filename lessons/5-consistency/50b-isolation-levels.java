@@ -1,16 +1,10 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 50b · Isolation levels
 //
-// You wrap your code in a transaction so that you need not think about what other clients are doing. But with their default settings,
-// PostgreSQL, MySQL, Oracle and SQL Server all let two transactions interfere in ways that lose money. The *isolation level* decides which
-// of these races the database prevents, and which it leaves to you.
+// **Do transactions act as if each ran alone?**
 //
-// | | |
-// |---|---|
-// | **Time** | @reading · exercise 30–60 min · the assigned reading 20 min |
-// | **Needs** | [50 · consistency models](50-consistency-models.ipynb): histories, and the models for single objects |
-// | **You can then** | recognize read skew, lost updates, write skew and phantoms, and name the level that prevents each; find the cycle that makes a history non-serializable; explain how snapshots, locks and validation work; tell any two neighbouring models apart with a short history |
-// | **Its model** | one database, whose clients' steps interleave in any order · no crashes, no network faults |
+// You wrap your code in a transaction so that you need not think about other clients. But with their default settings, the most widely
+// used databases let two transactions interfere in ways that lose money.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -28,12 +22,6 @@ import java.util.*;
 import java.util.function.Supplier;
 
 lesson("50b-isolation-levels", "0.1")
-
-// %% [markdown]
-// ## 1 · Two deposits, and one disappears
-//
-// An account holds 100. Ann deposits 10: her transaction reads the balance, adds 10 and writes the result. At the same time, Bob deposits
-// 20. The database tells both that their transactions have committed. Read the picture from left to right: each box is one step.
 
 // %% jupyter={"source_hidden": true}
 // Helper: stepByStep(title, subtitle, steps) draws each "client: step" at its own moment
@@ -57,19 +45,25 @@ stepByStep("Lost update: Bob overwrites a balance that he never saw", "before: c
         "bob: write cash=120", "bob: commit"))
 
 // %% [markdown]
+// An account holds 100. Ann deposits 10: her transaction reads the balance, adds 10 and writes the result. At the same time, Bob deposits
+// 20. The database tells both that their transactions have committed. Read the picture from left to right: each box is one step.
+//
 // The balance should be 130, but Ann's deposit is gone: Bob computed his 120 from a balance that was out of date by the time he wrote it.
-// This is a **lost update**.
+// This is a lost update, as in lesson 00, and the transactions did not prevent it.
 //
-// Every read returned a committed value, which is the main promise of *read committed*, PostgreSQL's default level. Ann and Bob expected
-// *serializability*: the same result as if they had taken turns. What lies between the two, and what does each step up cost?
+// | | |
+// |---|---|
+// | **Time** | @reading · exercise 35–60 min · the assigned reading 20 min |
+// | **Needs** | [41](../4-consensus/41-commit-protocols.ipynb): transactions · [50](50-consistency-models.ipynb): histories and consistency models |
+// | **You can then** | recognize how transactions interfere, and choose a setting that prevents it; explain how databases keep them apart; tell two models apart with a short history |
+// | **Its model** | one database, whose clients' steps interleave in any order · no crashes, no network faults |
 //
-// ## 2 · How it works
+// ## 1 · Two deposits, and one disappears
 //
-// ### What isolation means
-//
-// A **transaction** is a group of reads and writes of keys (in SQL, rows). If it **commits**, all its writes take effect. If it
-// **aborts**, none do, and the client may try again. **Isolation**, the I in ACID, is about what concurrent transactions may notice of
-// each other. Ideally, they notice nothing:
+// As in [lesson 41](../4-consensus/41-commit-protocols.ipynb), a transaction is a group of reads and writes of keys (in an SQL database,
+// rows). If it commits, all its writes take effect; if it aborts, none do. Both deposits kept that promise. What they lacked is
+// **isolation**, which limits what concurrent transactions notice of each other. We judge it by the history, the record of what each
+// client did and saw. Ideally, transactions notice nothing:
 //
 // > A history is **serializable** if its committed transactions have the same results as if they had run one at a time, in some order.
 //
@@ -79,7 +73,7 @@ stepByStep("Lost update: Bob overwrites a balance that he never saw", "before: c
 // To provide serializability, a database has to make some transactions wait or abort. So databases also offer weaker **isolation levels**.
 // Each is defined by the **anomalies** that it forbids: patterns that could not occur if transactions ran one at a time.
 //
-// ### Which transaction must come first?
+// ## 2 · Which transaction must come first?
 //
 // We can test for serializability without trying every order. Each committed write creates a new **version** of its key, and the versions
 // of a key form a sequence. If two transactions touch the same key and at least one writes it, that can force their order in three ways:
@@ -107,8 +101,8 @@ stepByStep("Read skew: Bob’s total is 50 + 60 = 110", "before: a=50, b=50 · a
         "ann: write b=60", "ann: commit", "bob: read b→60", "bob: commit"))
 
 // %% [markdown]
-// To draw the graph, we need only what each transaction read and wrote. In our notation, commas separate the steps of one transaction, and
-// `|` separates concurrent transactions.
+// To draw the graph, we need only what each transaction read and wrote. In the notation of `Story.of`, commas separate the steps of one
+// transaction, and `|` separates concurrent transactions. `dependencies` draws the graph, with a verdict for each model that we name.
 
 // %%
 var audit = Story.of("""
@@ -122,46 +116,67 @@ dependencies(audit, Model.SERIALIZABLE)
 // He missed her a, so he comes before her: `rw(a)`. That is a cycle, and indeed his total of 110 never existed. This anomaly is **read
 // skew**. *Try it:* let Bob read 50 from b, and the cycle is gone.
 //
-// ## 3 · The weak levels, one anomaly at a time
+// ### Serializable does not mean recent
 //
-// How can a database prevent a cycle? The traditional tool is a **lock** on a key. A *write lock* keeps all other locks off that key. A
-// *read lock* keeps only writers out. A transaction that cannot get its lock waits. The longer locks are held, the fewer anomalies remain.
-//
-// ### Read uncommitted: no dirty writes
-//
-// Ann and Bob both try to book the last seat. Each writes their number to `seat` and to `bill`. Suppose that a transaction may overwrite a
-// value that another has not yet committed. This is a **dirty write**, and steps 2 and 4 are examples.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: dirty writes, step by step
-stepByStep("Dirty writes: Bob gets the seat, and Ann gets the bill", "Ann writes 1, Bob writes 2 · after: seat=2, bill=1", List.of(
-        "ann: write seat=1", "bob: write seat=2", "bob: write bill=2", "ann: write bill=1",
-        "ann: commit", "bob: commit"))
-
-// %% [markdown]
-// For the graph, the checker needs the order of the versions, so we let each write append to a list. Eve's read then shows all versions of
-// a key, and only the last one is its current value.
+// Does a serializable database always show the latest commit? Ann pays a bill of 80. After her commit, Bob in customer support looks it up
+// on a lagging replica, and finds no payment.
 
 // %%
-var booking = Story.of("""
-        ann: append seat 1, append bill 1 | bob: append seat 2, append bill 2
-        eve: read seat [1, 2], read bill [2, 1]
+var unpaid = Story.of("""
+        ann: write paid 80
+        bob: read paid nothing
         """);
-dependencies(booking, Model.READ_UNCOMMITTED)
+dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 
 // %% [markdown]
-// Bob wrote the seat last, and Ann the bill: a cycle of `ww` arrows alone.
+// The order "Bob, then Ann" explains everything, so this is serializable. **Strict serializability** adds a fourth kind of arrow,
+// `realtime`: if A finished before B began, A must come first. Now there is a cycle.
 //
-// Dirty writes also break aborts. Many databases undo a write by restoring the value that it replaced, its *before-image*. Suppose that Ann
-// aborts after step 2. Restoring her before-image, an empty seat, would erase Bob's write. But if the database leaves the seat alone and
-// Bob aborts too, his before-image brings back Ann's aborted 1.
+// Strict serializability is lesson 50's linearizability, with the whole database as the object and transactions as the operations. Plain
+// serializability ignores real time.
 //
-// So even the weakest level, **read uncommitted**, forbids dirty writes, by holding each write lock until the transaction ends. Bob must
-// then wait at step 2 until Ann has committed or aborted.
+// ### Your turn: tell two models apart
 //
-// ### Read committed: no dirty reads
+// To prove that two models differ, you need one history that *keeps* (satisfies) the first and *breaks* (violates) the second. `history`
+// gets the names of two models, and returns such a history as text. There will be eight pairs, each with a different `keeps`, so you can
+// switch on that and return `""` for the rest.
 //
-// At read uncommitted, readers take no locks, so they can see a write that has not been committed: a **dirty read**.
+// - Each line is one transaction, such as `a: read x nothing, write y 1`, and begins after the previous line has finished. `|` separates
+//   concurrent transactions, and `!` at the end aborts one.
+// - Keys start as `nothing`. Values are whole numbers; never write the same one twice to a key, so that each read identifies its write.
+// - Instead, all keys may be lists, with steps such as `append x 1` and `read x [1, 2]`.
+// - Use at most forty transactions. `modelMap(Story.of("…"))` shows which models a history satisfies.
+//
+// In stage 1, keep `serializable` and break `strict-serializable`. Work from the definitions, without looking back.
+
+// %%
+class MySeparations implements Separations {
+    public String history(String keeps, String breaks) {
+        // BEGIN SOLUTION
+        return switch (keeps + ", not " + breaks) {
+            case "sequential, not linearizable" -> "a: write x 1\nb: read x nothing\nb: read x 1";
+            case "causal, not sequential" -> "a: write x 1\nb: write x 2\nc: read x 1\nc: read x 2\nd: read x 2\nd: read x 1";
+            case "pram, not causal" -> "a: write x 1\nb: read x 1\nb: write y 2\nc: read y 2\nc: read x nothing";
+            case "monotonic-reads, not pram" -> "a: write x 1\na: write y 2\nb: read y 2\nb: read x nothing";
+            case "read-your-writes, not monotonic-reads" -> "a: write x 1\nb: read x 1\nb: read x nothing";
+            case "serializable, not strict-serializable" -> "a: append x 1\nb: read x []";
+            case "snapshot-isolation, not serializable" -> "a: read x [], append y 1 | b: read y [], append x 2\nc: read x [2], read y [1]";
+            case "read-committed, not snapshot-isolation" -> "a: append x 1, append y 2 | b: read x [], read y [2]";
+            default -> "";
+        };
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("50-separations", MySeparations.class)
+
+// %% [markdown]
+// ## 3 · The weak levels, one anomaly at a time
+//
+// Suppose that a database does nothing to keep transactions apart. One could then overwrite a value that another has not yet committed, a
+// **dirty write**. If Ann and Bob both book the last seat, he might get the seat and she the bill. A transaction could also read an
+// uncommitted value, a **dirty read**:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a dirty read, step by step
@@ -169,42 +184,17 @@ stepByStep("Dirty read: Bob sees money that never existed", "before: cash=100 ·
         "ann: write cash=900", "bob: read cash→900", "ann: abort", "bob: commit"))
 
 // %% [markdown]
-// **Read committed** adds the rule that a transaction sees only committed data: never an aborted write, or an intermediate value that its
-// writer later replaced. A reader either takes a read lock just for the moment of the read, and so waits for the writer to finish, or is
-// shown the last committed value.
+// The traditional remedy is a lock on each key. A *write lock* keeps all other locks off that key. A *read lock* keeps only writers out. A
+// transaction that cannot get its lock waits. The longer locks are held, the fewer anomalies remain:
 //
-// Now a value can be read or overwritten only after its writer has committed. So `wr` and `ww` arrows point from an earlier commit to a
-// later one, and cannot form a cycle by themselves. But a key can still change *after* you have read it, so cycles with `rw` arrows
-// remain. All the stronger levels restrict these.
+// - **Read uncommitted** holds write locks until the transaction ends, which prevents dirty writes. Readers take no locks.
+// - **Read committed** also prevents dirty reads: a reader takes a lock for the moment of the read, or is shown the last committed value.
+//   But a key can change after you have read it. That allows the lost update, read skew, and the **non-repeatable read**, in which a
+//   transaction reads one key twice and gets two answers.
+// - **Repeatable read** holds read locks to the end too, which prevents all three. Ann's transfer must wait until Bob has his total.
 //
-// ### Repeatable read: what you have read stays as it is
-//
-// Read committed allows the lost update of section 1 and the read skew of section 2. It also allows a **non-repeatable read**: Bob finds a
-// seat free, looks again in the same transaction, and gets a different answer.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a non-repeatable read, step by step
-stepByStep("Non-repeatable read: Bob gets two answers for one key", "before: the seat is free · after: seat=1", List.of(
-        "bob: read seat→free", "ann: write seat=1", "ann: commit", "bob: read seat→1",
-        "bob: commit"))
-
-// %% [markdown]
-// His first read puts him before Ann (`rw`), and his second after her (`wr`). The cure is to hold the lock on *every* key read until the
-// transaction ends. Ann must then wait for Bob, here and in the transfer of section 2, so read skew is gone too. In section 1, both hold a
-// read lock on `cash`, so each must wait for the other in order to write. This is a **deadlock**. The database resolves it by aborting one
-// of them, which can then try again, and no update is lost.
-//
-// This level, **repeatable read**, forbids every cycle of dependencies on individual keys. It falls short of serializability only for
-// searches, such as "all bookings of this room", as section 6 will show.
-//
-// All these levels hold write locks to the end. In a database that uses locks, only the read locks differ:
-//
-// | level | lock on a key that was read | lock on a search |
-// |---|---|---|
-// | read uncommitted | none | none |
-// | read committed | during the read | during the search |
-// | repeatable read | to the end | during the search |
-// | serializable | to the end | to the end |
+// At repeatable read, both deposits hold a read lock on `cash`, so each must wait for the other in order to write. This is a **deadlock**.
+// The database aborts one of them, which can then try again, and no update is lost.
 //
 // ## 4 · Snapshot isolation
 //
@@ -212,15 +202,15 @@ stepByStep("Non-repeatable read: Bob gets two answers for one key", "before: the
 // correct total without making Ann wait?
 //
 // We can, if the database keeps old versions, which is called *multi-version concurrency control* (MVCC). Bob then reads everything as it
-// was when he began, his **snapshot**, while Ann creates newer versions. The database uses a counter as its clock, and labels each version
-// with the time of its commit.
+// was when he began, his **snapshot**, while Ann creates newer versions. (Unlike Raft's snapshot, it replaces no log.) The database uses a
+// counter as its clock, and labels each version with the time of its commit.
 //
-// - **Begin.** The transaction notes the current time as its snapshot.
-// - **Write.** The value goes into a private buffer. No other transaction can see it, so there are no dirty reads or writes.
-// - **Read (rule 1).** The transaction gets its own buffered write if there is one, and otherwise the newest version that is not later
-//   than its snapshot.
-// - **Commit (rule 2).** If any key in the buffer has a version later than the snapshot, a concurrent transaction has written it, and this
-//   one aborts: the **first committer wins**. Otherwise the clock advances, and all buffered writes become versions with that same time.
+// 1. **Begin.** The transaction notes the current time as its snapshot.
+// 2. **Write.** The value goes into a private buffer. No other transaction can see it, so there are no dirty reads or writes.
+// 3. **Read (rule 1).** The transaction gets its own buffered write if there is one, and otherwise the newest version that is not later
+//    than its snapshot.
+// 4. **Commit (rule 2).** If any key in the buffer has a version later than the snapshot, a concurrent transaction has written it, and this
+//    one aborts: the **first committer wins**. Otherwise the clock advances, and all buffered writes become versions with that same time.
 //
 // This is **snapshot isolation**. (The level also allows a transaction to start from an older snapshot; our database always takes the
 // newest.) Here is how a snapshot repairs Bob's total from section 2, first as a sketch and then as code.
@@ -287,8 +277,8 @@ class Database {
 // Our database executes one step at a time, so a commit is indivisible. A real one needs short internal locks for that, and also deletes
 // versions that no snapshot needs.
 //
-// `play` runs steps in exactly the order given, and `interleaving` draws them. This time the database decides what the reads return, and
-// who commits.
+// A *schedule* lists the clients' steps in the order in which they run. The helper `play` runs one and returns its history, and
+// `interleaving` runs and draws it. This time the database decides what the reads return, and who commits.
 
 // %% jupyter={"source_hidden": true}
 // Helper: play(…) runs the steps in order and returns the history; a client's first step begins a transaction
@@ -375,6 +365,20 @@ interleaving(new Database(), depositSteps)
 // Without rule 1, read skew returns. Without rule 2, the lost update does.
 // </details>
 //
+// ### Stage 2: snapshots
+//
+// Add a history that keeps `read-committed` and breaks `snapshot-isolation`. Every read must name its result, since no database fills it
+// in. What can a transaction that sees only committed values still get wrong?
+
+// %%
+grade("50-separations", MySeparations.class)
+
+// %% [markdown]
+// ## A good place for a break
+//
+// You can now find the cycle behind an anomaly, and have seen locks and snapshots prevent several. The second sitting asks what it takes
+// to prevent them all, and what real databases provide.
+//
 // ## 5 · Two careful operators
 //
 // Is snapshot isolation serializable, then? Two servers are up, which we write as 1, and at least one must stay up. Ann wants to take s1
@@ -416,9 +420,18 @@ reveal(question, switch ((int) skew.operations().stream().filter(o -> o.isOk() &
 // on which the other had based its decision. This is **write skew**: a cycle of two `rw` arrows. It threatens any rule that spans several
 // keys, such as "the sum of these accounts must not be negative".
 //
+// ### Stage 3: beyond snapshots
+//
+// Add a history that keeps `snapshot-isolation` and breaks `serializable`. Every read must fit its transaction's snapshot, and no two
+// concurrent transactions may write the same key. Can you do it in four steps?
+
+// %%
+grade("50-separations", MySeparations.class)
+
+// %% [markdown]
 // ## 6 · How to be serializable
 //
-// How can a database prevent write skew too? It can really run one transaction at a time, as Redis does, if all of them are short. If
+// How can a database prevent write skew too? It can really run one transaction at a time, if all of them are short. If
 // transactions are to overlap, it can either abort one whose reads have become outdated, or make the writer wait.
 //
 // ### Validate the reads
@@ -442,23 +455,14 @@ interleaving(new Validating(), maintenance)
 // same values at the moment of its commit, so it is as if it had run entirely at that moment. A transaction that only reads has in effect
 // run at the moment of its snapshot. Those moments give us the serial order.
 //
+// Validation is cautious: it aborts for one `rw` arrow, which is not yet a cycle. Under snapshot isolation, every cycle has two `rw`
+// arrows in a row ([proof](#Serializable-snapshot-isolation)). **Serializable snapshot isolation** (SSI) tracks reads, and aborts only
+// when it finds such a pair. Neither method makes readers wait, but frequent conflicts mean many retries.
+//
 // ### The catch: phantoms
 //
-// That argument assumes that every read names its key. Real queries also *search*. Ann and Bob each look for bookings of a meeting room,
-// find none, and insert one under a new key.
-
-// %%
-long bookings(Database db, Database.Txn txn) {       // search for keys "room/…"
-    return db.versions.keySet().stream().filter(key -> key.startsWith("room/"))
-            .filter(key -> db.read(txn, key) != null).count();
-}
-var rooms = new Validating();
-Database.Txn ann = rooms.begin(), bob = rooms.begin();
-if (bookings(rooms, ann) == 0) rooms.write(ann, "room/ann", 1);
-if (bookings(rooms, bob) == 0) rooms.write(bob, "room/bob", 1);
-rooms.commit(ann);
-rooms.commit(bob);
-System.out.println("Bookings of the room: " + bookings(rooms, rooms.begin()));
+// Our argument for validation assumes that every read names its key. Real queries also *search*. Ann and Bob each look for bookings of a
+// meeting room, find none, and insert one under a new key.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a phantom, step by step
@@ -467,9 +471,9 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
         "ann: commit", "bob: commit"))
 
 // %% [markdown]
-// The room is booked twice, even with validation. Each search missed the other's row, so this is again a cycle of two `rw` arrows. But the
-// searches found no keys, so there was nothing to validate, and repeatable read would have had nothing to lock. A row whose insertion,
-// change or deletion alters the result of another transaction's search is a **phantom**.
+// The room is booked twice, and `Validating` would allow it. Each search missed the other's row, so this is again a cycle of two `rw`
+// arrows. But the searches found no keys, so there was nothing to validate, and repeatable read would have had nothing to lock. A row
+// whose insertion, change or deletion alters the result of another transaction's search is a **phantom**.
 //
 // That is the gap between repeatable read and serializable. To close it, a database must lock or validate the search condition (the
 // *predicate*) itself, usually as a range of keys: "all keys that begin with `room/`".
@@ -479,9 +483,9 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 //
 // ### Two-phase locking
 //
-// The alternative to aborting is waiting. **Two-phase locking** (2PL) is the last row of section 3's table: lock every key and range
-// before you use it, and hold all locks to the end. Locks are only acquired in the first phase, and only released in the second. That is
-// all that the name demands; holding them to the end is the usual variant, *strong strict* 2PL.
+// The alternative to aborting is waiting. In **two-phase locking** (2PL), a transaction locks every key and range before using it. It only
+// acquires locks in its first phase, and only releases them in its second. We use the usual variant, *strong strict* 2PL, which holds all
+// locks to the end. Don't confuse it with two-phase commit, which makes several servers agree on whether a transaction commits.
 //
 // Why is that serializable? Every arrow A → B comes from two accesses whose locks conflict, so B could get its lock only after A had
 // committed. All arrows therefore point from an earlier commit to a later one, and cannot form a cycle.
@@ -489,26 +493,7 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 // The cost is that readers and writers block each other. In section 5, Ann and Bob would both hold read locks on both servers and
 // deadlock, so one of them would be aborted.
 //
-// ## 7 · Serializable does not mean recent
-//
-// Does a serializable database always show the latest commit? Ann pays a bill of 80. After her commit, Bob in customer support looks it up
-// on a lagging replica, and finds no payment.
-
-// %%
-var unpaid = Story.of("""
-        ann: write paid 80
-        bob: read paid nothing
-        """);
-dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
-
-// %% [markdown]
-// The order "Bob, then Ann" explains everything, so this is serializable. **Strict serializability** adds a fourth kind of arrow,
-// `realtime`: if A finished before B began, A must come first. Now there is a cycle.
-//
-// Strict serializability is lesson 50's linearizability, with the whole database as the object and transactions as the operations. Plain
-// serializability ignores real time.
-//
-// ## 8 · What does your database provide?
+// ## 7 · What does your database provide?
 //
 // Here is what each level prevents (✓), and what it leaves to you.
 //
@@ -529,7 +514,170 @@ dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 // |---|---|---|---|---|
 // | `READ COMMITTED` | ★ read committed | read committed | ★ read committed | ★ read committed |
 // | `REPEATABLE READ` | snapshot isolation | ★ snapshot reads, but lost updates are possible | not offered | repeatable read |
-// | `SERIALIZABLE` | serializable (section 10) | serializable (2PL) | snapshot isolation | serializable (2PL) |
+// | `SERIALIZABLE` | serializable (SSI) | serializable (2PL) | snapshot isolation | serializable (2PL) |
+//
+// So look for transactions that read something and then decide what to write. In each case below, be ready to retry after an abort.
+//
+// - **They write the key that they read.** Let the database do the arithmetic (in SQL, `SET cash = cash + 10`), or take a write lock as
+//   you read (`SELECT … FOR UPDATE`).
+// - **They write a different key.** Use serializability, or lock all the rows that they read.
+// - **They rely on a search finding nothing.** Use serializability, or *update* one agreed row, such as the room's, before searching. Only
+//   locking it is not enough under snapshot isolation: Bob would wait, get the lock, search his old snapshot, and still book the room.
+//
+// ### Stage 4: weaker orders
+//
+// Isolation is half of what a replicated database promises. The other half is what its copies let you see, so the last two stages return
+// to the models of [lesson 50](50-consistency-models.ipynb). Use single reads and writes, without commas. In each model, a read returns
+// the last write to its key in some order:
+//
+// | model | whose order? | what the order must respect |
+// |---|---|---|
+// | `linearizable` | one for all clients | real time |
+// | `sequential` | one for all clients | each client's own sequence |
+// | `causal` | one per client, of all writes and its own reads | each client's own sequence, each write before the reads that returned it, and chains of these |
+// | `pram` | one per client, of all writes and its own reads | each client's own sequence |
+//
+// Add three histories. Each keeps one of the last three models, and breaks the model in the row above it.
+
+// %%
+grade("50-separations", MySeparations.class)
+
+// %% [markdown]
+// ### Stage 5: session guarantees
+//
+// With *read your writes*, a client never misses its own write. With *monotonic reads*, a client that has read a value never reads an
+// older one from that key. `nothing` is the oldest, and of one client's writes the later is newer; writes by different clients may have
+// come in either order.
+//
+// Add a history that keeps `monotonic-reads` and breaks `pram`, and one that keeps `read-your-writes` and breaks `monotonic-reads`.
+
+// %%
+grade("50-separations", MySeparations.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// - Serializable means as if one at a time, which holds if reads see only committed data and the dependencies have no cycle. Strict
+//   serializability also respects real time.
+// - Snapshot isolation prevents read skew and lost updates without making readers wait, but allows write skew.
+// - To be serializable, a database must lock or validate what transactions *read*, searches included. Most don't by default.
+//
+// Test yourself, and then try [the reading](#The-reading):
+//
+// 1. A reads x. B then writes x and commits. A then writes y and commits. Is that serializable, and does `Validating` allow it?
+// 2. Your database offers only snapshot isolation. How can Ann and Bob keep one server up?
+// 3. A report reads every account for an hour. What happens to deposits under two-phase locking, and with snapshots?
+//
+// <details><summary>Answers</summary>
+//
+// 1. Yes: the only arrow is A → B, `rw`. `Validating` aborts A anyway, because x has changed.
+// 2. Let both also write one common key, so that only the first can commit. This is called *materializing the conflict*.
+// 3. With locks, a deposit to an account that the report has read waits until the report ends. With snapshots it goes ahead, and the
+//    database keeps the old version.
+// </details>
+//
+// ## The next problem
+//
+// Our snapshots depend on one counter that numbers all commits. Split the database into shards on several continents, and there is no such
+// counter, only clocks that disagree. Can it still be strictly serializable? That is the problem that [Spanner](58-spanner.ipynb) solves.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Read uncommitted: no dirty writes
+//
+// Ann and Bob both try to book the last seat. Each writes their number to `seat` and to `bill`. Suppose that a transaction may overwrite a
+// value that another has not yet committed. This is a **dirty write**, and steps 2 and 4 are examples.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: dirty writes, step by step
+stepByStep("Dirty writes: Bob gets the seat, and Ann gets the bill", "Ann writes 1, Bob writes 2 · after: seat=2, bill=1", List.of(
+        "ann: write seat=1", "bob: write seat=2", "bob: write bill=2", "ann: write bill=1",
+        "ann: commit", "bob: commit"))
+
+// %% [markdown]
+// For the graph, the checker needs the order of the versions, so we let each write append to a list. Eve's read then shows all versions of
+// a key, and only the last one is its current value.
+
+// %%
+var booking = Story.of("""
+        ann: append seat 1, append bill 1 | bob: append seat 2, append bill 2
+        eve: read seat [1, 2], read bill [2, 1]
+        """);
+dependencies(booking, Model.READ_UNCOMMITTED)
+
+// %% [markdown]
+// Bob wrote the seat last, and Ann the bill: a cycle of `ww` arrows alone.
+//
+// Dirty writes also break aborts. Many databases undo a write by restoring the value that it replaced, its *before-image*. Suppose that Ann
+// aborts after step 2. Restoring her before-image, an empty seat, would erase Bob's write. But if the database leaves the seat alone and
+// Bob aborts too, his before-image brings back Ann's aborted 1.
+//
+// So even the weakest level, **read uncommitted**, forbids dirty writes, by holding each write lock until the transaction ends. Bob must
+// then wait at step 2 until Ann has committed or aborted.
+//
+// ### Read committed: no dirty reads
+//
+// At read uncommitted, readers take no locks, so they can see a write that has not been committed: the dirty read of section 3.
+
+// %% [markdown]
+// **Read committed** adds the rule that a transaction sees only committed data: never an aborted write, or an intermediate value that its
+// writer later replaced. A reader either takes a read lock just for the moment of the read, and so waits for the writer to finish, or is
+// shown the last committed value.
+//
+// Now a value can be read or overwritten only after its writer has committed. So `wr` and `ww` arrows point from an earlier commit to a
+// later one, and cannot form a cycle by themselves. But a key can still change *after* you have read it, so cycles with `rw` arrows
+// remain. All the stronger levels restrict these.
+//
+// ### Repeatable read: what you have read stays as it is
+//
+// Read committed allows the lost update of section 1 and the read skew of section 2. It also allows a **non-repeatable read**: Bob finds a
+// seat free, looks again in the same transaction, and gets a different answer.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a non-repeatable read, step by step
+stepByStep("Non-repeatable read: Bob gets two answers for one key", "before: the seat is free · after: seat=1", List.of(
+        "bob: read seat→free", "ann: write seat=1", "ann: commit", "bob: read seat→1",
+        "bob: commit"))
+
+// %% [markdown]
+// His first read puts him before Ann (`rw`), and his second after her (`wr`). The cure is to hold the lock on *every* key read until the
+// transaction ends. Ann must then wait for Bob, here and in the transfer of section 2, so read skew is gone too. In section 1, both hold a
+// read lock on `cash`, so each must wait for the other in order to write. This is a **deadlock**. The database resolves it by aborting one
+// of them, which can then try again, and no update is lost.
+//
+// This level, **repeatable read**, forbids every cycle of dependencies on individual keys. It falls short of serializability only for
+// searches, such as "all bookings of this room", as section 6 showed.
+//
+// All these levels hold write locks to the end. In a database that uses locks, only the read locks differ:
+//
+// | level | lock on a key that was read | lock on a search |
+// |---|---|---|
+// | read uncommitted | none | none |
+// | read committed | during the read | during the search |
+// | repeatable read | to the end | during the search |
+// | serializable | to the end | to the end |
+//
+// ### The double booking, in code
+//
+// Here is the phantom of section 6 on our validating database.
+
+// %%
+long bookings(Database db, Database.Txn txn) {       // search for keys "room/…"
+    return db.versions.keySet().stream().filter(key -> key.startsWith("room/"))
+            .filter(key -> db.read(txn, key) != null).count();
+}
+var rooms = new Validating();
+Database.Txn ann = rooms.begin(), bob = rooms.begin();
+if (bookings(rooms, ann) == 0) rooms.write(ann, "room/ann", 1);
+if (bookings(rooms, bob) == 0) rooms.write(bob, "room/bob", 1);
+rooms.commit(ann);
+rooms.commit(bob);
+System.out.println("Bookings of the room: " + bookings(rooms, rooms.begin()));
+
+// %% [markdown]
+// ### Try it in PostgreSQL
 //
 // You can lose Ann's deposit in PostgreSQL with two `psql` sessions. First run
 // `CREATE TABLE account AS SELECT 100 AS cash;` to get a table with one row.
@@ -547,12 +695,7 @@ dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 // Reset the balance, and start both sessions with `BEGIN ISOLATION LEVEL REPEATABLE READ;`. At step 6, Bob now gets the error
 // `could not serialize access due to concurrent update`. That is our rule 2, which PostgreSQL checks at the write rather than the commit.
 //
-// So look for transactions that read something and then decide what to write. In each case below, be ready to retry after an abort.
-//
-// - **They write the key that they read.** Use one statement, `SET cash = cash + 10`, or lock the row with `SELECT … FOR UPDATE`.
-// - **They write a different key.** Use serializability, or lock all the rows that they read.
-// - **They rely on a search finding nothing.** Use serializability, or *update* one agreed row, such as the room's, before searching. Only
-//   locking it is not enough under snapshot isolation: Bob would wait, get the lock, search his old snapshot, and still book the room.
+// ### The map of models
 //
 // Here are all sixteen models of both lessons, with the write skew of section 5 marked on them.
 
@@ -562,11 +705,11 @@ modelMap(skew)
 // %% [markdown]
 // An arrow means *implies*, so violations (red crosses) spread upwards. The isolation levels are on the left, and the models of lesson 50
 // on the right. The two question marks mean that this history cannot tell: our checker tests those models only on single operations.
-// Section 9 explains the two levels just above read committed, but you can now go on to the exercise.
+// The next section explains the two levels just above read committed.
 //
-// ## 9 · Two levels between read committed and repeatable read (further)
+// ### Two levels between read committed and repeatable read
 //
-// ### Monotonic atomic view: no half-visible commits
+// #### Monotonic atomic view: no half-visible commits
 //
 // In one transaction, Ann stores an order and its bill. They are on different servers, and her commit reaches the order's server first.
 // Bob finds the order, and *afterwards* finds no bill.
@@ -592,9 +735,9 @@ dependencies(halfSeen, Model.MONOTONIC_ATOMIC_VIEW, Model.READ_COMMITTED)
 // *Try it:* swap Bob's two reads. The verdict changes to "yes", because Ann may simply have committed between them. The wrong total in
 // section 2 is of that kind, so this level prevents only some read skew.
 //
-// In Hermitage's tests, `READ COMMITTED` provides this level in all four products of section 8.
+// In Hermitage's tests, `READ COMMITTED` provides this level in all four products of section 7.
 //
-// ### Cursor stability: no lost update on the current row
+// #### Cursor stability: no lost update on the current row
 //
 // Here are the two deposits of section 1 as a graph. The list holds the successive *balances*, and only the last one counts:
 // it is 120, and should have been 130.
@@ -626,7 +769,7 @@ dependencies(twice, Model.REPEATABLE_READ, Model.CURSOR_STABILITY,
         Model.MONOTONIC_ATOMIC_VIEW)
 
 // %% [markdown]
-// ## 10 · Serializable snapshot isolation (further)
+// ### Serializable snapshot isolation
 //
 // Validation aborts a writer for a single `rw` arrow to a committed transaction, although one arrow is no cycle. Can we abort less often?
 // We can, because under snapshot isolation **every cycle contains two `rw` arrows in a row**. To see why, look at what an arrow from A to
@@ -663,7 +806,7 @@ dependencies(longFork, Model.SNAPSHOT_ISOLATION, Model.MONOTONIC_ATOMIC_VIEW)
 // The cycle has two `rw` arrows, but not in a row. Our database cannot produce it: all snapshots come from one sequence of commits, so a
 // later snapshot contains everything that an earlier one does.
 //
-// ## 11 · Testing our databases (further)
+// ### Testing our databases
 //
 // Do our arguments hold beyond the schedules that we chose? In these random schedules, three clients each run four transactions on two
 // keys. The first column is `Database` without rules 1 and 2: it reads the latest commit and never aborts, much like PostgreSQL's read
@@ -724,7 +867,7 @@ tested
 // makes it serializable. Three clients on two keys conflict far more often than a typical application does. There the same
 // anomalies are rare, and so they tend to survive testing.
 //
-// ## 12 · The SQL standard, and Adya's names (further)
+// ### The SQL standard, and Adya's names
 //
 // Why do the products disagree? They take their four names from the ANSI SQL standard, which lists only three anomalies:
 //
@@ -759,59 +902,12 @@ tested
 // G0 is the harmful outcome of dirty writes, not the dirty write itself. If Bob overwrites both of Ann's uncommitted values and both
 // commit, there are dirty writes but no cycle.
 //
-// ## Exercise · Eight separations (20 min)
-//
-// This exercise reviews both lessons. Five of its eight pairs are about lesson 50's models for single
-// objects; only the three with `serializable` or `snapshot-isolation` test this lesson. You have seen an example for each pair. Try to
-// construct your own from the definitions, without looking back.
-//
-// Show that the models in each of eight pairs differ: for each pair, write a history that **keeps** (satisfies) the first model and
-// **breaks** (violates) the second. In seven pairs the second model implies the first, and your history proves that the reverse is not
-// true. In the remaining pair, *read your writes* and *monotonic reads*, neither model implies the other.
-//
-// | keeps | breaks | keeps | breaks |
-// |---|---|---|---|
-// | `sequential` | `linearizable` | `read-your-writes` | `monotonic-reads` |
-// | `causal` | `sequential` | `serializable` | `strict-serializable` |
-// | `pram` | `causal` | `snapshot-isolation` | `serializable` |
-// | `monotonic-reads` | `pram` | `read-committed` | `snapshot-isolation` |
-//
-// Use this lesson's notation. Each line is one operation, which comes after the one on the previous line; `|` makes operations concurrent.
-// Several steps separated by commas form a transaction, and `!` at the end aborts it. For registers, the steps look like `write x 1`,
-// `read x 1` and `read x nothing`; for lists, like `append x 1` and `read x [1, 2]`. Within one history, use either registers or lists, and
-// at most forty operations. If one client writes a register twice, the later write is the newer one: a client that reads the newer value
-// and then the older one has gone back in time. For *monotonic reads*, writes by different clients may have come in either order. Try your
-// histories with `modelMap(Story.of("…"))` first.
-
-// %%
-class MySeparations implements Separations {
-    public String history(String keeps, String breaks) {
-        // BEGIN SOLUTION
-        return switch (keeps + ", not " + breaks) {
-            case "sequential, not linearizable" -> "a: write x 1\nb: read x nothing\nb: read x 1";
-            case "causal, not sequential" -> "a: write x 1\nb: write x 2\nc: read x 1\nc: read x 2\nd: read x 2\nd: read x 1";
-            case "pram, not causal" -> "a: write x 1\nb: read x 1\nb: write y 2\nc: read y 2\nc: read x nothing";
-            case "monotonic-reads, not pram" -> "a: write x 1\na: write y 2\nb: read y 2\nb: read x nothing";
-            case "read-your-writes, not monotonic-reads" -> "a: write x 1\nb: read x 1\nb: read x nothing";
-            case "serializable, not strict-serializable" -> "a: append x 1\nb: read x []";
-            case "snapshot-isolation, not serializable" -> "a: read x [], append y 1 | b: read y [], append x 2\nc: read x [2], read y [1]";
-            case "read-committed, not snapshot-isolation" -> "a: append x 1, append y 2 | b: read x [], read y [2]";
-            default -> "";
-        };
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("50-separations", MySeparations.class)
-
-// %% [markdown]
-// ## The reading
+// ### The reading
 //
 // Jepsen, [*Consistency Models*](http://jepsen.io/consistency): read the pages for the left half of the map, from *strict serializable*
 // downwards. Add each level to your glossary from lesson 50, in one sentence that uses the word *transaction*.
 //
-// ## Six questions
+// ### Six questions
 //
 // 1. Two transactions each read a counter and write it back, increased by 1. What happens at read committed, and under snapshot isolation?
 // 2. Why does a transaction that only reads never abort in `Database`?
@@ -833,7 +929,7 @@ grade("50-separations", MySeparations.class)
 //    your writes.
 // </details>
 //
-// ## Words
+// ### Words
 //
 // | word | meaning |
 // |---|---|
@@ -847,7 +943,7 @@ grade("50-separations", MySeparations.class)
 // | write skew | two concurrent transactions write different keys, and each has read the key that the other writes: a cycle of two anti-dependencies |
 // | phantom | a row whose insertion, change or deletion alters the result of another transaction's search |
 //
-// ## Further
+// ### Further
 //
 // - H. Berenson and others, *A critique of ANSI SQL isolation levels*, SIGMOD 1995.
 // - A. Adya, *Weak consistency*, PhD thesis, MIT 1999: where G0, G1 and G2 come from.

@@ -14,6 +14,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Draws;
@@ -36,6 +37,16 @@ import org.junit.jupiter.api.Order;
                 + "1997). But real time leaves few choices, and if all written values are distinct, sorting is enough: the "
                 + "library's checker then takes time in proportion to n log n.",
         visible = @Runs(seeds = 60, length = 3, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 4, nodes = {2, 3}))
+@Stage(id = "no-overlap", title = "No overlap", checks = "noOverlap", in = RegisterCheckerStages.class, seeds = 1,
+        task = "Write `explains` for calls that don't overlap. Could a single register that now holds `value` have produced the calls in "
+                + "`left`? An empty register holds `null`.",
+        calls = {"call.write(): true for a write, false for a read", "call.value(): what was written or read, as a Long",
+            "Objects.equals(a, b): compares two values that may be null"})
+@Stage(id = "overlap", title = "Concurrent calls", checks = {"overlap", "noResponse"}, in = RegisterCheckerStages.class, seeds = 1,
+        task = "Calls may now overlap. Search for one order that explains every read and respects real time. A write without a response "
+                + "may take effect once, at any time after its call, or never.",
+        calls = {"call.called(): when it began", "call.returned(): when it ended; later than all other times if it got no response",
+            "call.isAnswered(): whether it got a response"})
 public final class RegisterCheckerExercise implements Exercise {
 
     /** Histories of up to so many calls are asked about twice: longer ones would take time, and show no more. */
@@ -137,7 +148,7 @@ public final class RegisterCheckerExercise implements Exercise {
         });
     }
 
-    private static void judge(Trial<RegisterChecker> trial, List<Call> calls) {
+    static void judge(Trial<RegisterChecker> trial, List<Call> calls) {
         var checker = Linearizable.of(new Register(false));
         History history = history(calls);
         boolean truth = checker.verdict(history) == Verdict.PASS;

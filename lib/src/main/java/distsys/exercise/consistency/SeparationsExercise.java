@@ -5,14 +5,16 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.consistency.Separations;
 import distsys.algo.consistency.Story;
 import distsys.judge.check.Verdict;
+import distsys.judge.check.map.HistoryDrawing;
 import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Model;
-import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
+import distsys.judge.grade.Asks;
 import distsys.judge.grade.Exercise;
-import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
+import distsys.judge.grade.Property;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.trace.History;
 import java.util.List;
@@ -28,10 +30,24 @@ import org.junit.jupiter.api.Order;
         explanation = "In none of these pairs does the first model include the second, and you have the proof: a history that keeps the "
                 + "one and breaks the other. Two to six operations are enough for each of them.",
         visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
+@Stage(id = "real-time", title = "Real time", checks = "serializable", seeds = 1,
+        task = "When `keeps` is `serializable`, return a history that is serializable, but not strictly serializable.",
+        calls = "modelMap(Story.of(text)): shows which models a history satisfies")
+@Stage(id = "snapshots", title = "Snapshots", checks = "committed", seeds = 1,
+        task = "When `keeps` is `read-committed`, return a history that read committed allows and snapshot isolation forbids.")
+@Stage(id = "write-skew", title = "Beyond snapshots", checks = "snapshot", seeds = 1,
+        task = "When `keeps` is `snapshot-isolation`, return a history that snapshot isolation allows, but that is not serializable.")
+@Stage(id = "orders", title = "Weaker orders", checks = {"pram", "causal", "sequential"}, seeds = 1,
+        task = "Add three histories of single reads and writes, without commas: `pram` but not causal; `causal` but not sequential; "
+                + "`sequential` but not linearizable.")
+@Stage(id = "sessions", title = "Session guarantees", checks = {"monotonicReads", "readYourWrites"}, seeds = 1,
+        task = "Add two more histories of single reads and writes: one keeps `monotonic-reads` but breaks PRAM, and one keeps "
+                + "`read-your-writes` but breaks monotonic reads.")
 public final class SeparationsExercise implements Exercise {
 
     /** Operations in a history. */
     private static final int MOST = 40;
+    private static final List<Model> OF_TRANSACTIONS = List.of(Model.SERIALIZABLE, Model.SNAPSHOT_ISOLATION, Model.READ_COMMITTED);
     private static final String LOOK = "Try your history for this pair in modelMap(Story.of(…)), with one operation per line, such as "
             + "a: write x 1. What does the map say about each of the two models?";
 
@@ -113,7 +129,7 @@ public final class SeparationsExercise implements Exercise {
                 LOOK,
                 "Serializability allows any order of whole transactions. The strict model also requires that order to respect real "
                         + "time.",
-                "One client appends to a list. On the next line, another client reads that list as empty."})
+                "One client writes a key. On the next line, another client finds nothing in that key."})
     @DisplayName("serializable, not strict serializable")
     void serializable(Trials<Separations> trials) {
         judge(trials, Model.SERIALIZABLE, Model.STRICT_SERIALIZABLE);
@@ -127,8 +143,8 @@ public final class SeparationsExercise implements Exercise {
                 LOOK,
                 "Snapshot isolation lets two concurrent transactions read the same old snapshot and both commit, if they write "
                         + "different keys.",
-                "Build a write skew: each of two concurrent transactions reads one list as empty and appends to the other. Then let a "
-                        + "third read both appends."})
+                "Build a write skew: each of two concurrent transactions finds nothing in one key, and writes the key that the other "
+                        + "has read."})
     @DisplayName("snapshot isolation, not serializable")
     void snapshot(Trials<Separations> trials) {
         judge(trials, Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
@@ -142,7 +158,7 @@ public final class SeparationsExercise implements Exercise {
                 LOOK,
                 "Read committed only forbids seeing uncommitted data. A snapshot also holds either all of a transaction's writes or "
                         + "none.",
-                "One transaction appends to x and y. A concurrent one reads x as empty, but sees the append to y."})
+                "One transaction writes x and y. A concurrent one finds nothing in x, but sees the write to y."})
     @DisplayName("read committed, not snapshot isolation")
     void committed(Trials<Separations> trials) {
         judge(trials, Model.READ_COMMITTED, Model.SNAPSHOT_ISOLATION);
@@ -156,6 +172,7 @@ public final class SeparationsExercise implements Exercise {
                 throw broken("There is no history.", asked + " returned " + (text == null ? "null." : "an empty text."));
             }
             ModelMap map = map(asked, text);
+            trial.illustrate(() -> HistoryDrawing.of(Story.of(text), OF_TRANSACTIONS.contains(keeps), keeps, breaks));
             String told = asked + " returned “" + text.strip().replaceAll("\\s*\n\\s*", "; ") + "”. ";
             if (map.verdict(keeps) == Verdict.FAIL) {
                 throw broken("It breaks the model that it should keep.", told + sentence(map.mark(keeps).why()))

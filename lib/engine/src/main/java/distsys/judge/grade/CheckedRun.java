@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The run that is shown for one property: the one in which it failed, or one in which it holds. It is repeated to record the learner's
@@ -93,9 +94,10 @@ final class CheckedRun implements Experiment {
         return answer.exercise.id() + scope.name() + finding.signature() + (finding.trace() == null ? 0 : finding.trace().digest());
     }
 
-    /** The cluster view as HTML, whose buttons work from now on; empty without a trace. The page has to ask for any source. */
+    /** The cluster view as HTML, whose buttons work from now on, or else the illustration. The page has to ask for any source. */
     String picture() {
-        if (finding.trace() == null || finding.trace().events().isEmpty() || SpaceTime.of(finding.trace()).isBlank()) return "";
+        if (finding.trace() == null) return illustration();
+        if (finding.trace().events().isEmpty() || SpaceTime.of(finding.trace()).isBlank()) return "";
         List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
         Description look = answer.exercise.view();
         View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
@@ -104,6 +106,17 @@ final class CheckedRun implements Experiment {
         if (finding.told() == null || !hasHandlers(finding)) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);
+    }
+
+    /** What the check gave to {@link Trial#illustrate}, as HTML; empty if nothing. */
+    private String illustration() {
+        if (finding.told() == null || !scope.isOfStage()) return "";
+        try {
+            Supplier<Shown> picture = judge(List.of()).illustration;
+            return picture == null ? "" : picture.get().html();
+        } catch (RuntimeException | Steps.StepsExhausted e) {       // the verdict stands without a picture
+            return "";
+        }
     }
 
     /** The button for the calls that the check made outside the run; empty if there are none. */
@@ -233,6 +246,7 @@ final class CheckedRun implements Experiment {
         private long callsBefore, callsAfter;
         /** Null until a run has been judged, whichever engine made it. */
         private Trace shown;
+        private Supplier<Shown> illustration;
         private Error fault;
 
         private Tap(LocalSubject<?> subject, int place, List<Fault> changes) {
@@ -250,6 +264,10 @@ final class CheckedRun implements Experiment {
             traces.add(trace);
             callsAfter = subject.calls();
             if (callsAfter == callsBefore) withoutCalls.add(trace.digest());
+        }
+
+        void illustrate(Supplier<Shown> picture) {
+            illustration = picture;
         }
 
         void saw(Trace trace, boolean replacesEarlier) {

@@ -8,6 +8,7 @@ import distsys.model.NodeId;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.run.sim.Simulation;
+import distsys.see.Shown;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
@@ -254,6 +255,11 @@ public final class Trial<T> {
     /** If the property holds, the learner sees this trial's last simulation instead of its first. Call it before that simulation. */
     public void showLast() {
         showsLast = true;
+    }
+
+    /** Gives a stage's check that simulates nothing a picture, whether it passes or fails. Only the last one is drawn, on demand. */
+    public void illustrate(Supplier<Shown> picture) {
+        if (tap != null) tap.illustrate(picture);
     }
 
     boolean wasTested() {

@@ -1,4 +1,4 @@
-package distsys;
+package distsys.judge.check.map;
 
 import distsys.judge.check.txn.MicroOp;
 import distsys.judge.check.txn.Transaction;
