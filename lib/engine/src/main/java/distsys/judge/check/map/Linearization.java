@@ -15,7 +15,7 @@ import java.util.Set;
  * Finds an order in which the few operations of a picture can have taken effect (Herlihy and Wing 1990, section 2.2). The checkers return
  * only a verdict, because they discard the orders as they search. The time is exponential in the number of concurrent operations.
  */
-final class Linearization {
+public final class Linearization {
 
     private final History history;
     private final Set<List<Object>> tried = new HashSet<>();
@@ -25,7 +25,7 @@ final class Linearization {
     }
 
     /** The operations in such an order. The list is empty if there is none, or if any of them is not one completed read or write. */
-    static List<Transaction> of(History history, List<Transaction> operations) {
+    public static List<Transaction> of(History history, List<Transaction> operations) {
         boolean simple = operations.stream().allMatch(t -> t.isOk() && t.ops().size() == 1);
         return simple ? Objects.requireNonNullElse(new Linearization(history).order(operations, Map.of()), List.of()) : List.of();
     }
