@@ -34,9 +34,9 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
         .arrow("Asia2", "Bob2", "empty", "Asia answers exactly as in run 1.")
 
 // %% [markdown]
-// Ann uses a server in Europe, Bob uses one in Asia, and a partition separates the two. In run 1 nothing has been written, so "empty" is
-// the right answer to Bob's read. In run 2 Ann has written `x = 1`, and the same answer is wrong. Now put yourself in Asia's place: which
-// run are you in?
+// Ann uses a server in Europe, Bob uses one in Asia, and a partition separates the two. Each row of the picture is a separate run. In run
+// 1 nothing has been written, so "empty" is the right answer to Bob's read. In run 2 Ann has written `x = 1`, and the same answer is
+// wrong. Now put yourself in Asia's place: which run are you in?
 //
 // | | |
 // |---|---|
@@ -45,7 +45,7 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
 // | **You can then** | state and prove the CAP theorem; explain what its labels miss; predict which requests are slow, and which fail in a partition; place a store in PACELC |
 // | **Its model** | network: delays, distances, partitions · processes: do not crash · clocks: agree |
 //
-// ## 1 · Why can no store have both C and A?
+// ## 1 · Why can no store be both consistent and available?
 //
 // Asia can answer and risk being wrong, or wait and risk never answering. To turn that into a theorem, we need three definitions.
 //
@@ -82,7 +82,8 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
 //
 // Let's label a very common setup, the library's `PrimaryBackup`. The primary, in Europe, takes all writes and acknowledges them
 // immediately. Every 40 ms it sends its log to the replicas in Asia and America: the asynchronous replication of [lesson
-// 59](59-replication-and-failover.ipynb). Each server answers the reads of its own region, and forwards writes to the primary.
+// 59](59-replication-and-failover.ipynb). Each server answers the reads from its own *region*, or part of the world, and forwards writes
+// to the primary.
 //
 // Our helper `world` builds the three regions, `read` and `write` make requests, and `draw` draws the run.
 
@@ -146,7 +147,7 @@ draw(cutOff)
 // %% [markdown]
 // Ann's write is acknowledged but never reaches Asia, so Bob's read is stale. If `x` were a hotel booking, Ann could phone Bob to say that
 // the room is booked, and he would look it up and find nothing. The database is not consistent. Bob's write cannot reach the primary and
-// gets no answer, so it is not available either.
+// gets no answer, however long the partition lasts. So the database is not available either.
 //
 // It is **neither CP nor AP**: giving up one property does not earn you the other. Yet countless applications run well on this design. To
 // see why, we need a better label, based on what clients experience.
@@ -156,15 +157,17 @@ draw(cutOff)
 // Write a classifier that labels a store from its clients' requests. The label has two halves with two values each, so there are four
 // labels, or *quadrants*. Stage 1 is the first half: what does the store do during a **p**artition?
 //
-// - `PA`: it stays **a**vailable. Every request sent during the partition was answered, however late, or none was sent.
-// - `PC`: at least one was never answered. We take that as protecting whatever **c**onsistency the store normally has, which may be less
-//   than CP demands.
+// - `PA`: it stays **a**vailable. Every request sent during the partition was answered, however late. If none was sent, that counts as
+//   `PA` too.
+// - `PC`: at least one was never answered. We assume that the store kept silent to protect its usual level of **c**onsistency. Unlike in
+//   CP, that level need not be linearizability.
 //
 // Each `Asked` is one request. `at()` says when it was sent, and `took()` how long the response took, or `null` if none came. The
 // partition, which the check calls "the cut", lasts from `cut`, inclusive, to `healed`, exclusive. All these are `Duration`s: compare them
 // with `compareTo` or `toNanos()`. A request sent outside that time may lack a response too, but it doesn't count.
 //
-// For now, ignore `far`, and use `/EL` as a placeholder for the second half: return `"PA/EL"` or `"PC/EL"`.
+// The second half will describe request latency on a healthy network. For now, ignore `far`, and use `/EL` ("else, low latency") as a
+// placeholder: return `"PA/EL"` or `"PC/EL"`.
 
 // %%
 class MyClassifier implements Classifier {
@@ -199,8 +202,8 @@ grade("52-pacelc", MyClassifier.class)
 //   writes*, because the acknowledgement waits for the write's turn in the log.
 //
 // One class implements all three stores. A request is an `Ask`, and its response an `Answer`. Our helper `LogCopy` does the familiar part:
-// it knows the `primary()`, copies the primary's `log` every 40 ms, and can `execute` a request on this server's data. We leave out
-// retries and failover.
+// it knows the `primary()`, copies the primary's `log` every 40 ms, and can `execute` a request on this server's data. The primary reports
+// each write's `position` in the log, so a replica can tell when it has caught up. We leave out retries and failover.
 
 // %% jupyter={"source_hidden": true}
 // Helper: LogCopy, a server's data and log; the primary sends its log to the others every 40 ms
@@ -290,22 +293,22 @@ ruleSwitch(2, () -> ownWrite())                // staleRead: our test of Bob's r
         .check("Bob's read is not stale", run -> !staleRead(run)).show(run -> draw(run))
 
 // %% [markdown]
-// With the rule, Asia holds back the "ok" until the log arrives, so Bob sees what he wrote. That is the guarantee *read your writes*. He
-// can still miss one of *Ann's* writes, but then it is as if his read had come first. This is *sequential consistency*: all operations fit
-// one order in which each read returns the latest write and each client's operations keep their order, though not necessarily the order of
-// real time.
+// With the rule, Asia holds back the "ok" until the log arrives, so Bob sees what he wrote. That is lesson 50's guarantee *read your
+// writes*. He can still miss one of *Ann's* writes, but then it is as if his read had come first. So we have that lesson's sequential
+// consistency too: all operations fit one order in which each read returns the latest write and each client's operations keep their order,
+// though not necessarily the order of real time. Here the log supplies that order, provided that each client stays with one replica.
 //
 // Rule 1 buys full linearizability, because every operation is executed on one copy, between its call and its return.
 //
 // ## 4 · Five stores in a partition
 //
-// Let's add two stores without a primary. In the *quorum* store, each operation takes two rounds. First the server asks a majority for
-// their newest value. Then it stores a value at a majority: a write stores its new value, and a read *writes back* the one that it is
-// about to return. Any two majorities overlap, so a later operation finds that value or a newer one.
+// Let's add two stores without a primary. The *quorum* store is lesson 50's ABD, except that every operation takes both rounds. First the
+// server asks a majority for their newest value. Then it stores a value at a majority: a write stores its new value, and a read *writes
+// back* the one that it is about to return. Any two majorities overlap, so a later operation finds that value or a newer one.
 //
 // The other store never waits. Each server, a `LocalReplica`, accepts writes on its own and tells the others later, so two regions may
-// write the same key at the same time. **Rule 3, last writer wins,** settles that: every server keeps the value with the latest timestamp.
-// The copies converge, but the other write is silently discarded.
+// write the same key at the same time. **Rule 3** settles that with lesson 15's *last writer wins*: every server keeps the value with the
+// latest timestamp. The copies converge, but the other write is silently discarded.
 //
 // | store | Bob's read waits for | Bob's write waits for |
 // |---|---|---|
@@ -378,27 +381,27 @@ predict(question, "", "1", "3", "5")
 
 // %% [markdown]
 // In each region a client sends random reads and writes, and gives up on a request after 150 ms. A partition isolates Asia from 200 ms to
-// 600 ms. Our helper `sample` makes these runs and checks their histories, `label` decides between CP, AP and neither, and
-// `partitionTable` shows the results.
+// 600 ms. Our helper `sample` makes these runs and returns the verdicts on each as an `Observed`. `label` decides between CP, AP and
+// neither, and `partitionTable` shows the results.
 //
 // <!-- reveal -->
 
 // %% jupyter={"source_hidden": true}
 // Helpers: watch(…), one run with random requests; answered(…), the share of a client's requests answered during the partition
-record Seen(ModelMap verdicts, List<Asked> asked) {}
-Seen watch(Supplier<Node<?>> server, int requests, long seed) {
+record Observed(ModelMap verdicts, List<Asked> asked) {}
+Observed watch(Supplier<Node<?>> server, int requests, long seed) {
     var recorder = History.recorder();
     var run = regions(server, 10, 3).with(3, () -> new Customer(recorder, Habit.REGISTERS, 3, requests))
             .seed(seed).partition(ms(200), ms(600), 1, 4).withoutFields().run(ms(1000));
-    return new Seen(ModelMap.of(recorder.history()), Asked.of(run.trace()));
+    return new Observed(ModelMap.of(recorder.history()), Asked.of(run.trace()));
 }
-List<Seen> sample(Supplier<Node<?>> server, int runs) {
+List<Observed> sample(Supplier<Node<?>> server, int runs) {
     return IntStream.rangeClosed(1, runs).mapToObj(seed -> watch(server, 15, seed)).toList();
 }
-long count(List<Seen> runs, Model model, Verdict verdict) {
+long count(List<Observed> runs, Model model, Verdict verdict) {
     return runs.stream().filter(run -> run.verdicts().verdict(model) == verdict).count();
 }
-String answered(List<Seen> runs, int region, boolean reads) {
+String answered(List<Observed> runs, int region, boolean reads) {
     var sent = runs.stream().flatMap(run -> run.asked().stream()).filter(a -> a.client().index() == 3 + region && a.read() == reads)
             .filter(a -> a.at().toMillis() >= 200 && a.at().toMillis() < 550).toList();      // in time to be answered before it heals
     long answered = sent.stream().filter(a -> a.took() != null && a.at().plus(a.took()).toMillis() < 600).count();
@@ -407,16 +410,16 @@ String answered(List<Seen> runs, int region, boolean reads) {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: label(runs), CP, AP or neither; partitionTable(results)
-String label(List<Seen> runs) {
+String label(List<Observed> runs) {
     if (count(runs, Model.LINEARIZABLE, Verdict.PASS) == runs.size()) return "CP";
     return answered(runs, 1, true).equals("100%") && answered(runs, 1, false).equals("100%") ? "AP" : "neither";
 }
-String violations(List<Seen> runs, Model model) {
+String violations(List<Observed> runs, Model model) {
     long failed = count(runs, model, Verdict.FAIL), unknown = count(runs, model, Verdict.UNKNOWN);
     return (failed > 0 ? "violated in " + failed : "holds in " + (runs.size() - unknown)) + " of " + runs.size()
             + (unknown > 0 ? ", " + unknown + " undecided" : "");
 }
-Grid partitionTable(Map<String, List<Seen>> results) {
+Grid partitionTable(Map<String, List<Observed>> results) {
     var table = Grid.of("What each store guarantees, and what it answers in the isolated region",
             "verdicts count runs; the percentages are for Asia's requests during the partition")
             .heads("store", List.of("linearizable", "sequential", "read your writes", "reads answered", "writes answered", "label"));
@@ -431,7 +434,7 @@ Grid partitionTable(Map<String, List<Seen>> results) {
 
 // %%
 int runs = 12;                                 // per store, each with its own seed
-var results = new LinkedHashMap<String, List<Seen>>();
+var results = new LinkedHashMap<String, List<Observed>>();
 stores().forEach((name, store) -> results.put(name, sample(store, runs)));
 partitionTable(results)
 
@@ -446,8 +449,8 @@ reveal(question, "" + results.values().stream()
 //
 // <!-- end of reveal -->
 //
-// One violation refutes a guarantee, whereas "holds" means only that these runs showed none. *Try it:* delete rule 1, and run the cells
-// again. Which row does the first one now match?
+// One violation refutes a guarantee, whereas "holds" means only that these runs showed none. *Try it:* delete the line marked `RULE 1`,
+// and run the cells again. Which store does *single copy* now match?
 //
 // ### What do the labels miss?
 //
@@ -465,7 +468,7 @@ reveal(question, "" + results.values().stream()
 //
 // Partitions are rare, but distance slows down requests every day. A message between regions takes tens of milliseconds, and the speed of
 // light limits what better hardware can do. Call this one-way delay **d**. `latencyChart` measures how long Bob's requests take on a
-// healthy network.
+// healthy network. Every message, local or not, also takes a fixed 1 ms.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: latency(store, d, request), Bob's mean wait in ms; latencyChart(d); slopeTable(near, far)
@@ -503,10 +506,11 @@ knob("one-way delay d (ms)", 0, 80, d -> latencyChart(d)).at(20)
 // Now look back at the table. **The operations that grow with d are exactly those that went unanswered in the partition.** To a waiting
 // server, a partition is just a very long delay. Kleppmann calls such operations *delay-sensitive*.
 //
-// No clever protocol avoids this. If Ann and Bob could each write a key and read the other's in less than d, both would miss the other's
-// write, and no single order explains that. So even sequential consistency [makes reads or writes wait](#The-lower-bound). Weaker
-// guarantees need no waiting: eventual consistency, and, if each client stays with one server, read your writes and *causal consistency*,
-// in which no client sees an effect before its cause.
+// No clever protocol avoids this. Suppose that Ann writes `x` and reads `y`, while Bob writes `y` and reads `x`. If all that takes less
+// than d, no message can cross in time, and both reads return "empty". But in any single order, the later read follows both writes and
+// must see a value. So even sequential consistency [makes reads or writes wait](#The-lower-bound). Weaker guarantees need no waiting:
+// eventual consistency, and, if each client stays with one server, read your writes and causal consistency, in which no client sees an
+// effect before its cause.
 //
 // ## 6 · PACELC: four quadrants
 //
@@ -548,10 +552,11 @@ knob("one-way delay d (ms)", 0, 80, d -> latencyChart(d)).at(20)
 // ### Stage 2: the latency
 //
 // Now compute the second half. A round trip to another region takes at least `far`. Consider the requests that were sent *outside* the
-// partition and got a response. If they took less than `far` on average, the label ends in `/EL`, and otherwise in `/EC`. Don't round to
-// milliseconds.
+// partition and got a response; there is always at least one. If they took less than `far` on average, the label ends in `/EL`, and
+// otherwise in `/EC`. Don't round to milliseconds.
 //
-// This is a simplification of Abadi's scheme. It sees only the waiting, not what the waiting buys, and would label his MongoDB `PC`.
+// This is a simplification of Abadi's scheme. It sees only the waiting, not what the waiting buys, and would label MongoDB `PC` because of
+// its minority side.
 
 // %%
 grade("52-pacelc", MyClassifier.class)
@@ -593,7 +598,8 @@ quadrants(new MyClassifier())
 //
 // 1. **During a partition, no store can guarantee both linearizability and availability,** because a server cannot know what happened on
 //    the other side.
-// 2. **The rest of the time, consistency costs latency.** Both costs come from waiting for another server.
+// 2. **The rest of the time, consistency costs latency.** A request that waits for another region is slow on a healthy network, and stuck
+//    when that region is cut off.
 // 3. **Describe operations, not products.** What does each guarantee, what does it wait for, and what happens to it in a partition?
 //
 // Test yourself, and then try [the readings](#The-readings).

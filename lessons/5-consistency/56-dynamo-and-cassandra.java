@@ -26,9 +26,9 @@ sketch("Ann removes a book from her cart, and it comes back", "before", "phone l
         .arrow("laptop", "after", "merge", "The shop takes every item that is in either.")
 
 // %% [markdown]
-// The cart's past is no longer a line, like a log: it forks and joins again. Amazon's carts really behaved like this. An added item was
-// never lost, but a deleted one could reappear. We will see how the store knows that it must keep both branches, and you will write that
-// part.
+// A log puts all writes in one order, but this cart's history forks and joins again. Amazon's carts really behaved like this. An added
+// item was never lost, but a deleted one could reappear. We will see how the store knows that it must keep both branches, and you will
+// write that part.
 //
 // | | |
 // |---|---|
@@ -40,9 +40,9 @@ sketch("Ann removes a book from her cart, and it comes back", "before", "phone l
 // ## 1 · The book comes back
 //
 // Dynamo stores small values under keys. It has two operations, `Get` and `Put`, each on a single key. Every key has **N** replicas, and
-// any of them can take a request. That one is the request's **coordinator**. It passes the request to the others, and responds to a read
-// when **R** replicas have replied, or to a write when **W** have stored it. It counts itself, and unlike in two-phase commit, no replica
-// gets to vote no.
+// any of them can take a request. As in [lesson 50](50-consistency-models.ipynb), that one is the request's coordinator. It passes the
+// request to the others, and responds to a read when **R** replicas have replied, or to a write when **W** have stored it. It counts
+// itself, and unlike in two-phase commit, no replica gets to vote no.
 //
 // Let's run Ann's story on the library's Dynamo, `Server`, with R = W = 1. Our helper `three` builds the servers A, B and C. `change`
 // reads the cart through one server, edits it and writes it back. `look` only reads.
@@ -75,6 +75,8 @@ var cart = three(() -> new Server(3, 1, 1))        // N, R, W
             change(c, A, "+book");
             c.pause(ms(200));
             change(c, A, "-book");
+            c.pause(seconds(2));
+            look(c, A);
         }).client("laptop", c -> {
             c.pause(ms(250));
             change(c, B, "+lamp");
@@ -84,8 +86,9 @@ var cart = three(() -> new Server(3, 1, 1))        // N, R, W
 cart.logBook()
 
 // %% [markdown]
-// Both writes during the partition were acknowledged, and the book is back. That is the price of a store that is *always writeable*. In
-// the terms of [lesson 52](52-cap-and-pacelc.ipynb), Dynamo is PA/EL: it puts availability and latency before consistency.
+// Both writes during the partition were acknowledged, and the book is back, even on the phone that removed it. That is the price of a
+// store that is *always writeable*. In the terms of [lesson 52](52-cap-and-pacelc.ipynb), Dynamo is PA/EL: it puts availability and
+// latency before consistency.
 //
 // ## 2 · Which version wins: version vectors
 //
@@ -116,9 +119,11 @@ cart.logBook()
 // | `[A,2]`, the phone's empty cart | `[A,1][B,1]`, book and lamp | A: 2 > 1, but B: 0 < 1 | concurrent |
 // | `[A,9][B,1]` | `[A,1][B,2]` | A: 9 > 1, but B: 1 < 2 | concurrent; the sum is irrelevant |
 //
-// The third row is how the store knew that it had to keep both carts. Concurrent versions are called **siblings**. The store cannot merge
-// them, because it does not know what the bytes mean. So it hands all siblings to the next reader, and the application merges them, which
-// is called *reconciliation*. Our shop takes their union, which cannot tell a removed book from one that was never there.
+// The third row is how the store knew that it had to keep both carts. As in lesson 15, "concurrent" means that neither writer knew of the
+// other's write, even if they wrote hours apart. Such versions are called **siblings**. The store cannot merge them, because it does not
+// know what the bytes mean. So it hands all siblings to the next reader, and the application merges them, which is called
+// *reconciliation*. Our shop takes their union. From the two carts alone, it cannot tell whether the phone removed the book or the laptop
+// added it, so the book stays.
 //
 // The context of such a read takes the maximum of each entry. For `[A,2]` and `[A,1][B,1]`, that is `[A,2][B,1]`. So when the application
 // writes the merged cart back, it supersedes both siblings, and the conflict is over.
@@ -156,10 +161,11 @@ figure.logBook()
 // `MyVersions` holds what one server stores for one key; its field `server` is that server's name. `write(value, seen)` is called when a
 // client, which the check calls a customer, writes through this server with the context `seen`. Readers get `versions()`.
 //
-// You create a version with `new Version(value, server, number, seen)`. Its `number` says which of this server's writes it is, counting
-// from 1. Store `seen` unchanged: together, these parts determine the vector.
+// You create a version with `new Version(value, server, number, seen)`. The `int` `number` says which of this server's writes it is,
+// counting from 1. Pass `seen` unchanged: `Version` works out the new vector from it and the number. Section 3 shows why it stores them
+// separately.
 //
-// In stage 1 there is one server, and one customer who always reads before writing. Write `write`, so that each version replaces the
+// In stage 1 there is one server, and one customer who always reads before writing. Implement `write` so that each version replaces the
 // previous one. You may add fields, and can leave `merge` for later. The initial list is immutable, so assign a new one.
 
 // %%
@@ -194,8 +200,8 @@ grade("56-versions", MyVersions.class)
 // ## 3 · Two writes through one server: dots
 //
 // What if two concurrent writes have the same coordinator? Two clients have both read `[A,1]`, and both write through A. The first adds a
-// lamp, and gets `[A,2]`. The second adds tea, and gets `[A,3]`. Let's apply our rule. `x.of("A")` is a vector's entry for A, and `with`
-// returns a copy with a raised entry.
+// lamp, and gets `[A,2]`. The second adds tea, and gets `[A,3]`. Let's apply our rule. `x.of("A")` is a vector's entry for A, and
+// `x.with("A", 2)` is a copy with that entry raised to 2.
 
 // %%
 boolean supersedes(Seen x, Seen y) {
@@ -242,7 +248,9 @@ var sameServer = three(() -> new Server(3, 2, 2)).client("clients", c -> {
 dots(sameServer)
 
 // %% [markdown]
-// The first version is gone, because later writers had seen it. The other two are siblings.
+// The first version is gone, because later writers had seen it. The other two are siblings. A reader now gets the context `[A,3]`, which
+// covers both. So servers always pass on *all* their versions of a key: a client that got the tea alone would overwrite the lamp without
+// having seen it.
 //
 // ### Stage 2: siblings
 //
@@ -250,7 +258,8 @@ dots(sameServer)
 // seen. Every write needs its own number, even if two have the same value or context. The order of the list does not matter.
 //
 // A version's dot is its `server()` and `number()`. If `seen.of("n0")` is 2, the writer had seen writes 1 and 2 of the server n0; 0 means
-// none. If you need it, `Seen.of(versions)` is a vector that covers these versions and all that they replaced.
+// none. A counter is enough to number your writes. The hints use the static `Seen.of(versions)` instead, which returns the context that a
+// reader of these versions would get.
 
 // %%
 grade("56-versions", MyVersions.class)
@@ -302,16 +311,17 @@ Chart ring(int key) {
 knob("position of the key", 0, 99, key -> ring(key)).at(7)
 
 // %% [markdown]
-// Now imagine a new server F at 10. It becomes the first replica of the keys between E, at 92, and itself. Every other key keeps its first
-// replica. On average a sixth of the copies move, and all of them move to F. This is **consistent hashing**, which has nothing to do with
-// CAP's consistency.
+// Now imagine a new server F at 10. It becomes the first replica of the keys between E, at 92, and itself, so the key at 7 moves from A,
+// B, C to F, A, B. Every other key keeps its first replica. On average a sixth of the copies move, and all of them move to F. This is
+// **consistent hashing**, which has nothing to do with CAP's consistency.
 //
 // With one position per server, some servers would get much longer stretches of the ring than others, and a failed server's whole load
 // would fall on its few neighbours. So Dynamo gives each server many positions, called **virtual nodes**. The stretches then even out, and
 // a failed server's load is shared by many different neighbours. A stronger machine simply gets more positions.
 //
 // The walk skips a position whose server is already on the list, so that the replicas are different machines. An administrator adds and
-// removes servers, and they learn the new ring by gossip. Silence alone never removes a server, since most outages are short.
+// removes servers, and they learn the new ring by gossip. A server that merely stops responding stays on the ring, since most outages are
+// short.
 //
 // ## 5 · What R and W guarantee
 //
@@ -350,12 +360,12 @@ quorumTable((r, w) -> readAfterWrite(r, w))        // tries each R and W
 // writes use overlapping quorums, as in [lesson 14](../1-the-problem/14-failure-modes.ipynb), and the vectors tell the coordinator which
 // reply is newer.
 //
-// Writes can do without N − W replicas, and reads without N − R. With three replicas, (N, R, W) = (3, 2, 2) is the only setting that has
-// the overlap and lets both continue while one is down, so it is the usual choice. It also never waits for the slowest replica. That
-// mattered to Amazon, which set its targets for the 99.9th percentile of request latency.
+// Writes tolerate N − W unreachable replicas, and reads tolerate N − R. With three replicas, (N, R, W) = (3, 2, 2) is the only setting
+// that has the overlap and lets both continue while one is down, so it is the usual choice. It also never waits for the slowest replica.
+// That mattered to Amazon, which set its targets for the 99.9th percentile of request latency.
 //
-// The overlap is not linearizability. While a write has reached only A, one read may hear from A and B and return it, and a later read may
-// hear from B and C and miss it. Lesson 52's quorum store prevents that by writing back before it responds. Dynamo does not.
+// The overlap does not make the store linearizable. While a write has reached only A, one read may hear from A and B and return it, and a
+// later read may hear from B and C and miss it. Lesson 50's ABD prevents that by writing back before it responds. Dynamo does not.
 //
 // ## 6 · Sloppy quorums and hinted handoff
 //
@@ -368,7 +378,7 @@ quorumTable((r, w) -> readAfterWrite(r, w))        // tries each R and W
 // when it has succeeded. This is **hinted handoff**.
 //
 // Here is a recording of our implementation with (3, 2, 2). Bob is on the side of B and C. He reads during the partition, and again after
-// it.
+// it. The diagram omits the confirmations of stored writes, and the coordinator's read requests.
 
 // %% tags=["recorded"]
 // Recorded: a write goes to substitutes, and a read misses it
@@ -381,8 +391,8 @@ messages(substituted)
 
 // %% [markdown]
 // A's messages to B and C are lost, so after a timeout it turns to D and E. The write is now on A, D and E, but Bob's read hears from B
-// and C. The overlap argument assumed that both choose from the *same* N servers, and **a sloppy quorum gives that up**. Only after the
-// handoff does Bob see the book.
+// and C. The overlap argument assumed that both choose from the *same* N servers, and **a sloppy quorum gives that up**. Once the
+// partition heals, D and E hand the write to B and C, and Bob's second read finds it.
 //
 // ## 7 · The whole protocol
 //
@@ -407,8 +417,8 @@ messages(substituted)
 //
 // ### Stage 3: replicas meet
 //
-// Write `merge(theirs)`, on which all three repairs rely. It is called with all of another server's versions, in any order. The list may
-// be out of date, or one that you have received before.
+// Write `merge(theirs)`, on which handoff, read repair and anti-entropy all rely. It is called with all of another server's versions, in
+// any order. The list may be out of date, or one that you have received before.
 //
 // Keep each version from either list exactly once, unless the writer of another version had seen it. A version's context is its `seen()`,
 // and `equals` recognizes two copies of one version. This merges lists of versions, not carts: reconciling the values is the application's
@@ -422,7 +432,7 @@ grade("56-versions", MyVersions.class)
 //
 // 1. **Track what a writer had seen, not when it wrote.** Version vectors detect conflicts; the application resolves them.
 // 2. **Consistent hashing places keys without a master,** and moves few of them when servers change.
-// 3. **R + W > N finds acknowledged writes only with strict quorums.** Sloppy quorums trade that for availability, and repair later.
+// 3. **R + W > N rules out stale reads only with strict quorums.** Sloppy quorums trade that for availability, and repair later.
 //
 // Test yourself, and then try [the readings](#The-readings).
 //
@@ -434,7 +444,7 @@ grade("56-versions", MyVersions.class)
 // <details><summary>Our answers</summary>
 //
 // 1. The first and the third, as siblings, with the context `[A,2][B,1][C,1]`. The first supersedes the second.
-// 2. R = 2. Writes can do without one replica, and reads without three.
+// 2. R = 2. One replica may be down for writes, and three for reads.
 // 3. Yes. Nothing is undone, and the repairs spread it.
 // 4. Two coordinators could each sell it. The vectors would reveal the conflict only after both buyers had been told yes.
 // </details>

@@ -1,0 +1,17 @@
+class MyClassifier implements Classifier {
+    @Override public String letters(List<Asked> all, java.time.Duration cut,
+            java.time.Duration healed, java.time.Duration far) {
+        String first = "PA";
+        long total = 0;
+        int count = 0;
+        for (Asked request : all) {
+            boolean during = request.at().compareTo(cut) >= 0 && request.at().compareTo(healed) < 0;
+            if (during && request.took() == null) first = "PC";
+            if (!during && request.took() != null) {
+                total += request.took().toNanos();
+                count++;
+            }
+        }
+        return first + (total / count < far.toNanos() ? "/EL" : "/EC");
+    }
+}
