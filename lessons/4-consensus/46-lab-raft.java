@@ -42,8 +42,9 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // | B, a log | 5 | 6–12 | applies the same commands on every server |
 // | C, a memory | 3 | 13–15 | keeps them even if all servers crash at once |
 //
-// Each rule appears in the stage that needs it. The lab has its own rule numbers, which the hints use too. Try to write the code from the
-// rule; the check lists the steps for each method if you want more. When a stage passes, press **Play** to watch your servers.
+// The rules come a few at a time. Their numbers, which the hints use too, differ from those in lessons 44 and 45. Try to write the code
+// from the rule; if you need more help, the check lists the steps for each method. When a stage passes, press **Play** to watch your
+// servers. For reference, there are [tables of all fields and messages](#State-and-messages).
 //
 // **If you are stuck,** ask for a hint, and then for a solution, if your copy of the course offers them. A solution is the whole class up
 // to that stage, so you can go on from it. <!-- in a notebook -->Paste it over your class.<!-- on the page: To skip a part, choose its last
@@ -52,13 +53,14 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // %% [markdown]
 // ## 2 · Your turn: Raft
 //
-// Your class extends `Replica`, a node that contains the *service*: it talks to the clients and keeps the list of notes. It calls `begin()`
-// when the server starts, and `hear(from, msg)` when another server's message arrives or a timer fires. The skeleton has the messages, the
-// fields, `hear`, and a stub for every other method. Leave each stub alone until its stage.
+// Your class extends the library's `Replica` (not lesson 45's class of that name). This node contains the *service*: it talks to the
+// clients and keeps the list of notes. It calls `begin()` when the server starts, and `hear(from, msg)` when another server's message
+// arrives or a timer fires. The skeleton has the messages, the fields, `hear`, and a placeholder for every other method. Leave each one
+// alone until its stage.
 //
 // | call | what it does |
 // |---|---|
-// | `id()`, `others()`, `servers()` | this server, the other servers, and all of them; `peers()` and `members()` would include clients |
+// | `id()`, `others()`, `servers()` | this server, the other servers, and all of them; use these instead of lesson 44's `broadcast` and `size()` |
 // | `send(to, msg)` | sends a message |
 // | `after(ms(50), msg)`, `cancel(msg)` | sets or stops a timer. Setting a timer with an equal message restarts it |
 // | `random().nextInt(150)` | draws a number from 0 to 149 |
@@ -104,7 +106,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             case Heartbeat _ -> sendHeartbeats();
             case AppendEntries m -> onAppendEntries(from, m);
             case Appended m -> onAppended(from, m);
-            case InstallSnapshot m -> onInstallSnapshot(from, m);
+            case InstallSnapshot m -> onInstallSnapshot(from, m);    // optional part D
         }
     }
 
@@ -160,7 +162,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // END SOLUTION
     }
 
-    void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1, 3 and 5
+    void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1 and 3
         // BEGIN SOLUTION
         boolean canVote = votedFor == null || votedFor.equals(from);
         int lastTerm = termAt(lastIndex());
@@ -406,7 +408,8 @@ grade("46-raft-election", MyRaft.class)
 //   652 ms  n0 leads term 3, after n2 said Vote(term=3)
 // ```
 //
-// A report is a claim and then the run that shows it. A `cut` line lists the groups that can still talk. Read it backwards:
+// A report is a claim and then the run that shows it. In a `cut` line, a slash separates servers that cannot reach each other; all other
+// links work. Read the report backwards:
 //
 // 1. **Start at the last line.** n0 became the leader on receiving n2's vote. So its count had reached three of five.
 // 2. **Work out what the count should have been.** Since 600 ms, n0 could hear only n2. With its own vote, that makes two.
@@ -419,7 +422,8 @@ grade("46-raft-election", MyRaft.class)
 // %% [markdown]
 // ### Part A, stage 3: heartbeats
 //
-// Your leader is silent, so its followers soon replace it. A heartbeat is an `AppendEntries` without entries.
+// Your leader is silent, so its followers soon replace it. A heartbeat is an `AppendEntries` without entries. Unlike in lesson 44, the
+// record `Heartbeat` is only the timer that tells the leader to send one.
 //
 // **Rule 4. A leader sends heartbeats**, immediately and then at intervals well below the election timeout. Its election timer is off until
 // it steps down. A candidate that hears from the leader of its own term becomes a follower, but keeps `votedFor`. *Why:* followers take
@@ -514,9 +518,9 @@ titled(five.run(seconds(1)), "In this run, no term has two leaders")
 // | `prevLogIndex`, `prevLogTerm` | the index and term of the entry just before those in a message |
 // | `commitIndex` | the last index that a server knows to be committed. The leader sends its own as `leaderCommit` |
 //
-// **Rule 6. A leader only appends to its log.** It sends each follower the entries from `nextIndex` on, with each heartbeat if they are
-// still unacknowledged. After *every* election it sets `nextIndex` just past its last entry, and `matchIndex` to 0. *Why:* what it knew in
-// an earlier term may have been overwritten since.
+// **Rule 6. A leader only appends to its log.** It sends each follower the entries from `nextIndex` on, and repeats them with every
+// heartbeat until they are acknowledged. After *every* election it sets `nextIndex` just past its last entry, and `matchIndex` to 0. *Why:*
+// what it knew in an earlier term may have been overwritten since.
 //
 // Write `replicate`, which sends one follower its `AppendEntries`, and use it for heartbeats too. Send a copy of the entries,
 // `List.copyOf(log.subList(…))`, because your list will change. `Replica` calls `propose(command)` when a client's note arrives: a leader
@@ -529,22 +533,24 @@ grade("46-raft-log", MyRaft.class)
 // ### Part B, stage 2: commit
 //
 // The client is still waiting. In this stage the leader never changes, so a follower just appends the entries that it lacks; remember that
-// they can arrive twice. It replies with `Appended`, whose `index` says what is being acknowledged, since replies can overtake each other.
+// they can arrive twice. A message's first entry belongs at `prevLogIndex` + 1. So if `prevLogIndex` is 2 and two entries arrive, a
+// follower that already has three appends only the second. It replies with `Appended`, whose `index` says what is being acknowledged, since
+// replies can overtake each other.
 //
 // **Rule 9. Acknowledge only what this message has verified:** `prevLogIndex` plus the number of its entries. The leader raises
-// `matchIndex` to that index and `nextIndex` to the one after; a late acknowledgement lowers neither. *Why:* the rest of the follower's log
-// may be left over from another leader, and the leader's own log may have grown since it sent the message. A server ignores an
-// acknowledgement unless it is still the leader, in the term in which it sent the entries.
+// `matchIndex` to that index and `nextIndex` to the one after; a late acknowledgement lowers neither. Only a leader handles replies, and
+// only those of its current term. *Why:* the rest of the follower's log may be left over from another leader, and the leader's own log may
+// have grown since it sent the message.
 //
 // **Rule 11, first half. A leader commits an index only when a majority, counting itself, has it.** Go by `matchIndex`. *Why:* every later
-// election then involves a server that has the entry.
+// election then involves a server that has the entry. Once leaders change, this half alone is unsafe; stage 5 adds the other.
 //
 // **Rule 12. A follower that accepts a message commits up to `leaderCommit`, but not beyond the index that it acknowledges.** `commitIndex`
 // never falls, and every server applies each index once, in order. *Why:* beyond that index, its entries may not be the leader's.
 //
 // Extend `onAppendEntries`, and write `onAppended`, `advanceCommitIndex` (rule 11) and `commitUpTo`. To apply an entry, on any server, call
-// `commit(index, command)`; the service then adds the note and answers the client. This is the longest stage, and it ends with your first
-// replicated write.
+// `commit(index, command)`; despite its name, it decides nothing, but adds the note and answers the client. This is the longest stage, and
+// it ends with your first replicated write.
 
 // %%
 grade("46-raft-log", MyRaft.class)
@@ -570,10 +576,12 @@ grade("46-raft-log", MyRaft.class)
 //
 // | `prevLogIndex`, `prevLogTerm` | entries sent | the follower | its log afterwards |
 // |---|---|---|---|
-// | 3, 3 | `4` | refuses: its entry 3 has term 2 | `1 1 2 2 2` |
+// | 3, 3 | `4` | refuses with index 2: its entry 3 has term 2 | `1 1 2 2 2` |
 // | 2, 1 | `3 4` | finds a conflict at index 3; acknowledges index 4 | `1 1 3 4` |
 //
-// Extend `onAppendEntries` and `onAppended`. You will see the old leader's entries being replaced.
+// Extend `onAppendEntries` and `onAppended`. You will see the old leader's entries being replaced. Each conflicting entry costs a round
+// trip. As an optional shortcut, the follower can name the index just before its first entry of the conflicting term, so that the leader
+// skips that whole term.
 
 // %%
 grade("46-raft-log", MyRaft.class)
@@ -585,9 +593,9 @@ grade("46-raft-log", MyRaft.class)
 // you change anything, and watch your own cluster lose a note.
 //
 // **Rule 10. The election restriction: vote only for a candidate whose log is at least as up to date as yours.** The log whose last entry
-// has the later term is more up to date; if those terms are equal, the longer one is. *Why:* a committed entry is on a majority, so a
-// candidate that lacks it needs a vote from a server that has it, and is refused. Length alone is not enough, because an isolated leader
-// can pile up entries that no other server has.
+// has the later term is more up to date; if those terms are equal, the longer one is. *Why:* a committed entry is on a majority, so every
+// winner must compare logs with a server that has it. (Stage 5 closes the last gap in this argument.) Length alone is not enough, because
+// an isolated leader can pile up entries that no other server has.
 //
 // Extend `startElection` and `onRequestVote`. You will see a candidate with an outdated log being turned down.
 
@@ -617,28 +625,43 @@ var stalled = outdatedCandidate(Resetting::new);
     assert stalled.sent("Noted") == 1 && wins.applyAsLong(stalled) == 1 : "no second leader";
     assert wins.applyAsLong(outdatedCandidate(MyRaft::new)) > 1 : "rule 5 ends the stall";
 }
-stalled.timeline("role").rows("n0", "n1", "n2").tone("wait", "CANDIDATE")
+stalled.timeline("role").rows("n1", "n0", "n2").tone("wait", "CANDIDATE").tone("work", "LEADER").between(ms(400), ms(1200))
+        .messages(e -> e.kind() == Kind.DELIVER && e.type().equals("RequestVote")
+                ? e.payload().replaceAll(".*term=(\\d+).*", "term $1") : "")
+        .subtitle("each arrow is a RequestVote: n2 refuses it, but resets its own election timer")
         .title("Two of three servers are up and connected, yet neither becomes the leader")
 
 // %% [markdown]
-// n0 asks again and again, and is refused each time. The other survivor could win, but each request resets its timer, so it never tries. No
-// note is lost, and no new one is saved. That is why the checks test liveness as well as safety.
+// n0 asks again and again, and is refused each time. n2 could win, but each request resets its timer, so it never tries. No note is lost,
+// and no new one is saved. That is why the checks test liveness as well as safety.
 //
 // ### Part B, stage 5: figure 8
 //
 // One hole remains, the one from [lesson 45](45-raft-log.ipynb) and figure 8 of the Raft paper. A leader copies an entry from an earlier
 // term to a majority, and crashes. A server whose last entry has a later term than that entry can still win by rule 10, and overwrite it.
-// Run the check first: it steers your cluster into this very scenario.
+// The table shows the term of each server's entry at one index.
 //
-// **Rule 11, second half. A leader counts copies only of entries from its own term.** Earlier entries are committed along with them. *Why:*
-// once a majority has an entry of the current term, no server that lacks it is up to date enough to win.
+// | what happens | S1 | S2 | S3 | S4 | S5 |
+// |---|---|---|---|---|---|
+// | S1 leads term 2, copies an entry to S2, and crashes | 2 | 2 | | | |
+// | S3 and S4 elect S5 in term 3; it appends an entry and crashes | 2 | 2 | | | 3 |
+// | S1 returns, wins term 4, and copies its old entry to S3: a majority has it | 2 | 2 | 2 | | 3 |
+// | S1 crashes. S5 returns, wins term 5 (last term 3 beats last term 2), and copies its entry | 2 | 3 | 3 | 3 | 3 |
+//
+// Your class would commit in the third row. Run the check first: it steers your cluster into such a scenario.
+//
+// **Rule 11, second half. A leader commits an entry by counting copies only if it is from its own term.** Earlier entries are committed
+// along with them. *Why:* once a majority has an entry of the current term, no server that lacks it is up to date enough to win. With an
+// entry of term 4, S2 and S3 would have refused S5.
 //
 // Change `advanceCommitIndex`, and run the check again. Inherited entries may now have to wait for the next command. Production systems
-// append an empty entry on winning; you need not. You will see the old entry stay uncommitted, so overwriting it breaks no promise.
+// append a no-op, an entry that does nothing, on winning; you need not. You will see the old entry stay uncommitted, so overwriting it
+// breaks no promise.
 //
 // **Part B requires** that all servers commit the same commands, even if some crash for good. While a majority can be reached, a note is
-// committed on every reachable server within 2 s, and a server that does not lead, or no longer leads, says so. While there are no new
-// requests, part A's limit on messages still holds, and messages average at most 250 characters.
+// committed on every reachable server within 2 s, and `propose` returns 0 on a server that does not lead. While there are no new requests,
+// part A's limit on messages still holds, and messages average at most 250 characters when printed, so heartbeats cannot carry the whole
+// log.
 
 // %%
 grade("46-raft-log", MyRaft.class)
@@ -655,9 +678,9 @@ grade("46-raft-log", MyRaft.class)
 // before it counts its own copy. *Why:* a server that forgets its vote can vote twice. One that forgets its term can accept entries from a
 // replaced leader. One that forgets an acknowledged entry turns the leader's majority into a minority.
 //
-// **Rule 14. Save related values in a single write, and only when they have changed.** *Why:* a crash between two writes can leave the old
-// term with a cleared vote, so the server could vote in that term again. And syncs are slow, so an ordinary heartbeat should not cause one.
-// Deleting or replacing an entry is a change too.
+// **Rule 14. Save related values in a single write, and only when they may have changed.** *Why:* a crash between two writes can leave the
+// old term with a cleared vote, so the server could vote in that term again. And syncs are slow, so an ordinary heartbeat should not cause
+// one. Deleting or replacing an entry is a change too.
 //
 // Write `save` for the term and the vote, with `disk().write(key, value)` and `disk().sync()`, and call it wherever they change. Restore
 // them in `begin` with `disk().read(key, otherwise)`. Declare a record for the value; its fields may be `null`. You will see a restarted
@@ -695,9 +718,10 @@ grade("46-raft-persistence", MyRaft.class)
 // %% [markdown]
 // ### Pull the plug
 //
-// Here is your finished Raft in a power cut. The client `ann` sends *tea* at 400 ms and *coffee* at 800 ms, without retries. In between,
-// all servers crash. `sameOrder` checks the promise, and `outcome` draws the run with each server's notes. Then make the power cut last 400
-// ms: the coffee finds no leader, and the tea is missing too. Is it lost?
+// Here is your finished Raft in a power cut. The client `ann(3)` sends all three servers *tea* at 400 ms and *coffee* at 800 ms, without
+// retries. In between, the helper `allDown` crashes and restarts them. `sameOrder` checks that they never apply different notes at one
+// index, and `outcome` draws the run with each server's notes. Run the cell, and then make the power cut last 400 ms: the coffee finds no
+// leader, and the tea is missing too. Is it lost?
 
 // %% jupyter={"source_hidden": true}
 // Helpers: allDown(from, length), three of your servers that crash together; and outcome(run)
@@ -707,7 +731,7 @@ Cluster<?> allDown(Duration from, Duration length) {
 }
 RunStory outcome(Run<?> run) {
     if (run.failed() || run.sent("Noted") == 0) return run.story();
-    return run.story().title("The notes that each server has applied since the power cut").logs("notes").show("Noted")
+    return run.story().title("The notes that each server has applied since the power cut").logs("notes").marks().show("Noted")
             .hide("AppendEntries", "Appended", "RequestVote", "Vote").withoutNumbers().quotes(q -> "");
 }
 
@@ -721,10 +745,11 @@ outcome(powerCut.run(ms(1400)))
 // <details><summary>Answer</summary>
 //
 // No, it is in every log. But `commitIndex` restarts at 0, and the tea is from an earlier term, so by rule 11 it is applied again only with
-// the next command. An empty entry on winning would end that wait.
+// the next command. A no-op on winning would end that wait.
 // </details>
 //
-// For comparison, here is a recording of our solution in the short power cut. Both notes end up on all three servers.
+// For comparison, here is a recording of our solution in the short power cut. Both notes end up on all three servers. Only the messages
+// between Ann and the leader are drawn; each `Noted` is sent after a follower has acknowledged the entry.
 
 // %% tags=["recorded"]
 // Recorded: our solution in the power cut
@@ -765,7 +790,7 @@ outcome(survived)
 //
 // - Any message may be late or a duplicate. Check its term first, and believe only what it proves.
 // - A vote or an acknowledgement is a promise, so sync before you send it.
-// - Safety never depends on timers, but liveness does: one reset too many can stall a cluster.
+// - Raft's safety does not depend on timers, but its liveness does: one reset too many can stall a cluster.
 //
 // Test yourself, and then turn to [the reading](#The-reading).
 //
@@ -927,7 +952,7 @@ RunStory notes(Run<?> run) {
     var lost = run.trace().ofKind(Kind.DROP).stream().flatMap(e -> Stream.of(e.seq(), e.cause())).collect(Collectors.toSet());
     var story = run.spaceTime().without(e -> lost.contains(e.seq())).story().between(ms(390), seconds(2)).show("Noted").logs("notes")
             .colour("leads").naming("leads", "leader").naming("not leads", "follower").withoutNumbers().quotes(q -> "")
-            .subtitle("lost messages are not drawn");
+            .marks().subtitle("lost messages are not drawn; the boxes below are the notes that each server has applied");
     if (run.failed()) story = story.relabel("disagreement");
     var promise = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Noted")).findFirst();
     if (promise.isPresent()) story = story.mark(promise.get().seq(), "Ann is told: saved");
@@ -1180,21 +1205,6 @@ oneWrite(3)
 // It also sends a snapshot as one message instead of in chunks.
 
 // %% [markdown]
-// ### Figure 8, step by step
-//
-// This is figure 8 of the paper. The cells show the term of each server's entry at index 2.
-//
-// | what happens | S1 | S2 | S3 | S4 | S5 |
-// |---|---|---|---|---|---|
-// | S1 leads term 2, copies an entry to S2, and crashes | 2 | 2 | | | |
-// | S3 and S4 elect S5 in term 3; it appends an entry and crashes | 2 | 2 | | | 3 |
-// | S1 returns, wins term 4, and copies its old entry to S3: a majority has it | 2 | 2 | 2 | | 3 |
-// | S1 crashes. S5 returns, wins term 5 (last term 3 beats last term 2), and copies its entry | 2 | 3 | 3 | 3 | 3 |
-//
-// Had S1 committed in the third row, a committed entry would now be lost. Had it first copied an entry of term 4 to S2 and S3, they would
-// have refused to vote for S5. So a new leader's inherited entries may stay uncommitted until the next command arrives. Production systems
-// append an empty entry at once; in this lab you need not.
-//
 // ### Why the promise holds
 //
 // Suppose that the leader of term T commits its own entry *e* by rule 11. We show that every later leader has *e* (**leader

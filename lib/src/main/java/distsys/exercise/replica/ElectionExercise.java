@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Order;
 @Stage(id = "candidates", title = "Candidates", in = ElectionStages.class, checks = {"campaigns"}, seeds = 2,
         shows = "Your isolated servers campaign in term after term",
         task = "Write `begin`, `resetElectionTimer` and `startElection`, so that a server that hears nothing starts one election after "
-                + "another. The servers are isolated in this stage, so leave the other stubs alone.",
+                + "another. The servers are isolated in this stage, so leave the other methods alone.",
         calls = {
                 "begin(): starts the election timer",
                 "resetElectionTimer(): sets an ElectionTimeout for 150 to 300 ms, drawn again every time",
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Order;
                 + "`leads(currentTerm)`. It sends no heartbeats yet, so it will soon be replaced.",
         calls = {
                 "adoptTerm(later): rule 1. Take the term, clear votedFor, and become a follower",
-                "onRequestVote(from, m): rules 3 and 5. Grant the vote if m.term() is your term and you have voted for nobody else; "
+                "onRequestVote(from, m): rules 1 and 3. Grant the vote if m.term() is your term and you have voted for nobody else; "
                         + "only then record it and reset the timer. Always reply with Vote(currentTerm, granted)",
                 "onVote(from, m): rule 3. Only a candidate counts, and only granted votes of its current term",
                 "servers().size(): the number of servers; a majority is more than half",
