@@ -1,6 +1,7 @@
 class Spreader extends Node<Talk> {
     final Set<Integer> seen = new TreeSet<>();
     List<NodeId> neighbours = List.of();                                // whom this node tells
+    final Map<Integer, NodeId> fresh = new TreeMap<>();                 // stage 2: unsent value → its sender
 
     @Override protected void receive(NodeId from, Talk msg) {
         switch (msg) {
@@ -8,7 +9,8 @@ class Spreader extends Node<Talk> {
             case Broadcast(int number, int value) -> { spread(value, from); send(from, new BroadcastOk(number)); }
             case Read(int number) -> send(from, new ReadOk(number, List.copyOf(seen)));
             case Gossip(List<Integer> values) -> { for (int value : values) spread(value, from); }
-            case GossipOk _, Digest _, Alarm _ -> { }
+            case Alarm _ -> sendBatches();
+            case GossipOk _, Digest _ -> { }
         }
     }
 
@@ -20,8 +22,17 @@ class Spreader extends Node<Talk> {
     /** Takes in a value from a client or a node, and passes it on. */
     void spread(int value, NodeId from) {
         if (!seen.add(value)) return;
+        if (fresh.isEmpty()) after(ms(50), new Alarm(0));
+        fresh.put(value, from);
+    }
+
+    /** Stage 2: sends the values that have been collected. */
+    void sendBatches() {
         for (NodeId neighbour : neighbours) {
-            if (!neighbour.equals(from)) send(neighbour, new Gossip(List.of(value)));
+            var values = new ArrayList<>(fresh.keySet());
+            values.removeIf(value -> fresh.get(value).equals(neighbour));
+            if (!values.isEmpty()) send(neighbour, new Gossip(List.copyOf(values)));
         }
+        fresh.clear();
     }
 }
