@@ -19,14 +19,14 @@ lesson("40-consensus-and-flp", "0.1")
 // %% jupyter={"source_hidden": true}
 // The opening picture: a sketch of the run in section 3
 StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
-        .label(zero -> IntStream.range(0, 3).mapToObj(i -> "ABC".charAt(i) + " favours " + (i == zero ? 0 : 1))
+        .label(zero -> IntStream.range(0, 3).mapToObj(i -> "ABC".charAt(i) + " favours " + (i == zero ? "0 ←" : "1"))
                 .collect(Collectors.joining("\n")))
         .title("The 0 goes round and round, and no process ever decides").subtitle("three processes; no crash, no lost message")
 
 // %% [markdown]
 // Three processes, A, B and C, are trying to agree on 0 or 1. Each box shows which value they favour, and each arrow is a round of
 // messages. After three rounds they are back where they began. All three are healthy and the network loses nothing, yet they stay
-// undecided *forever*.
+// undecided *forever*. (They cannot simply count all three values, because a process that they wait for might have crashed.)
 //
 // No safe protocol that tolerates a crash can rule this out, unless it relies on timing or on chance. Fischer, Lynch and Paterson
 // (**FLP**) proved it in 1985. You will watch it happen, make it happen yourself, and see why it cannot be fixed.
@@ -43,7 +43,7 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 //
 // Raft's servers need consensus ([lesson 44](44-raft-election.ipynb)) on every entry of their log. We shrink that problem to a single bit:
 // if this is impossible, so is a log. Each process starts with an **input**, 0 or 1. They exchange messages, and each is to **decide** a
-// value. A consensus protocol must guarantee four properties:
+// value. We need the three properties of lesson 44, and we list "a decision is final" separately:
 //
 // | property | meaning | without it, a protocol could |
 // |---|---|---|
@@ -53,8 +53,8 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 // | **termination** | every process that does not crash eventually decides | do nothing |
 //
 // Validity differs from that of atomic commit ([lesson 41](41-commit-protocols.ipynb)), where a single no forces the outcome: here any
-// input may win. The first three are *safety* properties: nothing bad happens. Termination is a *liveness* property: something good
-// eventually happens.
+// input may win. In the terms of lesson 14, the first three are safety properties (nothing bad happens), and termination is a liveness
+// property (something good eventually happens).
 //
 // ### The model
 //
@@ -62,7 +62,8 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 //   each other. Processes have no clocks, so they have no timeouts.
 // - **The network is reliable.** Every message to a process that keeps running eventually arrives, intact and exactly once.
 // - **At most one process crashes.** It stops for good, at any moment and without warning. No process lies.
-// - **Processes are deterministic.** What a process does depends only on its state and on the message that it receives.
+// - **Processes are deterministic.** In one *step*, a process receives a message, changes its state and may send messages. What it does
+//   depends only on its state and on that message.
 //
 // The whole difficulty comes from one consequence: **a crashed process cannot be told from a slow one**. Either way, the others hear
 // nothing.
@@ -74,8 +75,8 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 // **First attempt: wait for all inputs, and decide the smallest.** If C crashes before it sends anything, A and B wait forever. So a
 // process can afford to wait for only *one* of the other two.
 //
-// **Second: wait for a second input, and decide the smaller of the two.** A hears from B and decides 0, while B hears from C and decides
-// 1. So one copy of a value is too little evidence. Two copies are a majority, and only one of the values can have that.
+// **Second: wait for a second input, and decide the smaller of the two.** A hears from B and decides 0, while B hears from C and
+// decides 1. So one copy of a value is too little evidence. Two copies are a majority, and only one of the values can have that.
 //
 // **Third: decide if the two values are equal; otherwise take the smaller, and try again.** C hears from B, sees 1 and 1, and decides 1.
 // But A and B hear from each other, so both take 0, and on their next try they decide 0. There was a majority for 1, but only C knew it.
@@ -95,9 +96,9 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 // 3. **Conclude.** If both proposals are the value v, **decide** v and tell the others, who then decide v too. If only one is v, **adopt**
 //    v as your value. If both are dashes, take the smaller of the two reports. Unless you have decided, begin the next round.
 //
-// This is Ben-Or's protocol of 1983, except that he tosses a coin where we take the smaller report. The library's `Ballot` handles the
-// messages. It reports the input at the start, saves a vote that comes early, and discards one that comes late. When a phase has its two
-// votes, it calls `counted`. Both `vote` and `decide` send to the other two voters.
+// This is Ben-Or's protocol of 1983, except that he tosses a coin where we take the smaller report. The library's `Ballot` is a node that
+// handles the messages (it is unrelated to the record in lesson 44). It reports the input at the start, saves a vote that comes early, and
+// discards one that comes late. When a phase has its two votes, it calls `counted`. Both `vote` and `decide` send to the other two voters.
 
 // %%
 class MyVoter extends Ballot {
@@ -200,10 +201,10 @@ withoutA(voters(() -> new MyVoter(0, 1, 1)).latency(constant(ms(2))))
 // B and C both report 1, so both propose 1, so both decide 1. They never needed A.
 //
 // **Why agreement holds.** A proposed value was reported by two of the three voters, and each voter reports once per round. So 0 and 1 are
-// never both proposed in one round (rule 1). Now take the earliest round in which a voter decides, say v. It saw two proposals of v (rule
-// 2). Every voter that finishes this round counts two of the three proposals, so it sees at least one of those two, and decides or adopts v
-// (rule 3). From then on only v is reported, so only v can be decided. Validity holds because voters only pass on values that they have
-// seen.
+// never both proposed in one round (`RULE 1` in the code). Now take the earliest round in which a voter decides, say v. It saw two
+// proposals of v (`RULE 2`). Every voter that finishes this round counts two of the three proposals, so it sees at least one of those two,
+// and decides or adopts v (`RULE 3`). From then on only v is reported, so only v can be decided. Validity holds because voters only pass on
+// values that they have seen.
 
 // %% [markdown]
 // ## 3 · A thousand runs decide, one does not
@@ -330,8 +331,8 @@ tree(votes)                                              // draws the first few
 // - **Only one of them hears A.** There is a single proposal of 1, and the adversary can still choose who sees it: bivalent (a diamond).
 //
 // Once a process has decided, agreement rules out the other value. So **in a bivalent configuration, no process has decided**, and an
-// adversary that stays bivalent prevents any decision. You are about to be that adversary. First, guess how often you will have a good
-// move.
+// adversary that stays bivalent prevents any decision. You are about to be that adversary. Think of it as a game whose positions are the
+// configurations, and guess how often you will have a good move.
 
 // %%
 var held = "Both values are still possible. In how many such positions "
@@ -380,8 +381,8 @@ reveal(held, shareWithGoodMove(votes))           // the share that is not critic
 // | `move.to()`, `move.process()` | the configuration that the move leads to; the process that receives the message |
 //
 // **Stage 1: find the valence.** `valence(c)` returns every value that is decided in c or can still be decided from it, in increasing
-// order. Moves may lead back to an earlier configuration. The check also uses made-up protocols, which may have thousands of
-// configurations, never decide, or go on after a decision and even contradict it.
+// order. Search the graph, and remember which configurations you have visited, since moves may form cycles. The check also uses made-up
+// protocols, which may have thousands of configurations, never decide, or go on after a decision and even contradict it.
 
 // %%
 class Villain implements Adversary {
@@ -436,17 +437,17 @@ grade("40-adversary", Villain.class)
 grade("40-adversary", Villain.class)
 
 // %% [markdown]
-// ## 5 · Why every protocol has such a run
+// ## 5 · Why no protocol can escape
 //
 // An adversary could block any protocol by delivering nothing, but that would break the model. A run is **admissible**, or *fair*, if all
 // processes, except at most one, keep taking steps, and every message to them is eventually delivered.
 //
-// > **Theorem (FLP).** In the asynchronous model, no deterministic protocol guarantees agreement and validity, and also reaches a decision
-// > in every admissible run.
+// > **Theorem (FLP).** In an asynchronous system where one process may crash, no deterministic protocol guarantees agreement and
+// > validity, and also reaches a decision in every admissible run.
 //
 // Here is the idea; [the whole proof](#The-proof) is below. Suppose that some protocol did all this. Then **no process is indispensable**:
 // any one of them might crash at any moment, so the others must always be able to decide without it. The adversary turns this strength
-// against the protocol, in three steps.
+// against the protocol. The argument has three parts.
 //
 // **1. Some start is bivalent.** By validity, the inputs 0, 0, 0 lead to 0, and the inputs 1, 1, 1 lead to 1. Go from one to the other,
 // changing one input at a time. If every start were univalent, a 0-valent one would be next to a 1-valent one, and they would differ only
@@ -466,29 +467,43 @@ StateGraph<Integer> starts(List<Set<Integer>> valences) {
     return StateGraph.from(0, c -> c == 3 ? Map.<String, Integer>of() : Map.of("change " + "CBA".charAt(c), c + 1))
             .label(c -> "inputs " + Arrays.toString(chain[c]).replaceAll("[\\[\\]]", "")).valence(valences::get).goesOn(c -> true)
             .title("Bivalent initial configurations: " + bivalent + " of these 4")
-            .subtitle("each step changes one input; three rounds searched");
+            .subtitle("here an arrow changes one input and is not a delivery; three rounds searched");
 }
 
 var ofVoter = valences(inputs -> new MyVoter(inputs));
 starts(ofVoter)
 
 // %% [markdown]
-// **2. Any message can be delivered without settling the outcome,** if the adversary may deliver others first. Take a bivalent
-// configuration, and a message m to a process p. Suppose that m settles the outcome whenever it arrives. Since both values are still
-// possible, it must settle on 0 at some moments and on 1 at others. So somewhere a single other delivery tips the balance: say, m before
-// it means 0, and m after it means 1. Where does that other delivery happen?
+// **2. Any message can be delivered without settling the outcome,** if the adversary may deliver others first. In the tree above,
+// once B has heard A, delivering A's report to C would settle on 0. So the adversary lets C hear B first, and A's report then comes too
+// late to count.
 //
-// - **At another process?** Steps at different processes *commute*: neither sees the other, so both orders end in the same configuration.
+// Such a detour always exists. Take a bivalent
+// configuration, and a message m to a process p. Suppose that m settles the outcome whenever it arrives. Some run from here decides 0 and
+// another decides 1, and m can be delivered in both. So m settles on 0 at some moments and on 1 at others, and somewhere a single other
+// message, x, tips the balance. Say that delivering m and then x leads to 0, while x and then m leads to 1. Who receives x?
+//
+// - **Another process?** Steps at different processes *commute*: neither sees the other, so both orders end in the same configuration.
 //   That cannot be both 0-valent and 1-valent.
-// - **At p itself?** Then only p would know the order. Let p fall silent just before both deliveries. The others must decide without it,
-//   say 0. But p was only slow. It wakes up and receives the two messages in the order that means 1. Its steps commute with theirs, so it
-//   might as well have gone first, and they have decided 0 from a 1-valent configuration.
+// - **The same process, p?** Then only p would know the order. Let p fall silent just before both deliveries. The others must decide
+//   without it, say 0. But p was only slow. It wakes up and receives the two messages in the order that means 1. Its steps commute with
+//   theirs, so it might as well have gone first, and they have decided 0 from a 1-valent configuration.
+
+// %% jupyter={"source_hidden": true}
+// A sketch of the second case
+StateGraph.from(0, c -> new TreeMap<>(List.<Map<String, Integer>>of(Map.of("p gets x, m", 1, "the others run", 2),
+                Map.of("the others run", 3), Map.of("p gets x, m", 3), Map.of()).get(c)))
+        .label(List.of("m and x are\nin flight to p", "1-valent", "0 is decided\nwithout p", "1-valent, yet\n0 is decided")::get)
+        .violation("contradiction", c -> c == 3).goesOn(c -> true).title("Both paths end in the same impossible configuration")
+        .subtitle("the others hear nothing from p, so they take the same steps on both paths")
+
+// %% [markdown]
+// Both cases are impossible, so at some moment m can arrive and leave the configuration bivalent. That is why we found no critical
+// configuration.
 //
-// Both cases are impossible, so at some moment m can arrive and leave the configuration bivalent.
-//
-// **3. Repeat this fairly, forever.** The adversary begins at the bivalent start, and serves the processes in turn. Each time, it uses
-// step 2 to deliver that process's oldest message. Every message eventually arrives, so the run is admissible. Yet it stays bivalent, so
-// no process ever decides.
+// **3. Repeat this fairly, forever.** The adversary begins at the bivalent start, and serves the processes in turn. Each time, it uses part
+// 2 to deliver that process's oldest message. Every message eventually arrives, so the run is admissible. Yet it stays bivalent, so no
+// process ever decides.
 //
 // Notice that **no process crashes in this run**. Because a process *might* crash, the others must be prepared to decide without it, and
 // the adversary exploits that using delays alone.
@@ -499,8 +514,8 @@ starts(ofVoter)
 // So far, your adversary may win by neglecting a process. Make it fair: it must still keep both values possible, but in any 6 consecutive
 // moves, each of the three processes must receive a message. (This stands in for admissibility, which no finite game can test.)
 //
-// A process does not always have a good move when its turn comes, and one that has had few moves in the past must not crowd out the others
-// later. Which process is the most urgent? The field `waited` keeps its contents from one call of `next` to another.
+// Taking strict turns will not work, because a process does not always have a good move. Among those that do, which is the most urgent? You
+// can use the field `waited` to count, for each process, the moves since it last received a message.
 
 // %%
 grade("40-adversary", Villain.class)
@@ -508,9 +523,9 @@ grade("40-adversary", Villain.class)
 // %% [markdown]
 // ## 6 · What the theorem says, and the ways around it
 //
-// **It asks for very little, which makes it strong.** It allows only one crash, on a network that loses nothing. So it also holds with
+// **The theorem holds even though the faults are mild.** It allows only one crash, on a network that loses nothing. So it also holds with
 // more crashes, lost messages or processes that lie, since all those models include the runs of this one. More processes do not help
-// either.
+// either. Lesson 52 will prove a different limit, which needs a network partition; here every message arrives.
 //
 // **It does not say that consensus fails in practice.** It says that a run without a decision *exists*, not that it is likely. A protocol
 // can be safe in every run, as ours is. But to guarantee termination as well, we must change an assumption. Each of these four changes
@@ -518,14 +533,14 @@ grade("40-adversary", Villain.class)
 //
 // | change | what becomes possible | why the proof no longer applies |
 // |---|---|---|
-// | **randomization**: processes toss coins (Ben-Or) | termination with probability 1, though with no deadline | the adversary chooses the schedule, but not the coins |
+// | **randomization**: processes toss coins (Ben-Or) | termination with probability 1, though with no deadline | the adversary chooses the order of deliveries, but not the coins |
 // | **partial synchrony**: from some unknown time on, delays are bounded | a decision once timeouts are long enough; Raft relies on this | the adversary can no longer postpone a message for as long as it likes |
 // | a **failure detector**, which reports suspected crashes and eventually becomes accurate enough | a decision once all trust the same live process | its hints tell processes something that messages alone cannot |
 // | **no crashes during the run**: some processes may be dead from the start | a decision in every run | it is now safe to wait for any process that has spoken |
 //
 // **Why a coin helps.** Our argument for agreement never used the rule "take the smaller report", so agreement still holds in every run if
-// a coin replaces it. But now, in every round, the coins may leave all voters with the same value, and then no order of deliveries can
-// prevent a decision. The chance that this never happens is 0.
+// a coin replaces it. So does validity: if all inputs are equal, no coin is ever used. But now, in every round, the coins may leave all
+// voters with the same value, and then no order of deliveries can prevent a decision. The chance that this never happens is 0.
 //
 // Here are such voters, on the network that kept ours undecided.
 
@@ -540,11 +555,12 @@ byCoin
 // %% [markdown]
 // Long runs become ever rarer, but there is no longest one.
 //
-// **Why timing helps.** Raft lets one process, the *leader*, collect a majority for its value, and replaces it if it seems to have
+// **Why timing helps.** Raft's leader collects a majority for its value, and is replaced if it seems to have
 // crashed. Once timeouts, or the failure detector, stop accusing one live leader, it has time to finish.
-// Merely adding a timeout is not enough: while delays have no bound, it can expire on a healthy process every time. So Raft never
-// lets *safety* depend on timing. In a bad period it stalls, but it does not disagree. Its random timeouts make
-// split votes unlikely, but cannot help while the network delays every vote past the next election.
+// A bound on delays helps only a protocol that uses it: no message in our endless run took over 2 ms, but our voters never wait for a slow
+// one. Nor is a timeout enough by itself: while delays have no bound, it can expire on a healthy process every time. So Raft never lets
+// *safety* depend on timing. In a bad period it stalls, but it does not disagree. Its random timeouts make split votes unlikely, but cannot
+// help while the network delays every vote past the next election.
 //
 // In a fully synchronous system, where a known bound always holds, silence proves a crash. Consensus can then survive any number *f* of
 // crashes, in *f* + 1 rounds of passing on all known inputs.
@@ -555,7 +571,7 @@ byCoin
 // 1. **Safety is possible; guaranteed termination on top of it is not,** for a deterministic protocol in an asynchronous system where one
 //    process may crash.
 // 2. **Delays are enough.** A protocol that can do without a crashed process can be kept bivalent by a slow one.
-// 3. **Real protocols are always safe, and live under an extra assumption:** timing or chance.
+// 3. **Real protocols are safe in every run, but need an extra assumption to terminate:** timing or chance.
 //
 // Test yourself:
 //
@@ -567,9 +583,9 @@ byCoin
 // <details><summary>Answers</summary>
 //
 // 1. No. The outcome can be settled before any process knows it, as with inputs 0, 0, 0.
-// 2. In step 1, and in the second case of step 2. Both need the others to decide without a silent process.
-// 3. Its coordinator is indispensable: one crash can leave the others unable to decide. Our voters can always still decide, and need bad
-//    luck in every round not to.
+// 2. In part 1, and in the second case of part 2. Both need the others to decide without a silent process.
+// 3. Its coordinator is indispensable: one crash can leave the others unable to decide. Our voters can still decide at every point: only
+//    the order of deliveries stops them, round after round.
 // 4. A bound on the delays of messages and processes, and a limit on crashes. Coins alone give no deadline.
 // </details>
 //
@@ -598,8 +614,8 @@ byCoin
 // An adversary could block any protocol by delivering nothing, but that would break the model. A run is **admissible** if all processes,
 // except at most one, take infinitely many steps, and every message to them is eventually delivered.
 //
-// > **Theorem (FLP).** In the asynchronous model, no deterministic protocol guarantees agreement and validity, and also reaches a decision
-// > in every admissible run.
+// > **Theorem (FLP).** In an asynchronous system where one process may crash, no deterministic protocol guarantees agreement and
+// > validity, and also reaches a decision in every admissible run.
 //
 // Suppose that some protocol did. Then it would have this property, which is the only use that the proof makes of crashes:
 //
@@ -649,8 +665,8 @@ byCoin
 //
 // **Both labels occur.** S is bivalent, so some schedule leads from S to the decision 0. If it contains e, look at the configuration just
 // before e. Applying e there settles a value, and 0 is decided in the end, so its label is 0. If the schedule does not contain e, look at
-// its last configuration: 0 has been decided, e cannot undo that, and so its label is 0. The same argument gives a configuration with label
-// 1.
+// its last configuration: 0 has been decided, e cannot undo that, and so its label is 0. The same argument gives a configuration with
+// label 1.
 //
 // **So one step flips the label.** Say that S has label 0; the other case is symmetric. Walk from S to a configuration with label 1, still
 // holding e back. At some point a single event f takes us from X, with label 0, to Y, with label 1:

@@ -110,7 +110,8 @@ class AskFirst extends Blank {
         if (finished() == null) finish(commit);
     }
 }
-// overdrawnSale: our three nodes, 5 ms apart, with Ann short of money. bars draws.
+// overdrawnSale: our three nodes, 5 ms apart, with Ann short of money.
+// Our helper bars draws each node's state over time.
 bars(overdrawnSale(AskFirst::new).run(ms(40)))
 
 // %% [markdown]
@@ -128,8 +129,9 @@ bars(overdrawnSale(AskFirst::new).run(ms(40)))
 // You will build the whole protocol in `MyCommit`, in four stages. It runs on every node, and there may be one participant or many. The
 // coordinator has a part of its own to finish, but it does not vote.
 //
-// **Stage 1: no faults.** Write `begin`, `prepare`, `vote` and `decision`, from memory if you can. All nodes must commit if every part is
-// possible, and otherwise all must abort. No node may commit before all participants have voted yes. Any message may arrive twice.
+// **Stage 1: no faults.** Write `begin`, `prepare`, `vote` and `decision`, from memory if you can. (`decide` above is our own helper, so
+// you do not inherit it.) All nodes must commit if every part is possible, and otherwise all must abort. No node may commit before all
+// participants have voted yes. Any message may arrive twice.
 //
 // | you can call | to |
 // |---|---|
@@ -248,8 +250,8 @@ class AskAgain extends AskFirst {
 bars(cutOff(AskAgain::new))
 
 // %% [markdown]
-// The shop aborts at 60 ms. Bob's bank misses the decision, and its first question is lost, but its second is answered. Ann will have to
-// order again, but both accounts are unlocked and the money adds up.
+// The shop aborts at 60 ms. Bob's bank misses the decision, and its first question ("decided?") is lost, but its second is answered. Ann
+// will have to order again, but both accounts are unlocked and the money adds up.
 //
 // What if a bank never receives `Prepare`? It has promised nothing, and no node can commit without its vote. So it may abort whenever it
 // likes, provided that it votes no if it is asked later. A real bank sets a timer for this, which our model leaves out.
@@ -259,8 +261,8 @@ bars(cutOff(AskAgain::new))
 //
 // Messages may now be lost or late. Write `late` and `question`, and set timers: `patience(ms(50))` calls `late` once, and `coordinates()`
 // says whether this node is the coordinator. A coordinator that times out aborts. A participant that has voted yes sends it `Question()`
-// until a `Decision` arrives. Both must finish within three seconds once the network works again. An outage can last for minutes, so never
-// stop asking.
+// until a `Decision` arrives. Once the network works again, the coordinator and every participant in doubt must finish within three
+// seconds. An outage can last for minutes, so never stop asking.
 
 // %%
 grade("41-two-phase-commit", MyCommit.class)
@@ -326,8 +328,9 @@ class TellsFirst extends TwoPhase {
 counterexample(search(TellsFirst::new))
 
 // %% [markdown]
-// The shop says "commit", crashes, finds no decision on its disk, and aborts. The gap between those two lines is so short that ordinary
-// tests would hardly ever hit it. With the lines in their original order, the search finds nothing.
+// The shop tells Ann's bank to commit, and crashes before it can tell Bob's or save anything. It restarts, finds no decision on its disk,
+// and aborts. Ordinary tests would hardly ever crash it at just that moment. With the lines in their original order, the search finds no
+// torn sale.
 
 // %% [markdown]
 // ### Stage 3: restarts
@@ -368,10 +371,10 @@ grade("41-two-phase-commit", MyCommit.class)
 //
 // ### What it costs
 //
-// With *n* participants and no faults, the protocol sends 3*n* messages. A participant learns the outcome after three message delays and
-// two disk syncs in a row: the promise, then the decision. It holds its locks all that time, so the slowest participant sets the pace, and
-// one that is down forces an abort. Real systems add *n* acknowledgements, so that the coordinator knows when it may forget the
-// transaction. Many databases and message queues offer the protocol through a standard interface called XA.
+// With *n* participants and no faults, the protocol sends 3*n* messages. A participant learns the outcome after three one-way trips
+// (prepare, vote, decision) and two disk syncs in a row (the promise, then the decision). It holds its locks all that time, so the slowest
+// participant sets the pace, and one that is down forces an abort. Real systems add *n* acknowledgements, so that the coordinator knows
+// when it may forget the transaction. Many databases offer the protocol through a standard interface called XA.
 
 // %% [markdown]
 // ## 5 · The shop falls silent
@@ -389,7 +392,7 @@ predict(question, "", "commit: both have voted yes",
 // %%
 class Hopeful extends TwoPhase {
     @Override protected void late() { if (coordinates()) decide(false); else guess(); }
-    void guess() { if (isPrepared()) finish(true); }         // isPrepared: in doubt
+    void guess() { if (isPrepared()) finish(true); } // voted yes, not finished
 }
 class Fearful extends Hopeful {
     @Override void guess() { if (isPrepared()) finish(false); }
@@ -438,7 +441,8 @@ fearful.touch().fields("finished").check("all or nothing", run -> !torn(run.node
 // </details>
 //
 // Two-phase commit is therefore **blocking**: one crash can make healthy nodes wait until the crashed node is back. It guarantees
-// agreement and validity, but not termination. Move the crash: when does it stop hurting?
+// agreement and validity, but not termination. Move the crash with the slider. How late must it come for the banks to finish without
+// waiting?
 
 // %%
 knob("the shop crashes at (ms)", 11, 29, at ->
@@ -464,8 +468,8 @@ bars(helped).rows("shop", "bankA", "bankB").title("bankB learns the outcome from
 // %% [markdown]
 // ### Stage 4: ask the others
 //
-// Now the coordinator may never come back. Change `late` and `question` so that the participants help each other. Those in doubt must
-// finish within three seconds whenever they can reach a participant that knows the outcome or has not voted.
+// Now the coordinator may never come back. Change `late` and `question` so that the participants ask each other as well as the coordinator.
+// Those in doubt must finish within three seconds whenever they can reach a participant that knows the outcome or has not voted.
 //
 // Before you write, think about this case. A participant that has not voted answers a question with "abort". It crashes, restarts, and
 // then receives a delayed `Prepare`. What stops it from voting yes?
@@ -484,13 +488,13 @@ grade("41-two-phase-commit", MyCommit.class)
 // **Three-phase commit** adds a round between the vote and the decision. The coordinator first announces that all votes were yes, and
 // commits only when every running participant has acknowledged this *precommit*. If it crashes, the survivors can decide. If none of them
 // has the precommit, no node can have committed, so they abort; otherwise they pass it on and commit. But this assumes that a silent node
-// has crashed. If a partition cuts off Bob's bank before the precommit arrives, it aborts while the others commit. The sale is torn
-// although no node has crashed, as you can [watch below](#A-third-phase).
+// has crashed. If a partition cuts off Bob's bank before the precommit arrives, each side considers the other dead: Bob's bank aborts,
+// while the others commit. The sale is torn although no node has crashed, as you can [watch below](#A-third-phase).
 //
 // The cure used in practice is to keep the decision on several servers. They must then agree on it, which is the problem of *consensus*.
 // Consensus may choose any value that a server has proposed, and needs only a majority to be up. Atomic commit gives every participant a
-// veto, so consensus does not replace the vote. Google's database Spanner uses both: it runs two-phase commit, but the coordinator and
-// each participant are a group of replicas.
+// veto, so consensus does not replace the vote. Google's database Spanner uses both: it runs two-phase commit, but each role, coordinator
+// or participant, is played by a group of replicas.
 
 // %% [markdown]
 // ## What to remember

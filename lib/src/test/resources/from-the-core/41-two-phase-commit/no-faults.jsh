@@ -1,0 +1,41 @@
+class MyCommit extends Party {
+    final Set<NodeId> yes = new TreeSet<>();
+
+    @Override protected void begin() {
+        tell(new Prepare());
+    }
+
+    @Override protected void prepare() {
+        if (finished() == null && !possible()) finish(false);
+        boolean aborted = finished() != null && !finished();
+        send(coordinator(), new Vote(!aborted));
+    }
+
+    @Override protected void vote(NodeId from, boolean vote) {
+        if (finished() != null) return;
+        if (!vote) { decide(false); return; }
+        yes.add(from);
+        if (yes.size() == participants().size()) decide(true);
+    }
+
+    void decide(boolean commit) {
+        finish(commit);
+        tell(new Decision(commit));
+    }
+
+    @Override protected void decision(boolean commit) {
+        if (finished() == null) finish(commit);
+    }
+
+    @Override protected void question(NodeId from) {
+        throw new UnsupportedOperationException("not written yet");
+    }
+
+    @Override protected void late() {
+        throw new UnsupportedOperationException("not written yet");
+    }
+
+    @Override protected void recover() {
+        throw new UnsupportedOperationException("not written yet");
+    }
+}
