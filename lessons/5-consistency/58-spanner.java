@@ -69,7 +69,7 @@ naive.touch().title("Does Bob's report find the card that he paid with?").betwee
         .check("the report includes the card", run -> hasCard(run))
 
 // %% [markdown]
-// Ann buys a gift card in shop A, telephones Bob, and he pays with it in shop B. Each shop gives its sale a timestamp from its own clock,
+// Ann buys a gift card in shop A and telephones Bob, who pays with it in shop B. Each shop gives its sale a timestamp from its own clock,
 // marked @, in ms. The card is sold first, but gets 17; the payment gets 14. No server has failed and no message was lost. Shop A's clock
 // is just 6 ms fast.
 //
@@ -99,8 +99,8 @@ naive.touch().title("Does Bob's report find the card that he paid with?").betwee
 //
 // We want two things. Transactions must be serializable ([lesson 50b](50b-isolation-levels.ipynb)): the result is as if they had run one
 // after another, here in timestamp order. But that alone allows any order, even payment before sale. So we also want **external
-// consistency**: if one transaction ends before another begins in real time, the first has the smaller timestamp. The two together are also
-// called *strict serializability*: linearizability for whole transactions.
+// consistency**: if one transaction ends before another begins in real time, the first has the smaller timestamp. The two together are
+// lesson 50b's strict serializability: linearizability for whole transactions.
 //
 // Could a Lamport clock ([lesson 15](../1-the-problem/15-time-and-clocks.ipynb)) provide it? Only if the database saw the connection. Had
 // Ann paid herself, her client program could have passed A's timestamp to B, which would have picked a larger one. But the phone call is
@@ -117,9 +117,9 @@ naive.touch().title("Does Bob's report find the card that he paid with?").betwee
 // returns [10, 18]. The machine does not know the true time, but it knows two things for certain: *it is not later than 18*, and *anything
 // before 10 has passed*.
 //
-// Where does the guarantee come from? Each data centre has time servers with GPS receivers or atomic clocks, two sources that fail in
-// unrelated ways. A machine polls several of them every 30 seconds, and in between widens its interval by the worst drift that it expects
-// of its own clock. In the 2012 paper, ε typically moves between 1 and 7 ms.
+// Where does the guarantee come from? Each data centre has time servers with GPS receivers or atomic (extremely precise) clocks, two
+// sources that fail in unrelated ways. A machine polls several of them every 30 seconds, and in between widens its interval by the worst
+// drift that it expects of its own clock. In the 2012 paper, ε typically moves between 1 and 7 ms.
 //
 // Suppose that a shop takes `latest` as the timestamp, and holds back the receipt for a while, so that the next buyer gets a larger
 // timestamp at either shop. Each clock is at most 4 ms fast or slow. Here is that shop. A client sends `Commit` and gets `Committed`, or
@@ -255,7 +255,9 @@ commitWaits(repaired)                          // draws each wait as a bar
 //
 // **Stage 1.** Write `commit`, which is called when a transaction is ready for its timestamp, and `look`, which is called after each of
 // your other methods and whenever you ask for it. Follow the start rule and commit wait, and wait no longer than necessary. Several
-// transactions may be waiting at the same time. Ignore the parameter `prepared` and the other three methods for now.
+// transactions may be waiting at the same time. Keep their timestamps in `coming` and their names in `mine`: your leader *coordinates*
+// every transaction for which `commit` is called. To remove names inside a loop, iterate over `List.copyOf(mine)`. Ignore the parameter
+// `prepared` and the other three methods for now.
 //
 // | you can call | effect |
 // |---|---|
@@ -330,13 +332,14 @@ grade("58-commit-wait", MyLeader.class)
 // %% [markdown]
 // ## 3 · Where is the data? Shards and Paxos groups
 //
-// The data is too large for one machine, so Spanner divides it into *shards*, each a set of rows. In our example, each shop is a shard.
-// Each shard is copied to several **zones**, sets of machines in different data centres, so that it survives the loss of one and is close
-// to its readers.
+// The data is too large for one machine, so Spanner divides it into shards, each a set of rows. In our example, each shop is a shard.
+// Each shard is copied to several **zones**, each a set of machines in one data centre. That way it survives the loss of a data centre,
+// and is close to its readers.
 //
 // The replicas of one shard form a **Paxos group**. Paxos is a consensus protocol that does the same job here as Raft ([lesson
-// 45](../4-consensus/45-raft-log.ipynb)): a leader appends records to a log, waits until a majority has stored them, and all replicas apply
-// them in the same order. Spanner adds a rule: each record has a timestamp, and **a group's timestamps only grow**.
+// 45](../4-consensus/45-raft-log.ipynb)): a leader appends entries, here called records, to a log, waits until a majority has stored
+// them, and all replicas apply them in the same order. Spanner adds a rule: each record has a timestamp, and **a group's timestamps only
+// grow**.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two Paxos groups in three zones
@@ -356,9 +359,9 @@ sketch("Writes go to a group's leader; followers can serve reads", "Ann Bob", "A
 // The clock keeps running while a record travels to the followers, so a commit need only take the *longer* of replication and commit wait,
 // not their sum. With ε = 4 ms and a round trip of 30 ms to a majority, the wait costs nothing extra.
 //
-// Timestamps must keep growing when the leader changes. So a leader holds a lease, a permission that expires, which a majority grants for
-// 10 seconds at a time. It assigns only timestamps within its lease, and the next lease begins only when TrueTime says that the old one has
-// certainly ended.
+// Timestamps must keep growing when the leader changes. So a leader holds a lease ([lesson
+// 20](../2-filesystems/20-google-file-system.ipynb)), which a majority grants for 10 seconds at a time. It assigns only timestamps within
+// its lease, and the next lease begins only when TrueTime says that the old one has certainly ended.
 //
 // ## A good place for a break
 //
@@ -413,8 +416,8 @@ sketch("Two-phase commit, with each promise and decision in a Paxos log", "Bob",
 // The price is two rounds of Paxos before the client hears anything; a transaction within one group needs only one. Locks are held
 // throughout.
 //
-// This is a recording of our solution to the exercise, which has only leaders. It simplifies step 2: Bob contacts only the coordinator,
-// which asks the participant to prepare.
+// This is a recording of our solution to the exercise, which has only leaders. To keep it simple, Bob contacts only the coordinator,
+// which asks the participant to prepare. B's pause before its vote stands for logging the prepare record.
 
 // %% jupyter={"source_hidden": true}
 // Helper: purchase(run) draws the two leaders' waits in Bob's purchase
@@ -452,8 +455,8 @@ purchase(spanning).rows("Bob", "shopA", "shopB").title("B's clock is ahead, so i
 //   two transactions write the same row, so concurrent ones may have their timestamps in any order.
 // - `commit` is called at the coordinator, with all the promises in `prepared`. Its timestamp must respect them. Only the coordinator calls
 //   `reply`, which also tells the participants.
-// - `committed` is then called at each participant, which must make the writes visible with the same timestamp, without delay. Why does it
-//   need no commit wait of its own?
+// - `committed` is then called at each participant, which must make the writes visible with the same timestamp, without delay. The
+//   coordinator has already waited for that time to pass.
 
 // %%
 grade("58-commit-wait", MyLeader.class)
@@ -465,8 +468,8 @@ grade("58-commit-wait", MyLeader.class)
 // Could it just read each shop's newest data? It finds 5 lamps in A, then Bob's purchase commits at timestamp 20, and then it finds 4 bulbs
 // in B. That state never existed: the shops had 5 and 5 before the purchase, and 4 and 4 after it.
 //
-// A replica therefore does not overwrite a row. It adds a new version under the transaction's timestamp, and keeps the old ones for a
-// while: *multi-version concurrency control*. To read at timestamp t is to take each row's newest version with a timestamp up to t.
+// This is lesson 50b's read skew, and the cure is again multi-version concurrency control: a write adds a version under its transaction's
+// timestamp, and the old ones are kept for a while. To read at timestamp t is to take each row's newest version with a timestamp up to t.
 //
 // The audit picks **one timestamp t and reads every group at t**. With t = 14, B returns the older version, and the audit finds 5 and 5.
 // A transaction has the same timestamp in all groups, so the audit sees all of it or none of it. Bob does not have to wait, and neither of
@@ -474,8 +477,8 @@ grade("58-commit-wait", MyLeader.class)
 //
 // ### Which timestamp should a read use?
 //
-// In a **snapshot read**, the client names a time in the past, or says how stale the data may be. In a **read-only transaction**, Spanner
-// picks t, and the result must include every transaction that has already ended.
+// Spanner has two kinds of reads without locks. In a **snapshot read**, the client names a time in the past, or says how stale the data
+// may be. In a **read-only transaction**, Spanner picks t, and the result must include every transaction that has already ended.
 //
 // The reader's own clock will not do for t. Ann's card has timestamp 18, and she has her receipt at true time 20. If an audit then begins
 // on a clock that is 3 ms slow, it reads at 17 and misses the card. So the audit follows the start rule and takes its `latest`, 21. Thanks
@@ -545,14 +548,15 @@ ruleSwitch(3, () -> lateRecords(Follower::new, ms(20)))
 
 // %% [markdown]
 // Without the rule, the read is stale. With it, even the card's arrival is not enough: for all the follower knows, a record with timestamp
-// 20 is on its way. It needs a later one, so an idle leader must tell its followers that time has moved on. Ours logs an empty record, a
-// *no-op*. The timestamp of the last applied record is the first of two limits on the safe time; the paper calls it *t_paxos*.
+// 20 is on its way. It needs a later one, so an idle leader must tell its followers that time has moved on. Ours logs an empty record,
+// like lesson 45's no-op. The timestamp of the last applied record is the first of two limits on the safe time; the paper calls it
+// *t_paxos*.
 //
 // ### What if a transaction is prepared but undecided?
 //
 // Lag is one reason why a write can be missing. The second affects even a leader: a participant must apply its writes at the coordinator's
-// timestamp s, and may learn s long after that time. In this recording, the outcome of Bob's purchase reaches B 20 ms late. Both leaders
-// answer a read as soon as its timestamp has passed.
+// timestamp s, and may learn s long after that time, when its log already holds later timestamps. In this recording, the outcome of Bob's
+// purchase reaches B 20 ms late. Both leaders answer a read as soon as their `earliest` has passed its timestamp.
 
 // %% tags=["recorded"]
 // Recorded: leaders that ignore prepared transactions when they answer a read
@@ -563,7 +567,7 @@ purchase(half).rows("Bob", "shopA", "shopB", "audit").tone("harm", "found nothin
 
 // %% [markdown]
 // The audit finds half a purchase again. B cannot know whether the purchase belongs in its answer, so it must wait for the outcome. But it
-// need not hold up *all* reads. Step 4 guarantees that s is at least the prepare timestamp, so reads below that can go ahead.
+// need not hold up *all* reads. The coordinator never picks an s below B's prepare timestamp, so reads below that can go ahead.
 //
 // This is the second limit, *t_TM* (for *transaction manager*, the part of a leader that runs two-phase commit). It is just below the
 // smallest prepare timestamp of all undecided transactions, or infinite if there are none. Followers know it too, because prepare records
@@ -588,8 +592,8 @@ purchase(whole).rows("Bob", "shopA", "shopB", "audit").tone("good", "found purch
 // has been released here with a timestamp up to that time. The answer must be final: nothing may later appear at or before it.
 //
 // Your leader has no log to tell it the safe time, but it has its clock. If all its timestamps and promises are at least `latest()`, no
-// *new* transaction can get a time that has certainly passed. That leaves those that it already knows and has not released, whether
-// prepared or in their commit wait.
+// *new* transaction can get a time that has certainly passed. But a transaction that is already prepared, or in its commit wait, may
+// still appear at such a time. So `prepare` and `committed` must now keep `coming` up to date too.
 //
 // Answer every read, even one whose time is still in the future when it arrives. A read must not wait for another read, nor for a
 // transaction that can only get a later timestamp.

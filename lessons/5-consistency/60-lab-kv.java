@@ -40,7 +40,7 @@ loseFirstReply(cafe(Listing::new).latency(constant(ms(5))).seed(78).run()).logs(
 // %% [markdown]
 // ## 1 · One coffee, two coffees
 //
-// A **key-value store** is a map that clients use over a network. Ours has three operations: `Put` replaces a key's value, `Append` adds
+// A key-value store is a map that clients use over a network. Ours has three operations: `Put` replaces a key's value, `Append` adds
 // text to its end, and `Get` reads it.
 //
 // To survive a crash, we keep the map on three servers, as a replicated state machine ([lesson 59](59-replication-and-failover.ipynb)).
@@ -72,11 +72,11 @@ sketch("Clients talk to the store; the stores share nothing but Raft’s log", "
 // | method | meaning |
 // |---|---|
 // | you override `request(client, request)` | a client's message has arrived at this server |
-// | you call `propose(command)` | on the leader, appends the command to the log and returns its index; elsewhere returns 0 and does nothing |
+// | you call `propose(command)` | on the leader, appends the command to the log and returns its index, counted from 1; elsewhere returns 0 and does nothing |
 // | you override `applied(index, command)` | the command is committed. Every server gets these calls in log order, and gets them again after a restart |
 //
-// A `ClientRequest` holds a number and a `Call`, which is one of the three operations. The `ClientReply` repeats the number and holds an
-// `Answer`: `Done`, or the `Value` that was read. Here is a first attempt.
+// A `ClientRequest` holds a number and a `Call`, which here is just one of the three operations, without lesson 50's times. The
+// `ClientReply` repeats the number and holds an `Answer`: `Done`, or the `Value` that was read. Here is a first attempt.
 
 // %%
 class Naive extends RaftReplica {
@@ -193,8 +193,8 @@ conversation(twice).title("Ann orders one coffee, and reads " + lastRead(twice))
 // ### Your turn: part A, execute each request only once
 //
 // **Stage 1: serve requests.** Write a store that works when nothing fails. `request` proposes each request as a `Wanted`, and `applied`
-// executes it and replies. Try it without looking back at `Naive`. You can do without its `pending` list: every server may reply, since a
-// client ignores extra replies.
+// executes it and replies. Try it without looking back at `Naive`. You can do without its `pending` list and rule 2, which only save
+// messages: every server may reply, since a client ignores extra replies.
 //
 // | a client sends | the server replies |
 // |---|---|
@@ -287,8 +287,8 @@ class Remembers extends Naive {
 }
 
 // %% [markdown]
-// This cures the lost reply of section 1. In the next experiment no message is lost, but n0 crashes 8 ms after Ann has ordered. We try 100
-// seeds, and in some of them n0 is the leader at that moment.
+// This cures the lost reply of section 1. In the next experiment the network is reliable, but n0 crashes 8 ms after Ann has ordered. We
+// try 100 seeds, and in some of them n0 is the leader at that moment. Our helper `hasTwo` tells whether Ann got two coffees in a run.
 
 // %%
 var question = "Every server remembers requests and checks before it proposes. "
@@ -308,7 +308,7 @@ long twoCoffees(Supplier<Naive> store) {
             .withoutFields().seeds(1, 100)             // faster: records less
             .count("two coffees", run -> hasTwo(run)).hits();   // how many runs
 }
-// compared puts the two counts into words
+// The helper compared() puts the two counts into words
 reveal(question, compared(twoCoffees(Remembers::new), twoCoffees(Naive::new)))
 
 // %% [markdown]
@@ -325,7 +325,7 @@ reveal(question, compared(twoCoffees(Remembers::new), twoCoffees(Naive::new)))
 // | Both entries are committed, and both are executed | coffee, coffee | request 1: done |
 //
 // A session knows only about requests that have been *applied*. When the retry arrived, the first copy was in the log but had not been
-// applied yet, so the check could not see it.
+// applied yet: a new leader can commit old entries only together with one of its own term.
 //
 // So **let duplicates into the log, and filter them when they are applied**. At that moment every earlier entry has been applied, so the
 // session cannot miss a first copy. And since sessions change only in `applied`, they are replicated state like the map: every server skips
@@ -340,7 +340,9 @@ reveal(question, compared(twoCoffees(Remembers::new), twoCoffees(Naive::new)))
 // Even a `Put` needs the filter, although writing the same value twice looks harmless. Ann puts `x = 1`, Bob reads 1 and puts `x = 2`, and
 // then a copy of Ann's request is applied. Bob's write is undone.
 //
-// With this filter, Ann gets two coffees in none of the 100 runs. Here is a recording of our solution, in which every server replies.
+// With this filter, Ann gets two coffees in none of the 100 runs. Here is a recording of our solution, in which every server replies. At
+// the mark, n1 applies both copies. It executes the first and repeats the stored reply for the second, so it says "done" twice. Later n2
+// does the same.
 
 // %% tags=["recorded"]
 // Recorded: our solution, when the leader crashes before it can reply
@@ -385,9 +387,9 @@ class FromMemory extends Naive {
 }
 
 // %% [markdown]
-// Ann orders tea, and later changes her order to coffee. After she has been told "done", Bob reads the order. From 500 ms on, n0 is cut off
-// from the other two servers, but the clients can still reach all three. `changeOfMind` sets up these two clients, and `verdict` checks
-// whether their history, the list of their calls and replies, is linearizable.
+// Ann orders tea, and later changes her order to coffee. After she has been told "done", Bob reads the order. From 500 ms on, our helper
+// `isolateN0` cuts n0 off from the other two servers, but the clients can still reach all three. `changeOfMind` sets up these two
+// clients, and the helper `verdict` checks whether their history, the list of their calls and replies, is linearizable.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: changeOfMind(store), with the two clients; verdict(run), the checker's result in words
@@ -417,18 +419,18 @@ conversation(stale).title("Bob reads " + lastRead(stale) + ": " + verdict(stale)
 
 // %% [markdown]
 // The other two servers have elected n1, but the news cannot reach n0, which still believes that it leads. This does no harm to writes: n0
-// cannot commit Ann's second request, so it stays silent, and she moves on. But it answers Bob from memory. He gets a stale value, one that
+// cannot commit Ann's second request, so it stays silent, and she tries n1. But it answers Bob from memory. He gets a stale value, one that
 // an acknowledged write had replaced before his read began. *Try it:* replace `FromMemory` with `Naive`. Now n0 cannot commit Bob's `Get`
-// either, so he moves on too, and reads "coffee".
+// either, so he also tries n1, and reads "coffee".
 //
 // Why is a `Get` in the log never stale? Ann's write was committed before Bob sent his `Get`. A committed entry is never displaced, so the
 // `Get` can be committed only at a later index, and every store executes it after her write. A leader that is cut off cannot commit it at
 // all, and so gives no answer instead of a wrong one.
 //
-// Production stores such as etcd avoid the log entry with [ReadIndex](#What-a-production-store-adds). A leader that has committed an entry
-// of its own term notes its commit index when the read arrives. It confirms that it still leads by exchanging heartbeats with a majority,
-// and answers once it has applied the log up to that index. A lease, during which no rival can be elected, saves those heartbeats too, but
-// is safe only if clock drift is bounded.
+// Production stores such as etcd avoid the log entry with [ReadIndex](#What-a-production-store-adds). A new leader first commits an entry
+// of its own term, so that its commit index is up to date. When a read arrives, it notes that index. It confirms that it still leads by
+// exchanging heartbeats with a majority, and answers once it has applied the log up to that index. A lease, during which no rival can be
+// elected, saves those heartbeats too, but is safe only if clock drift is bounded.
 //
 // ### Part B: reads that are never stale
 //
@@ -454,9 +456,9 @@ grade("60-kv-reads", MyStore.class)
 //
 // We have to show that each operation takes effect once, at an instant between its call and its return.
 //
-// 1. **Each request is executed once.** Take Ann's request 5. She cannot send request 6 until 5 has been executed, so when the first copy
-//    of 5 is applied, her session still says 4. That copy is executed. From then on her session says 5 or more, so all later copies are
-//    skipped.
+// 1. **Each request is executed once.** Take Ann's request 5. She sent it after 4 was executed, and cannot send 6 until 5 has been. So
+//    when the first copy of 5 is applied, her session still says 4. That copy is executed. From then on her session says 5 or more, so
+//    all later copies are skipped.
 // 2. **Its instant is the moment at which that first copy is committed.** This is after the call, because the entry cannot exist before Ann
 //    has sent the request. It is before the return, because no server replies until the entry is committed.
 // 3. **The stores execute the requests in the order of these instants.** They follow the log, and an entry is never committed before the
@@ -466,12 +468,12 @@ grade("60-kv-reads", MyStore.class)
 // timeout can cost time but not correctness. The price is one session per client, and a log entry for every attempt that reaches a leader,
 // reads included.
 //
-// A minority cannot commit, so it answers nothing, not even reads. And since every server executes every command, more servers tolerate
-// more crashes but add no throughput.
+// A minority cannot commit, so it serves no new requests, not even reads. And since every server executes every command, more servers
+// tolerate more crashes but add no throughput.
 //
 // Our model leaves three things out. A client has only one request outstanding, and needs a new identity if it forgets its number. Sessions
-// never expire. And the log grows forever. A real store replaces old entries with a [snapshot](#Snapshots), a copy of its state, which must
-// include the sessions: otherwise a server that restarts from it would execute a retry that the others skip.
+// never expire. And the log grows forever. As lesson 45 said, a real store replaces old entries with a [snapshot](#Snapshots) of its
+// state. This must include the sessions: otherwise a server that restarts from it would execute a retry that the others skip.
 
 // %% [markdown]
 // ## Your page
@@ -613,9 +615,9 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; random runs
 //
 // 1. All of them, and all at index 9, provided that each checks the session *when it applies the command*. Sessions are part of the
 //    replicated state, just like the data, and are the same on every server.
-// 2. Compare the request's number with that of the client's last executed request. If it is not greater, the request is old. Its client is
-//    waiting for a different reply by now, so it does not matter what you send, or whether you reply at all. The exception is a copy of the
-//    last executed request: send that reply again, because the first one may have been lost.
+// 2. When the copy is applied, compare its number with the 5 in the client's session. It is lower, so execute nothing. You need not
+//    reply, since the client already has its answer. Only a copy of request 5 needs the stored reply, which may have been lost the first
+//    time.
 // 3. A command that another leader received from a different client may end up at index 12. A server that looks up the client by log index
 //    would then send one client the result of another client's command. Our store replies to the client that is named in the command
 //    itself.
@@ -628,8 +630,9 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; random runs
 //
 // ## The next problem
 //
-// During the partition, Bob could reach a running server, and still got no answer. Could a cleverer protocol have answered him without
-// risking a stale read? [Lesson 52](52-cap-and-pacelc.ipynb) asks what a store has to give up when the network splits.
+// While Bob was cut off together with the old leader, he could reach a running server, and still got no answer. Could a cleverer protocol
+// have answered him without risking a stale read? [Lesson 52](52-cap-and-pacelc.ipynb) asks what a store has to give up when the network
+// splits.
 
 // %% [markdown]
 // ## Going further

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Order;
  */
 @Asks(id = "58-commit-wait", title = "58 · commit wait and safe time", type = GroupLeader.class, answer = "MyLeader",
         explanation = "Both waits are for the same kind of moment: the one at which a time is certainly over. A transaction takes the "
-                + "latest time that it can be now, and no client hears of it before that time is over; so whatever comes after it, "
+                + "latest time that it can be now, and no client sees it before that time is over; so whatever comes after it, "
                 + "anywhere, gets a later timestamp. A read waits until its time is over, and for what was promised before that "
                 + "time. Then nothing can be added to the past that it has seen.",
         visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}),
@@ -48,7 +48,8 @@ import org.junit.jupiter.api.Order;
                 + "all groups.")
 @Stage(id = "safe-reads", title = "Safe reads", checks = {"answers", "past", "quickly"},
         task = "Write `read` and extend `look`. Answer each read as soon as nothing more can appear here at or before its timestamp. "
-                + "Consider transactions that are yet to arrive, prepared, or in their commit wait.",
+                + "Consider transactions that are yet to arrive, prepared, or in their commit wait. You will need `prepare` and "
+                + "`committed` to keep track of the prepared ones.",
         calls = {"read.at(): the read's timestamp, which may be in the future",
                 "answer(read): sends the reader all that has been released here with a timestamp up to read.at()"})
 public final class CommitWaitExercise implements Exercise {

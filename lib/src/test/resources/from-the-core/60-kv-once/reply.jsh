@@ -1,0 +1,24 @@
+class MyStore extends RaftReplica {
+    record Wanted(NodeId client, int number, Call what) {}
+    final Map<String, String> data = new TreeMap<>();
+
+    @Override protected void request(NodeId client, Object request) {
+        if (!(request instanceof ClientRequest(int number, Call what))) return;
+        if (propose(new Wanted(client, number, what)) == 0) send(client, new NotLeader(number));
+    }
+
+    @Override protected void applied(int index, Object command) {
+        if (!(command instanceof Wanted wanted)) return;
+        send(wanted.client(), execute(wanted));
+    }
+
+    ClientReply execute(Wanted wanted) {
+        Answer answer = new Done();
+        switch (wanted.what()) {
+            case Get(String key) -> answer = new Value(data.getOrDefault(key, ""));
+            case Put(String key, String value) -> data.put(key, value);
+            case Append(String key, String text) -> data.merge(key, text, String::concat);
+        }
+        return new ClientReply(wanted.number(), answer);
+    }
+}
