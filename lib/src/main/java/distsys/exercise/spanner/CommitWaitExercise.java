@@ -47,9 +47,8 @@ import org.junit.jupiter.api.Order;
                 + "outcome without waiting. The coordinator's timestamp must respect every promise in `prepared`, and be the same in "
                 + "all groups.")
 @Stage(id = "safe-reads", title = "Safe reads", checks = {"answers", "past", "quickly"},
-        task = "Write `read` and extend `look`. Answer each read as soon as nothing more can appear here at or before its timestamp. "
-                + "Consider transactions that are yet to arrive, prepared, or in their commit wait. You will need `prepare` and "
-                + "`committed` to keep track of the prepared ones.",
+        task = "Write `read`; extend `look`, `prepare` and `committed`. Answer each read as soon as nothing more can appear here at or "
+                + "before its timestamp. Consider transactions that are yet to arrive, prepared, or in their commit wait.",
         calls = {"read.at(): the read's timestamp, which may be in the future",
                 "answer(read): sends the reader all that has been released here with a timestamp up to read.at()"})
 public final class CommitWaitExercise implements Exercise {
