@@ -3,8 +3,8 @@
 //
 // **How can servers choose a leader by themselves, when they cannot tell a dead one from a slow one?**
 //
-// Kubernetes keeps its state in a database called etcd, whose servers replace a dead leader before anyone is paged.
-// They use Raft, whose election fits in about 70 lines that you will read, run and break on this page.
+// Kubernetes, which runs programs on clusters, keeps its state in a database called etcd, whose servers replace a dead leader before
+// anyone is alerted. They use Raft, whose election fits in about 70 lines that you will read, run and break on this page.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -33,7 +33,8 @@ usual.timeline("role", "currentTerm").title("The leader crashes, and the other s
 // their votes. Three votes win.
 //
 // Each row is a server; those that neither lead nor ask for votes are *followers*. Each numbered *term* begins with one election.
-// The first server to time out wins within a few milliseconds. When it crashes, another takes over in the same way.
+// The first server to time out wins within a few milliseconds. When it crashes, another takes over in the same way; its timer has been
+// running since the leader's last message.
 //
 // | | |
 // |---|---|
@@ -59,8 +60,8 @@ stuck.timeline("role", "currentTerm").between(ms(0), ms(900)).title(whoLed(stuck
 
 // %% [markdown]
 // All five time out at the same instant, so each has voted for itself before any request arrives. 150 ms later they do it again: 66
-// elections in ten seconds, and no winner. This is a **split vote**, and here it never ends. Nothing is broken: Raft needs its timers to be
-// imprecise.
+// elections in ten seconds, and no winner. An election in which the votes are divided so that no candidate gets a majority is a **split
+// vote**; 2–2–1 would be one too. Here it repeats forever, which is why Raft makes its timeouts random on purpose.
 //
 // ## 2 · How it works
 //
@@ -77,9 +78,13 @@ stuck.timeline("role", "currentTerm").between(ms(0), ms(900)).title(whoLed(stuck
 // - **Validity:** the decided value is one that was proposed.
 // - **Termination:** every server that does not crash eventually decides.
 //
-// Raft reaches consensus on each position in the log. It lets the leader choose the order, and entries flow only from the leader to the
-// others, its **followers**. A new command is *committed*, which means final, once the leader that received it has stored it on a majority:
-// more than half of all servers. So five servers can keep working while two are down, and 2*f* + 1 while *f* are.
+// Atomic commit in lesson 41 used the same three names, but validity differs: here no server has a veto. Raft always guarantees the first
+// two, and terminates if a majority can communicate in time.
+//
+// Raft needs consensus on each position in the log. It lets the leader choose the order, and entries flow only from the leader to the
+// others, its **followers**. A new command is *committed*, which means final, once the leader that received it has, in the same term,
+// stored it on a majority: more than half of all servers. So five servers can keep working while two are down. In general, surviving *f*
+// crashes takes 2*f* + 1 servers.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write through a Raft cluster
@@ -116,7 +121,7 @@ oneWrite.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply").titl
 Map<String, Role> changesFrom(Role role) {
     return new TreeMap<>(switch (role) {
         case FOLLOWER -> Map.of("timeout", Role.CANDIDATE);
-        case CANDIDATE -> Map.of("majority", Role.LEADER, "timeout", Role.CANDIDATE, "leader or later term", Role.FOLLOWER);
+        case CANDIDATE -> Map.of("majority", Role.LEADER, "timeout", Role.CANDIDATE, "rival won, or later term", Role.FOLLOWER);
         case LEADER -> Map.of("later term", Role.FOLLOWER);
     });
 }
@@ -148,13 +153,13 @@ cluster(5, Raft::new).seed(1).run(seconds(1)).view(Views.RAFT)
 // %% [markdown]
 // ### Your turn: the vote
 //
-// Write what a server does when a candidate asks for its vote. There are three stages; until the last, our code makes the decisions that
-// you have not reached. `mine` is the server's `Ballot`, which is all that it keeps on disk about elections: `term()` is the latest term it
-// has seen, and `votedFor()` is its vote in that term, or null. Return the ballot **as it is after the request**: either `mine` or a `new
+// Write what a server does when a candidate asks for its vote. There are three stages, and our code fills in for those that you have not
+// reached. `mine` is the server's `Ballot`, which is all that it keeps on disk about elections: `term()` is the latest term it has seen,
+// and `votedFor()` is its vote in that term, or null. Return the ballot **as it is after the request**: either `mine` or a `new
 // Ballot(term, votedFor)`. The server saves it and then replies.
 //
 // **Stage 1: terms.** The candidate's term is `asked.term()`. A later term is adopted, and the old vote does not carry over into it. A
-// request from an earlier term changes nothing. You need not grant votes yet, and can ignore `last`.
+// request from an earlier term changes nothing. You need not grant votes yet, so keep the ballot if the terms are equal, and ignore `last`.
 
 // %%
 class MyVote implements VoteRule {
@@ -186,12 +191,23 @@ grade("44-vote", MyVote.class)
 //
 // This guarantee, at most one leader per term, is called **election safety**. The argument never mentions time, so no slow message and no
 // wrong clock can break it.
+
+// %% [markdown]
+// ### Stage 2: one vote per term
 //
+// Now extend `MyVote` to grant votes. The server replies yes if the ballot that you return names `asked.candidate()` and has the term of
+// the request. The first candidate to ask in a term gets the vote, which is final for that term. A request from an earlier term gets none.
+// Note that a server can be in a term without having voted in it.
+
+// %%
+grade("44-vote", MyVote.class)
+
+// %% [markdown]
 // ### Why there is usually a leader
 //
 // Random timeouts break the tie of section 1. Usually one server wakes up first, and its request arrives while the others still have their
 // votes, so the election costs one round trip to each server. If the vote splits anyway, each candidate draws a *new* timeout, and the
-// collision is unlikely to repeat.
+// collision is unlikely to repeat, provided that timeouts vary by much more than the time a message takes.
 //
 // Getting a leader at all, a *liveness* property, does depend on timing. A majority must be up and connected. For a leader to be
 // elected quickly and to last, we also want the following, where ≪ means "is much less than":
@@ -208,8 +224,8 @@ grade("44-vote", MyVote.class)
 // %% [markdown]
 // ## 3 · The protocol in Java
 //
-// **First, the messages and the state.** A timer is a message that a server sends to itself: `after` sets it, or restarts it. A crash
-// erases a server's fields but not what it has synced to disk, and a restart calls `start` again.
+// **First, the messages and the state.** Recall that a timer is a message that a server sends to itself: `after` sets it, or restarts it.
+// A crash erases a server's fields but not what it has synced to disk, and a restart calls `start` again.
 
 // %%
 abstract class ServerBase extends Node<Object> {
@@ -240,9 +256,9 @@ abstract class ServerBase extends Node<Object> {
 }
 
 // %% [markdown]
-// **Second, the behaviour.** `receive` compares terms and picks a handler; the last four methods are steps 2 to 5. `size()` is the number
-// of servers, `broadcast` sends a message to all the others, and heartbeats go out three times per minimum timeout. Later you will switch
-// off the lines marked `RULE`.
+// **Second, the behaviour.** `receive` compares terms and picks a handler; the last four methods are steps 2 to 5 of "One election".
+// `size()` is the number of servers, `broadcast` sends a message to all the others, and heartbeats go out three times per minimum timeout.
+// Later you will switch off the lines marked `RULE`, which have their own numbering.
 
 // %%
 class Server extends ServerBase {
@@ -310,7 +326,7 @@ var failover = cluster(3, () -> new Server(150, 300))
         .seed(1)                                    // another seed, other timeouts
         .crash(s -> s.role == Role.LEADER, ms(crashAt), ms(crashAt + downFor))
         .run(ms(1000));
-failover.timeline("role", "term").title(whoLed(failover))
+failover.timeline("role", "term").title("Who leads after the crash?")
 
 // %% [markdown]
 // After the crash, a follower times out and begins term 2. Its candidacy is only a sliver, one round trip long, and two votes of three are
@@ -319,26 +335,30 @@ failover.timeline("role", "term").title(whoLed(failover))
 //
 // ### Two leaders at once
 //
-// You will often read that Raft has one leader at a time. Let's keep the leader running, but cut it off with a network *partition*.
+// You will often read that Raft has one leader at a time. Let's keep the leader running, but cut it off with a network partition.
 
 // %%
 var cutOff = cluster(5, () -> new Server(150, 300)).seed(1)
         .partition(s -> s.role == Role.LEADER, ms(400), ms(1000))
         .run(ms(1300));
-cutOff.timeline("role", "term").title(whoLed(cutOff))
+cutOff.timeline("role", "term").title("Does a leader that is cut off step down?")
 
 // %% [markdown]
 // For more than 400 ms two servers act as leader, but in different terms, so election safety holds. The old leader cannot know that it has
 // been replaced until a message from the new term reaches it. It cannot commit a new write, whether or not the partition heals: that takes
 // a majority, and every majority includes a server that has voted in term 2 and rejects term 1. (It could still serve a stale read; see
 // lesson 45.) *Try it:* how short must the partition be to go unnoticed?
+//
+// A *follower* that is cut off starts one hopeless election after another, so its term climbs. When it returns, that term forces a healthy
+// leader to step down. This is safe, but interrupts the service. The usual cure is a **pre-vote**: a server increments its term only after
+// a majority has said that it would vote for it, and servers that still hear from a leader say no.
 
 // %% [markdown]
 // ## 4 · Break a rule
 //
-// A few good runs prove little. The model checker `explore` tries *every* order of messages, timeouts and crashes, within limits that
-// we set, and tests election safety after each step. Here the limits are two timers that fire, one crash and one restart; `verdict` shows
-// the result.
+// A few good runs prove little. Recall that the model checker `explore` tries *every* order of messages, timeouts and crashes, within
+// limits that we set, and tests election safety after each step. Here the limits are two timers that fire, one crash and one restart;
+// `verdict` shows the result.
 
 // %%
 boolean oneLeaderPerTerm(List<Server> servers) {
@@ -363,12 +383,12 @@ class Forgetful extends Server {
 search(Forgetful::new).verdict()
 
 // %% [markdown]
-// This is a shortest run that goes wrong. The two majorities still overlap, but the server that is in both has crashed and forgotten its
-// first vote. That is why the term and the vote must be on disk *before* the reply leaves. The role need not be: it is always safe to
-// restart as a follower.
+// This is a shortest run that goes wrong. The two majorities still overlap, in n1. But n1 votes for n0 (arrow 2), crashes and forgets that
+// vote (5 and 6), and then votes for n2 (arrow 7). That is why the term and the vote must be on disk *before* the reply leaves. The role
+// need not be: it is always safe to restart as a follower.
 //
-// Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card: you get every
-// line that wrote the field, and the crash that erased it.
+// Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card, the box that
+// lists its fields: you get every line that wrote the field, and the crash that erased it.
 //
 // **Now you.** `ruleSwitch` runs the search twice: with one `RULE` line removed from `Server`, and with the class as it is. Choose another
 // rule, guess what will go wrong, and run the cell. Removing one of the five seems harmless: is that rule unnecessary?
@@ -382,31 +402,24 @@ switched
 //
 // 1. Nothing, until you allow `timeouts(3)`. Then a late vote from term 1 counts in term 2. A search proves nothing beyond its limits.
 // 2. The leader of term 1 adopts term 2 and keeps leading, while another server wins that term.
-// 3. A server votes for two candidates in one term, and both win.
+// 3. A server votes for two candidates in one term, and both win. Here n0 votes for itself, and then for n2.
 // 4. A voter restarts and votes again.
 // 5. Every candidate elects itself.
 // </details>
-
-// %% [markdown]
-// ### Stage 2: one vote per term
-//
-// Now grant votes. The server replies yes if the ballot that you return names `asked.candidate()` and has the term of the request. The
-// first candidate to ask in a term gets the vote, which is final for that term. A request from an earlier term gets none. Note that a
-// server can be in a term without having voted in it.
-
-// %%
-grade("44-vote", MyVote.class)
 
 // %% [markdown]
 // ## 5 · Not every server may win
 //
 // With a log, it matters *who* wins. Followers make their logs match the leader's, so a leader that lacked a committed entry would erase
 // it. Let's see that happen, with the complete `Raft` and voters that ignore the logs. n0 is cut off while a client writes `x = 1` through
-// `RaftClient`, which finds the leader for it. `always` stops the run if a leader lacks a committed entry.
+// `RaftClient`, which finds the leader for it. `Blind` overrides `isUpToDate`, with which a voter compares the ends of two logs. The
+// library's test `Safety::leaderCompleteness` stops the run if a leader lacks a committed entry.
 
 // %% jupyter={"source_hidden": true}
 // Helper: lastElection(run) draws the last election of a run
-Shown lastElection(Run<?> run) { return run.view(Views.RAFT).request("RequestVote", -1).title(whoLed(run)); }
+Shown lastElection(Run<?> run) {
+    return run.view(Views.RAFT).request("RequestVote", -1).title("Does the winner of the last election have x = 1?");
+}
 
 // %%
 class Blind extends Raft {                 // any candidate's log will do
@@ -422,19 +435,27 @@ var blind = missedWrite(Blind::new);       // try Raft::new
 lastElection(blind)                        // a helper that draws it
 
 // %% [markdown]
-// Compare the logs on the cards. The client was told that `x = 1` is committed, and n0, which has never seen it, is elected. We stop the
-// run there; next, n0 would overwrite the entry on the other servers.
+// n0 returns with a later term, which deposes n1. Now compare the logs on the cards. The client was told that `x = 1` is committed, and
+// n0, which has never seen it, is elected. We stop the run there; next, n0 would overwrite the entry on the other servers.
 //
 // Raft could make the winner fetch what it lacks. It does something simpler, the **election restriction**: `RequestVote` says where the
 // candidate's log ends, and a server refuses a candidate whose log is less **up to date** than its own. Every entry carries the term of the
 // leader that created it. Of two logs, the one whose last entry has the later term is more up to date; if those terms are equal, the longer
 // one is. Length alone would not do, because a leader that is cut off can pile up entries that will never be committed.
 //
+// For example, take a voter whose three entries have the terms `1 1 2`:
+//
+// | the candidate's log | may it get the vote? |
+// |---|---|
+// | `1 1 1 1 1` | no: it is longer, but ends in an earlier term |
+// | `1 3` | yes: it is shorter, but ends in a later term |
+// | `1 1 2` | yes: it is equally up to date |
+//
 // ### Why the winner has every committed entry
 //
 // In the run above, `x = 1` is committed, so a majority holds it: n1 and n2. A winner needs a majority too, and the two overlap.
 //
-// | | n0 | n1 | n2 |
+// | with the restriction | n0 | n1 | n2 |
 // |---|---|---|---|
 // | log | empty | `x = 1` | `x = 1` |
 // | votes for n0? | yes | **no** | **no** |
@@ -447,8 +468,8 @@ lastElection(blind)                        // a helper that draws it
 // %% [markdown]
 // ### Stage 3: compare logs
 //
-// Add the election restriction. `last` has the `term()` and the `index()` of the server's last entry. The index is its position, counted
-// from 1; both are 0 for an empty log. `asked.last()` has the same for the candidate.
+// Add the election restriction to `MyVote`. `last` has the `term()` and the `index()` of the server's last entry. The index is its
+// position, counted from 1; both are 0 for an empty log. `asked.last()` has the same for the candidate.
 //
 // Refuse a candidate whose log is less up to date than the server's: it ends in an earlier term, or in the same term but is shorter. A
 // later term is adopted whether or not the candidate gets the vote.
@@ -671,7 +692,7 @@ rejoin.timeline("role", "term").title(whoLed(rejoin))
 // %% [markdown]
 // Alone, it starts one hopeless election after another, and its term climbs. When it returns, rule 2 forces a healthy leader to step down.
 //
-// The fix, from Ongaro's thesis, is a **pre-vote**. Before a server increments its term, it asks: "*Would* you vote for me?" The real
+// The fix, from Ongaro's thesis, is the pre-vote. Before a server increments its term, it asks: "*Would* you vote for me?" The real
 // election begins only if a majority says yes, so an isolated server's term stays put. That is not enough, though: once it is back, it may
 // ask before the next heartbeat reaches it. So a server **refuses if it is the leader, or has heard from one within the minimum election
 // timeout**. With a log, it also refuses an asker whose log is less up to date. Answering changes neither its term nor its vote.

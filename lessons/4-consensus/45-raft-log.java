@@ -3,8 +3,8 @@
 //
 // **When may a leader tell a client that its write is final?**
 //
-// Such a write must survive every later crash and election. Yet Raft servers routinely delete entries from their disks, on the word of a
-// leader that never looks at what it is deleting.
+// Such a write must survive every later crash and election. Yet after an election, Raft servers may delete entries from their disks, on
+// the word of a leader that never looks at what it is deleting.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
@@ -33,7 +33,7 @@ repaired.logs("log").terms().asBlocks()
 
 // %% [markdown]
 // Each row is one server's log, its list of clients' commands. An entry holds one command and the term of the leader that received it, and
-// we show only that term. An entry's position, counted from 1, is its **index**.
+// we show only that term. Recall that an entry's index is its position, counted from 1.
 //
 // | | |
 // |---|---|
@@ -45,26 +45,26 @@ repaired.logs("log").terms().asBlocks()
 // %% [markdown]
 // ## 1 · Thirteen entries vanish
 //
-// A leader that crashes halfway leaves the logs unequal. The seven servers above have had a bad week, in which that happened several times.
-// Now the first server wins an election, and a client writes once.
+// A leader that crashes while copying entries leaves the logs unequal. The seven servers above have had a bad week, in which that happened
+// several times. Now the first server wins an election, and a client writes once.
 //
 // These are the logs of figure 7 in the Raft paper. Servers a and b are missing entries, c and d have extra ones after index 10, and e and
-// f have both problems. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its entries. Press **Play**:
-// every log ends up equal to the leader's, and f loses all eight of those entries. Yet no client can have been told that any of the
-// thirteen deleted writes had succeeded.
+// f have entries that differ from the leader's. Server f, for example, led terms 2 and 3, and crashed each time before it had copied its
+// entries. Press **Play**: every log ends up equal to the leader's, and f loses all eight of those entries. Yet no client can have been
+// told that any of the thirteen deleted writes had succeeded.
 //
 // So which entries may vanish, and which never do? We take two sittings: first how entries are copied, and then when they are safe.
 
 // %% [markdown]
 // ## 2 · How it works
 //
-// The service that clients use, here a key-value store, is a state machine: a deterministic program whose state depends only on the
-// commands it has executed. Every server runs a copy. To **apply** an entry is to execute its command on that copy. If all servers apply
-// the same entries in index order, they go through the same states, and any of them can take over.
+// Our clients use a key-value store, a map with `put` and `get`. As in lesson 44, this service is a state machine: a deterministic program
+// whose state depends only on the commands it has executed. Every server runs a copy. To **apply** an entry is to execute its command on
+// that copy. If all servers apply the same entries in index order, they go through the same states, and any of them can take over.
 //
 // An entry can be deleted from a log, but applying it cannot be undone: a client may have seen the result. So a server applies an entry
-// only once it is **committed**, which means that no later leader can lack it. Raft's task is to copy entries and to find out when they
-// are committed.
+// only once it is committed. Lesson 44 called such an entry final; more precisely, no later leader can lack it. Raft's task is to copy
+// entries and to find out when they are committed.
 //
 // Lesson 44 gave us at most one leader per term. That leader alone decides what goes into the log. Entries flow only from the leader to
 // the followers, and for as long as a server leads, it only appends to its own log: it never deletes or overwrites an entry.
@@ -131,8 +131,9 @@ normal.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply")
 // A write thus costs one round trip from the leader to the fastest majority, which is Raft's *quorum*. A slow or crashed minority does not
 // delay it. The leader keeps retrying those followers, even after it has replied, until they have every entry.
 //
-// What if the leader crashes halfway? In the next picture, click one of n1's messages and crash n1 for good just before or just after it
-// is sent. Can you make Ann's entry vanish? Can you make it survive although she gets no reply?
+// What if the leader crashes halfway? In the next picture, click one of n1's messages, and crash n1 permanently, either just before or
+// just after it sends that message. Can you make Ann's entry vanish? Can you make it survive although she gets no reply? Ann's `tell`
+// sends one message to one server and does not wait. `check` and `measure` report the outcome of each attempt.
 
 // %% jupyter={"source_hidden": true}
 // Helper: isKept(run), whether the latest leader has an entry
@@ -166,12 +167,12 @@ single.touch().between(ms(writeAt - 2), ms(writeAt + 10))
 // ### Your turn: the commit rule
 //
 // Our servers elect leaders, replicate entries and apply them; *you* decide what is committed. Both methods return the server's new commit
-// index, which must never fall below the present one, `now.commitIndex()`. There are three stages; until the last, our code handles the
-// cases that you have not reached.
+// index, which must never fall below the present one, `now.commitIndex()`. There are three stages, and our code fills in for those that
+// you have not reached.
 //
-// **Stage 1: count copies.** Write `leader`, which is called whenever some server has stored an entry. Commit whatever a majority has
-// stored. The leader has `now.lastIndex()` entries, and for now it created them all itself. `now.matchIndex()` is a read-only list with one
-// number for each **other** server. Clusters have three to five servers.
+// **Stage 1: count copies.** Write `leader`, which is called whenever the leader learns that a server has stored an entry. Commit whatever
+// a majority has stored. The leader has `now.lastIndex()` entries, and for now it created them all itself. `now.matchIndex()` is a
+// read-only list with one number for each **other** server. Clusters have three to five servers.
 //
 // Try it by hand first: five servers have the leader's log up to entries 9, 7, 7, 4 and 2. How much of it does a majority have?
 
@@ -487,8 +488,8 @@ consistency
 //
 // ### Late requests
 //
-// Rules 2 and 4 deal with the past. Take three servers, S1 to S3, of which S1 leads. First, a delayed request reaches S2 after a newer,
-// longer one. Then S1, which does not know that it has been replaced, tries to replicate an entry.
+// Rules 2 and 4 protect a follower from outdated requests. Take three servers, S1 to S3, of which S1 leads. First, a delayed request
+// reaches S2 after a newer, longer one. Then S1, which does not know that it has been replaced, tries to replicate an entry.
 
 // %% jupyter={"source_hidden": true}
 // Helper: lateRequests() plays this story on three Replica objects, and draws their logs
@@ -521,10 +522,11 @@ lateRequests()    // a helper: plays this story on three Replica objects
 //
 // A follower does no counting. `follower` is called when it has accepted a request, which carries the leader's commit index,
 // `now.leaderCommit()`. The request shows that the two logs match up to `now.lastNewEntry()`, which is `prevLogIndex` plus the number of
-// entries sent. A request of limited size may stop short of what the leader has committed, and whatever the follower holds beyond that
-// point may be left over from another leader.
+// entries sent. Requests have a limited size, so the leader may have committed up to entry 9 while its request ends at entry 5. The
+// follower's own entries 6 and 7 may then be left over from another leader, like those of e.
 //
-// Commit as much as is safe. Remember that the request may be an old one.
+// Write `follower` in `MyCommit`: commit every entry that the leader has committed and that is known to match the leader's log. The
+// request may be an old one, but the commit index must never decrease.
 
 // %%
 grade("45-commit", MyCommit.class)
@@ -686,8 +688,9 @@ grade("45-commit", MyCommit.class)
 // 2. **The winner's log ends in a later term.** Its last entry then comes from a leader after E's, which we already know to have had E. By
 //    log matching, the winner has E too.
 //
-// Figure 8 slips through case 2: the leader of term 3 came after the entry was created, but before it was counted. The commit rule leaves
-// no term between the two. [The full proof](#The-proof-of-leader-completeness) fills in the details.
+// In figure 8, case 2 fails. The entry was created in term 2 and its copies were counted in term 4, so the leader of term 3 could be
+// elected without it. Under the commit rule, creating and counting happen in the same term, so no such leader exists. [The full
+// proof](#The-proof-of-leader-completeness) fills in the details.
 //
 // What clients rely on is **state machine safety**: *no two servers apply different entries at the same index.* It follows directly. A
 // server applies an entry only if some leader has committed it. If two leaders both committed index i, the later one had the earlier one's
