@@ -17,11 +17,13 @@ import distsys.judge.grade.Scope;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.see.StateGraph;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Order;
                 + "the outcome open forever. Where every move settles it, the right answer is -1: such a configuration is critical, or "
                 + "settled already.",
         visible = @Runs(seeds = 6, length = 6, nodes = 3), submission = @Runs(seeds = 12, length = 12, nodes = 3))
-@Stage(id = "valence", title = "Find the valence", seeds = 2, checks = "valence",
+@Stage(id = "valence", title = "Find the valence", seeds = 2, checks = {"smallProtocol", "valence"},
         task = "Write `valence`: the values decided in this configuration or in any that can be reached from it, in increasing order. "
                 + "Moves may form cycles, and may go on after a decision.",
         calls = {"protocol.at(c).decided(): the value decided in configuration c, or -1 if there is none",
@@ -137,6 +139,34 @@ public final class AdversaryExercise implements Exercise {
             ask(atRare, 0, Protocols.truth(rare), "in a protocol of " + number(RARE)
                     + " configurations, in one of which 1 is decided and in many others 0");
         });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Compare the expected list with yours. Starting from that configuration, which ones does `valence` visit?",
+            "The valence holds every value decided in any reachable configuration, this one included. -1 is not a value.",
+            "Follow every move, with a fresh visited set for each call. Collect each `decided()` that is at least 0 in a TreeSet."})
+    @DisplayName("The valences of a protocol with five configurations are right")
+    void smallProtocol(Trials<Adversary> trials) {
+        var p = new Protocol(List.of(new Configuration(-1, List.of(new Move(0, 1), new Move(1, 2))),
+                new Configuration(-1, List.of(new Move(1, 3))), new Configuration(-1, List.of(new Move(0, 3), new Move(2, 4))),
+                new Configuration(0, List.of()), new Configuration(1, List.of())));
+        int[] truth = Protocols.truth(p);
+        trials.each(trial -> {
+            Adversary adversary = trial.make(p);
+            for (int c = 0; c < truth.length; c++) ask(adversary, c, truth, "in the protocol " + tell(p));
+            trial.illustrate(() -> valences(p));
+        });
+    }
+
+    /** Only for a protocol on which the answer has agreed with the true valences. */
+    private static StateGraph<Integer> valences(Protocol p) {
+        int[] truth = Protocols.truth(p);
+        return StateGraph.<Integer>from(0, c -> {
+            var moves = new LinkedHashMap<String, Integer>();
+            for (Move move : p.at(c).moves()) moves.put("move " + moves.size(), move.to());
+            return moves;
+        }).label(c -> "c" + c + ": " + values(truth[c]) + (p.at(c).decided() < 0 ? "" : "\ndecided " + p.at(c).decided()))
+                .title("The valences that your code found").subtitle("each configuration with the values that can still be decided");
     }
 
     private static void ask(Adversary adversary, int c, int[] truth, String where) {

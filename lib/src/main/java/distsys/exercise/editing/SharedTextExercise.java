@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Order;
                 "new Id(time + 1, me): a new id, provided that apply keeps time up to date",
                 "new Delete(me, applied, target): deletes the character with that id",
                 "visible().get(position).id(): the id of the character at a position"})
-@Stage(id = "concurrent", title = "Concurrent edits", seeds = 42, checks = {"converges", "words"},
+@Stage(id = "concurrent", title = "Concurrent edits", seeds = 42, checks = {"samePlace", "converges", "words"},
         task = "Several people now type at the same place. Starting after its parent, a new character skips greater ids until it "
                 + "meets a smaller one. Your own ids must be greater than all that you have applied.",
         calls = {"a.compareTo(b) > 0: whether id a is greater than id b"})
@@ -80,6 +80,7 @@ public final class SharedTextExercise implements Exercise {
         Team team = Team.after(trial, network, 2 * trial.length() + 1);
         team.join();
         team.settle(network, trial.draws(4));
+        trial.illustrate(team.screens::picture);
         return team;
     }
 
@@ -99,7 +100,13 @@ public final class SharedTextExercise implements Exercise {
         trials.each(trial -> {
             Copy ann = new Copy(trial, "Ann"), bob = new Copy(trial, "Bob");
             List<Edit> edits = write(ann, 2 * trial.length() + trial.size(), trial.draws(5));
-            edits.forEach(bob::receive);
+            var screens = new Screens();
+            screens.add(ann, "makes " + edits.size() + " edits");
+            trial.illustrate(screens::picture);
+            for (int i = 0; i < edits.size(); i++) {
+                bob.receive(edits.get(i));
+                screens.add(bob, "receives edit " + (i + 1));
+            }
             expect(ann.text(), bob, "Ann made " + edits.size() + " edits, and Bob received them in order.");
         });
     }
@@ -128,6 +135,23 @@ public final class SharedTextExercise implements Exercise {
         }).each(trial -> {
             if (trial.length() == 1) nextToADeletion(trial);
             play(trial, Network.CAUSAL);
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Both first characters have the same parent. Where does `apply` put the one that arrives second?",
+            "Insertions after one parent are ordered by id, greatest first, whenever they arrive.",
+            "Start just after the parent, and skip every greater id. Give your own insertions a time above all that you have applied."})
+    @DisplayName("Two people who type at the same place end up with the same text")
+    void samePlace(Trials<SharedText> trials) {
+        trials.each(trial -> {
+            var team = new Team(trial, 2);
+            trial.illustrate(team.screens::picture);
+            for (int who = 0; who < 2; who++) {
+                team.insert(who, 0);
+                team.insert(who, 1);
+            }
+            team.settle(Network.CAUSAL, trial.draws(12));
         });
     }
 

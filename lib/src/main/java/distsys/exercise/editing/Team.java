@@ -44,6 +44,7 @@ final class Team {
     /** A text that a copy has shown. */
     private record Sight(String name, String text) {}
 
+    final Screens screens = new Screens();
     private final Trial<SharedText> trial;
     private final List<Member> members = new ArrayList<>();
     private final List<Sent> sent = new ArrayList<>();
@@ -111,6 +112,7 @@ final class Team {
         member.received().set(sent.size() - 1);
         member.applied().set(sent.size() - 1);
         steps.add(copy.name + (inserts ? " inserts " : " deletes ") + character + ": \"" + copy.text() + "\"");
+        screens.add(copy, (inserts ? "inserts " : "deletes ") + character);
         checkOrder(copy);
     }
 
@@ -124,6 +126,7 @@ final class Team {
         member.received().stream().filter(i -> isReady(member, i)).forEach(member.applied()::set);
         member.copy().receive(sent.get(number).edit());
         steps.add(member.copy().name + " receives " + sent.get(number) + again + ": \"" + text(who) + "\"");
+        screens.add(member.copy(), "receives " + sent.get(number) + again + (isReady(member, number) ? "" : ", which must wait"));
         checkCharacters(member);
         checkOrder(member.copy());
     }
@@ -185,6 +188,7 @@ final class Team {
     }
 
     Violation failure(String headline, String detail) {
+        trial.illustrate(screens::picture);
         return broken(headline, detail + " " + story());
     }
 

@@ -56,7 +56,10 @@ public final class BalancerExercise implements Exercise {
     private static final int REPLAYED_PICKS = 40;
 
     private static Site run(Trial<Picker> trial, Scenario scenario) {
-        return trial.once(scenario, () -> new Site(scenario, trial.draws(scenario.ordinal()), seed -> trial.make(Site.SERVERS, seed)));
+        trial.illustrate(null);       // if the picker throws, the previous scenario's picture would mislead
+        Site site = trial.once(scenario, () -> new Site(scenario, trial.draws(scenario.ordinal()), seed -> trial.make(Site.SERVERS, seed)));
+        trial.illustrate(site::picture);
+        return site;
     }
 
     /** Names the server that had most of these requests. */
@@ -194,7 +197,9 @@ public final class BalancerExercise implements Exercise {
             for (int i = 0; i < COLD_RUNS; i++) {
                 var site = new Site(Scenario.COLD, trial.draws(Scenario.values().length + i), seed -> trial.make(Site.SERVERS, seed));
                 long got = site.count(r -> r.server() == site.odd && r.sent() >= Scenario.REPAIR_MS);
-                if (got > 0) counts.add(got);
+                if (got == 0) continue;
+                counts.add(got);
+                trial.illustrate(site::picture);
             }
             if (counts.isEmpty()) return;
             trial.acted();

@@ -38,4 +38,17 @@ enum Scenario {
         if (now < 3_000) return odd ? 0 : 1;
         return now < 5_000 ? 0.7 : 1;
     }
+
+    /** How the odd server differs, in words that follow its name. */
+    String oddity() {
+        return switch (this) {
+            case STALE -> "is the only idle one at first";
+            case SLOW -> "is ten times as slow as the others";
+            case BROKEN -> "returns only errors";
+            case SILENT -> "never responds";
+            case BROKEN_THEN_REPAIRED, COLD -> "returns errors until it is repaired at 2 s";
+            case SILENT_THEN_REPAIRED -> "is silent until it is repaired at 2 s";
+            case DATABASE -> "keeps working until 3 s, although the database fails from 1 s to 6 s";
+        };
+    }
 }

@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.routing.Picker;
 import distsys.algo.routing.Picker.Loads;
 import distsys.model.Keyed;
+import distsys.see.Chart;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 final class Site {
 
     static final int SERVERS = 10, END_MS = 8_000, TIMEOUT_MS = 1_000;
-    private static final int PER_SECOND = 300, SERVICE_MS = 20, SLOWDOWN = 10, BACKLOG = 6;
+    private static final int PER_SECOND = 300, SERVICE_MS = 20, SLOWDOWN = 10, BACKLOG = 6, BIN_MS = 500;
 
     enum Ending { SUCCEEDED, FAILED, TIMED_OUT }
 
@@ -129,5 +131,21 @@ final class Site {
 
     private double exponential(double mean) {
         return -mean * StrictMath.log(1 - draws.nextDouble());
+    }
+
+    /** The odd server's traffic over time, beside that of an average other server. */
+    Chart picture() {
+        int bins = (int) (end / BIN_MS);        // the last one includes any remainder
+        double[] edges = IntStream.rangeClosed(0, bins).mapToDouble(i -> (i == bins ? end : i * BIN_MS) / 1_000).toArray();
+        double[] toOdd = new double[bins], toOthers = new double[bins];
+        for (Request request : requests) {
+            int bin = Math.min((int) (request.sent() / BIN_MS), bins - 1);
+            double rate = 1 / (edges[bin + 1] - edges[bin]);
+            if (request.server() == odd) toOdd[bin] += rate;
+            else toOthers[bin] += rate / (SERVERS - 1);
+        }
+        return Chart.of("Where your balancer sent the requests").subtitle("server " + odd + " " + scenario.oddity())
+                .x("time (s)").y("requests per second").yFrom(0)
+                .steps("average of the others", edges, toOthers).steps("server " + odd, edges, toOdd);
     }
 }

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Order;
         explanation = "The two halves look at different times, and only the first one counts requests without a response. If you look at "
                 + "responses alone, every store is available.",
         visible = @Runs(seeds = 60, length = 12, nodes = 1), submission = @Runs(seeds = 600, length = 40, nodes = 1))
-@Stage(id = "partition", title = "During the partition", checks = {"cut"}, seeds = 30,
+@Stage(id = "partition", title = "During the partition", checks = {"exampleCut", "cut"}, seeds = 30,
         task = "Start the label with `PC` if a request sent during the partition was never answered, and otherwise with `PA`. "
                 + "For now, end it with `/EL`.",
         calls = {
                 "request.at(): when it was sent; the partition lasts from cut, inclusive, to healed, exclusive",
                 "request.took(): how long the response took, or null if none came",
                 "duration.toNanos(): a Duration as a long"})
-@Stage(id = "latency", title = "The latency", checks = {"calm"}, seeds = 30,
+@Stage(id = "latency", title = "The latency", checks = {"exampleCalm", "calm"}, seeds = 30,
         task = "End the label with `/EL` if the answered requests that were sent outside the partition took less than `far` on average, "
                 + "and otherwise with `/EC`. Don't round to milliseconds.",
         calls = "far: the shortest round trip to another region")
@@ -103,6 +103,32 @@ public final class ClassifierExercise implements Exercise {
                 + ". The cable was cut from " + it.text(it.cut()) + " to " + it.text(it.healed())
                 + ". The responses to other requests took " + it.text(it.mean()) + " on average:" + it.lines(false))
                 .expected(expected, letters.substring(3));
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at the requests between the two upright lines. Does any lack a response, and what does `letters` return?",
+            "One unanswered request that was sent during the partition makes a store PC. Otherwise it is PA.",
+            "Look for a request whose `took()` is null and whose `at()` is at or after `cut`, and before `healed`. Return both halves, "
+                    + "as in PC/EL."})
+    @DisplayName("A store that leaves two requests unanswered during the partition is PC")
+    void exampleCut(Trials<Classifier> trials) {
+        trials.each(trial -> example(trial, ClassifierExercise::firstHalf, "PC: two requests got no response"));
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at the requests outside the two upright lines. Is their average below `far`, and what does `letters` return?",
+            "Only answered requests that were sent outside the partition count, all equally. EL needs an average below `far`.",
+            "Sum their `took()` in nanoseconds. End with /EL if the sum is below their count times `far`, and otherwise with /EC."})
+    @DisplayName("A store whose responses take longer than far on average is EC")
+    void exampleCalm(Trials<Classifier> trials) {
+        trials.each(trial -> example(trial, ClassifierExercise::secondHalf, "EC: the average is above far"));
+    }
+
+    private static void example(Trial<Classifier> trial, BiConsumer<Classifier, Watched> half, String finding) {
+        Watched it = Watched.example();
+        trial.illustrate(() -> it.picture("The requests that your classifier must judge"));
+        half.accept(trial.make(), it);
+        trial.illustrate(() -> it.picture("Your classifier says " + finding));
     }
 
     private static void edges(Trial<Classifier> trial, BiConsumer<Classifier, Watched> half) {

@@ -4,6 +4,7 @@ import distsys.algo.store.Asked;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.NodeId;
+import distsys.see.Chart;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.time.Duration;
@@ -77,6 +78,16 @@ final class Watched {
             edges.add(new Watched(List.of(new Asked(CLIENT, true, at, Duration.ofMillis(700)))));
         }
         return edges;
+    }
+
+    /** A PC/EC store with few enough requests to judge by eye. */
+    static Watched example() {
+        var requests = new ArrayList<Asked>();
+        for (Integer took : new Integer[] {140, 60, 170, 130, 150, null, 40, null, 160, 50, 180, 150}) {
+            Duration at = Duration.ofMillis(125 + 250L * requests.size());
+            requests.add(new Asked(CLIENT, true, at, took == null ? null : Duration.ofMillis(took)));
+        }
+        return new Watched(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofMillis(100), requests);
     }
 
     static Watched of(Trial<?> trial, long purpose) {
@@ -164,5 +175,25 @@ final class Watched {
 
     String text(Duration time) {
         return isExact ? Times.exact(time.toNanos()) : Times.text(time);
+    }
+
+    /** Each request's response time. Those without a response are drawn at zero. */
+    Chart picture(String title) {
+        Chart chart = Chart.of(title).subtitle("outside the partition, responses took " + text(mean()) + " on average")
+                .x("sent at (ms)").y("response time (ms)").xFrom(0).xTo(millis(healed.plus(cut))).yFrom(0)
+                .mark(millis(cut), "cut").mark(millis(healed), "healed");
+        plot(chart, "answered", all.stream().filter(a -> a.took() != null).toList());
+        plot(chart, "no response (drawn at 0)", all.stream().filter(a -> a.took() == null).toList());
+        return chart.line("far", new double[] {0, millis(healed.plus(cut))}, new double[] {millis(far), millis(far)});
+    }
+
+    private static void plot(Chart chart, String name, List<Asked> requests) {
+        if (requests.isEmpty()) return;
+        chart.points(name, requests.stream().mapToDouble(a -> millis(a.at())).toArray(),
+                requests.stream().mapToDouble(a -> a.took() == null ? 0 : millis(a.took())).toArray());
+    }
+
+    private static double millis(Duration time) {
+        return time.toNanos() / 1e6;
     }
 }

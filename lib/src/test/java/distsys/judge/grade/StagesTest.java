@@ -1,6 +1,7 @@
 package distsys.judge.grade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.TestFactory;
 class StagesTest {
 
     private static final Path FROM_THE_CORE = Path.of("src", "test", "resources", "from-the-core");
-    /** Their checks call the answer directly, so there is no trace to draw. */
-    private static final List<String> NOT_SIMULATED = List.of("19c-balancer", "55b-shared-text");
 
     private static Stream<Exercise> staged() {
         return Exercises.ids().stream().map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
@@ -70,10 +69,13 @@ class StagesTest {
         for (int i = 0; i < stages.size(); i++) {
             Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
             if (i == stages.size() - 1 && !Files.exists(file)) break;
-            CheckedRun run = passes(i + 1, exercise, compiled(id, file)).workingRun(i);
-            assertEquals(!NOT_SIMULATED.contains(id), !run.picture().isEmpty(), "whether " + file + " has a run to show");
+            hasPicture(i, passes(i + 1, exercise, compiled(id, file)));
         }
-        passes(stages.size(), exercise, Answers.right(id));
+        hasPicture(stages.size() - 1, passes(stages.size(), exercise, Answers.right(id)));
+    }
+
+    private static void hasPicture(int index, Attempt attempt) {
+        assertFalse(attempt.workingRun(index).picture().isEmpty(), "stage " + (index + 1) + " has no picture");
     }
 
     private static Attempt passes(int stages, Exercise exercise, Class<?> type) {

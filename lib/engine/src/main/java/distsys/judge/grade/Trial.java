@@ -257,7 +257,7 @@ public final class Trial<T> {
         showsLast = true;
     }
 
-    /** Gives a stage's check that simulates nothing a picture, whether it passes or fails. Only the last one is drawn, on demand. */
+    /** Gives a stage's check that simulates nothing a picture, whether it passes or fails. Only the last is drawn; null clears it. */
     public void illustrate(Supplier<Shown> picture) {
         if (tap != null) tap.illustrate(picture);
     }
