@@ -35,8 +35,8 @@ timeline(gate, Model.LINEARIZABLE).title("The change is confirmed, but Bob is se
 // Ann works at an airport. She enters gate 12 for a flight, and later changes it to gate 31. The store confirms both writes. Only then
 // does Bob look up the flight, and he is sent to gate 12.
 //
-// Each row is a client, each bar is an operation, and time runs to the right. Bob's read is **stale**: it misses a write that was
-// acknowledged before the read began. A single copy could not have done that. The subtitle says so with the word *linearizable*, which
+// Each row is a client, each bar is an operation, and time runs to the right. Bob's read is stale, as in lesson 14: it misses a write that
+// was acknowledged before the read began. A single copy could not have done that. The subtitle says so with the word *linearizable*, which
 // we will now make precise.
 //
 // | | |
@@ -69,6 +69,8 @@ timeline(gate, Model.LINEARIZABLE).title("The change is confirmed, but Bob is se
 // > A history is **linearizable** if we can choose one instant within each operation, its *linearization point*, such that every read
 // > returns the value of the last write to its key, in the order of these points.
 //
+// For other objects, such as locks and queues, the definition is the same: each result must be what one copy would give in that order.
+//
 // In the next history, Ann's second write is slow, and Bob and Eve both read while it is in progress. `Story.of` turns text into a
 // history, and `timeline` draws it with a verdict for each model that we name.
 
@@ -100,8 +102,9 @@ timeline(slowWrite, Model.LINEARIZABLE)
 // Each operation is a `Call`: `write()` says whether it is a write, and `value()` is what it wrote or read. The list is in the order in
 // which the calls began. The register is empty at first, which is `null` and not 0, so compare values with `Objects.equals`.
 //
-// In stage 1, no calls overlap. Write `explains`: could a single register that now holds `value` have produced the calls in `left`? If you
-// handle one call and recurse on the rest, you can build on that in stage 2.
+// An order of operations **explains** a read if the read returns the last write to its key in that order. In stage 1, no calls overlap.
+// Write `explains`: could a single register that now holds `value` have produced the calls in `left`? If you handle one call and recurse
+// on the rest, you can build on that in stage 2.
 
 // %%
 class MyChecker implements RegisterChecker {
@@ -136,9 +139,9 @@ grade("50-register-checker", MyChecker.class)
 // three, so it waits for a majority, two of the three. Any two majorities share a replica, so a read always meets a replica that the last
 // completed write reached.
 //
-// The reader may then get two different values, and must know which is newer. So each replica stores a **version**: the value together
-// with a counter. We write `v2: 31` for the value 31 with counter 2. A client may ask any replica, which then *coordinates* the operation.
-// A write has two phases:
+// The reader may then get two different values, and must know which is newer. So each replica stores a **version**: here, the value
+// together with a counter. We write `v2: 31` for the value 31 with counter 2. A client may ask any replica, which then *coordinates* this
+// one operation. A write has two phases:
 //
 // 1. **Query.** The coordinator sends `Query` to all replicas, itself included. Each sends its version in a `Reply`. The coordinator waits
 //    for a majority and picks the newest version.
@@ -198,8 +201,8 @@ reveal(question, ModelMap.of(newThenOld).verdict(Model.LINEARIZABLE) == Verdict.
 
 // %% [markdown]
 // Bob saw 31, so the write's point is before mark 5, where his read ends. Eve saw 12, so the point is after mark 6, where hers begins. No
-// instant is both. Linearizability thus demands more than seeing every completed write: **once any read has returned a value, no later
-// read may return an older one**.
+// instant is both. Linearizability thus demands more than seeing every completed write: **once any read has returned a value, no read that
+// begins afterwards may return an older one**.
 //
 // Bob was given a value that only a minority had. So before a read returns, it must make sure that a majority has its value, by running
 // the store phase with the version that it found. This is the **write-back**. It can be skipped if all replies in the majority carried the
@@ -353,8 +356,8 @@ labelled(normal).request("Read")                         // follow the first rea
 // ### Why it is linearizable
 //
 // Everything follows from one fact: **when an operation returns, a majority has its version or a newer one, and always will.** A write
-// ensures this with its store phase, and a read with its write-back (rule 1). It stays true because no replica goes back to an older
-// version (rule 2).
+// ensures this with its store phase, and a read with its write-back (`RULE 1` in the code). It stays true because no replica goes back to
+// an older version (`RULE 2`).
 //
 // Now let operation B begin after operation A has returned. B's query reaches a majority, which shares a replica with A's majority, so B
 // finds A's version or a newer one. If B is a read, it returns nothing older than A did. If B is a write, it picks a higher counter.
@@ -368,12 +371,15 @@ labelled(normal).request("Read")                         // follow the first rea
 // You need linearizability when clients also communicate outside the store, as when Ann changes the gate and then phones Bob, or when they
 // must agree on a current fact, such as who holds a lock. That is why etcd, a store for such facts, is linearizable by default.
 //
-// The price is waiting. ABD needs one or two round trips to a majority for every operation, so a replica that is cut off cannot answer. No
-// algorithm avoids this: if a write completes on one side of a partition, the other side must either keep a reader waiting or risk a stale
-// answer. [Lesson 52](52-cap-and-pacelc.ipynb) explores that choice.
+// The price is waiting. ABD needs one or two round trips to a majority for every operation, so a replica that is cut off cannot answer.
+// Other algorithms save round trips, but none escapes the CAP theorem: if a write completes on one side of a partition, the other side
+// must either keep a reader waiting or risk a stale answer. [Lesson 52](52-cap-and-pacelc.ipynb) explores that choice.
 //
-// ABD also cannot provide compare-and-set. Two coordinators could both see 12 in the query phase, and both go ahead. Choosing one winner
-// takes consensus, such as [Raft](../4-consensus/45-raft-log.ipynb).
+// Why not simply read from a leader? It may have been replaced without knowing it, and so miss newer writes. It must first check with a
+// majority that it still leads, or hold a lease.
+//
+// ABD cannot provide compare-and-set ("write 31 only if the value is still 12"). Two coordinators could both see 12 in the query phase,
+// and both go ahead. Choosing one winner takes consensus, such as [Raft](../4-consensus/45-raft-log.ipynb).
 //
 // ### Stage 2: concurrent calls
 //
@@ -386,8 +392,10 @@ labelled(normal).request("Read")                         // follow the first rea
 //   and `returned()` is later than every other time.
 // - The same value may be written more than once. Histories have at most twenty calls.
 //
-// You need not search for the moments, only for an order that *explains* every read: the read returns the last write before it. Which of
-// the remaining calls could take effect first? And what should happen if that choice leads to a read that you cannot explain?
+// You need not search for the moments, only for an order that explains every read. Suppose that writes of 12 and 31 overlap, and after
+// both have returned, a read returns 12. The read cannot go first, because other calls returned before it began. Try the write of 12
+// first: then 31 follows, and the read is not explained. So go back and try 31 first, which works. Make `explains` search like this,
+// giving each attempt its own copy of the remaining calls.
 
 // %%
 grade("50-register-checker", MyChecker.class)
@@ -399,13 +407,13 @@ grade("50-register-checker", MyChecker.class)
 // ## 4 · Sequential consistency: order without recency
 //
 // What can we give up in order to wait less? Linearizability makes two promises. One is **order**: all clients see the same sequence of
-// operations. The other is **recency**: that sequence agrees with real time. Let's keep only the first. We say that an order of operations
-// **explains** a read if the read returns the last write to its key in that order.
+// operations. The other is **recency**: that sequence agrees with real time. Let's keep only the first.
 //
 // > A history is **sequentially consistent** if one order of all its operations explains every read, and keeps each client's operations in
 // > the order in which that client issued them.
 //
-// To look for such an order, slide the bars left or right, without changing their order within a row. Here is Bob's stale read again:
+// To look for such an order, slide the bars left or right, without changing their order within a row. Here is Bob's stale read again,
+// drawn twice: where it really happened, and where we slide it.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob's stale read, slid into the past
@@ -440,7 +448,8 @@ timeline(flags, Model.SEQUENTIAL)
 // ## 5 · Causal consistency: order only what is related
 //
 // How much order can we keep if no client is to wait? An answer must follow its question, but two unrelated posts may appear in either
-// order. So let's demand an order only where one operation may have *caused* another. Operation A **causally precedes** B if
+// order. So let's demand an order only where one operation may have *caused* another. Much as with lesson 15's happened-before, operation
+// A **causally precedes** B if
 //
 // - the same client issued A before B, or
 // - B is a read that returned the value written by A, or
@@ -449,9 +458,12 @@ timeline(flags, Model.SEQUENTIAL)
 // > A history is **causally consistent** if each client has its own order, of all writes and its own reads, that explains those reads and
 // > never puts an operation ahead of one that causally precedes it.
 //
-// Two clients may now have different orders. That allows the two flags: neither write causally precedes the other, so each client may put
-// the other's write last. But it forbids the next history. In a forum, Ann posts a question (Q), Bob reads it and posts an answer (A), and
-// Eve sees the answer but no question:
+// Two clients may now have different orders. That allows the two flags: neither write causally precedes the other, so Ann's order can be
+// "Ann writes, Ann reads, Bob writes", and Bob's the mirror image. A still weaker model, **PRAM** (*pipelined RAM*), drops the chains: a
+// client's order need only keep the operations of each client in sequence.
+//
+// The next history tells the two apart, because it breaks a rule called *writes follow reads*. In a forum, Ann posts a question (Q), Bob
+// reads it and posts an answer (A), and Eve sees the answer but no question:
 
 // %%
 var forum = Story.of("""
@@ -464,10 +476,9 @@ var forum = Story.of("""
 timeline(forum, Model.PRAM, Model.CAUSAL)
 
 // %% [markdown]
-// A chain leads from Ann's write through Bob's answer to Eve's last read, so that read had to return the question. The broken link, from
-// what Bob read to what he wrote, is called *writes follow reads*. The title also names a weaker model, **PRAM** (*pipelined RAM*), in
-// which a client's order need only keep *each single client's* operations in sequence. The two posts have different writers, so PRAM lets
-// Eve see them in either order.
+// A chain leads from Ann's write through Bob's answer to Eve's last read, so that read had to return the question. Bob's write should have
+// followed what he had read. But his read is not part of Eve's order, and the two posts have different writers, so PRAM lets her see them
+// in either order.
 //
 // A causal store answers a write immediately, and then sends it to the other replicas with a list of the writes that it depends on. They
 // hold it back until they have applied those. This works even in a partition, provided that each client is **sticky**: it stays with one
@@ -479,7 +490,7 @@ timeline(forum, Model.PRAM, Model.CAUSAL)
 // ## 6 · The session guarantees
 //
 // Many web applications send all writes to one database server, the leader, and spread the reads over followers, which copy its
-// writes a little later. Each read may go to a different server. Here Ann uploads picture 1, and the follower lags behind:
+// writes a little later. Each read may go to a different server. Here Ann uploads photo 1, and the follower lags behind:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a leader, a lagging follower, and two clients that move between them
@@ -505,18 +516,32 @@ withValues(lagging).rows("Ann", "leader", "follower", "Bob").toScale()
         .title("A lagging follower hides Ann’s own write, and takes Bob back in time").subtitle("the leader’s copy arrives last")
 
 // %% [markdown]
-// Ann's upload is confirmed, but her next read goes to the follower, and her picture is missing. Bob sees the picture at the leader,
-// reloads the page, and it is gone. A *session* is one client's sequence of operations. Four **session guarantees** each rule out one
-// surprise:
+// Ann's upload is confirmed, but her next read goes to the follower, and her photo is missing. Bob sees the photo at the leader, reloads
+// the page, and it is gone. A *session* is one client's sequence of operations. Four **session guarantees** each rule out one surprise:
 //
 // - **Read your writes:** after a client has written a key, its reads of that key return that write or a later one. This protects Ann, but
 //   not Bob.
-// - **Monotonic reads:** once a client has seen a write, its later reads never return an older state. This protects Bob, but not Ann.
-// - **Monotonic writes:** a client's writes take effect everywhere in the order in which it issued them.
+// - **Monotonic reads:** once a client has seen a write, its later reads of that key never return an older one. This protects Bob, but not
+//   Ann.
+// - **Monotonic writes:** a client's writes take effect everywhere in the order in which it issued them. Otherwise a link could appear
+//   before the photo that it points to.
 // - **Writes follow reads:** a client's write takes effect everywhere only after the writes that it had read. The forum lacked this.
 //
 // Followers that apply one leader's log in order provide the last two. For the first two, the client remembers the highest log position
 // that it has written or seen, and reads only from a replica that has reached it.
+//
+// Here are the models side by side. Each of the first four implies those below it, except for eventual consistency.
+//
+// | model | what it promises | can both sides of a partition answer? |
+// |---|---|---|
+// | linearizable | one order, which agrees with real time | no |
+// | sequential | one order, which keeps each client's sequence | no |
+// | causal | causes before effects; includes all four session guarantees | yes, with sticky clients |
+// | PRAM | each client's sequence; includes all but writes follow reads | yes, with sticky clients |
+// | eventual | only that replicas converge | yes |
+//
+// Don't confuse linearizability with *serializability* ([lesson 50b](50b-isolation-levels.ipynb)). That makes whole transactions, each of
+// which may touch many keys, appear to run one at a time, but in an order that may ignore real time.
 //
 // ## What to remember
 //
@@ -524,7 +549,7 @@ withValues(lagging).rows("Ann", "leader", "follower", "Bob").toScale()
 //   copy.
 // - Overlapping majorities are not enough: a read must also make sure that a majority has the value that it returns.
 // - From strong to weak: linearizable, sequential, causal, PRAM. Only the first rules out stale reads, and only the last two let both
-//   sides of a partition keep answering.
+//   sides of a partition keep answering sticky clients.
 //
 // Test yourself, and then try [the reading](#The-reading):
 //
@@ -536,7 +561,7 @@ withValues(lagging).rows("Ann", "leader", "follower", "Bob").toScale()
 // <details><summary>Answers</summary>
 //
 // 1. Yes. A write without a response may take effect at any later time.
-// 2. Otherwise it might pick a low counter, and lose against a write that had completed earlier.
+// 2. Otherwise it might pick a low counter, and lose to a write that had completed earlier.
 // 3. Only linearizability. The phone call is not in the history, so only real time connects the two operations.
 // 4. No. For each flag alone, we can put the read before the write. No order does so for both.
 // </details>

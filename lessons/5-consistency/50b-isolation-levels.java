@@ -76,7 +76,8 @@ stepByStep("Lost update: Bob overwrites a balance that he never saw", "before: c
 // ## 2 · Which transaction must come first?
 //
 // We can test for serializability without trying every order. Each committed write creates a new **version** of its key, and the versions
-// of a key form a sequence. If two transactions touch the same key and at least one writes it, that can force their order in three ways:
+// of a key form a sequence that starts with `nothing`. If two transactions touch the same key and at least one writes it, that can force
+// their order in three ways:
 //
 // | dependency | what happened | why A must come before B |
 // |---|---|---|
@@ -114,7 +115,8 @@ dependencies(audit, Model.SERIALIZABLE)
 // %% [markdown]
 // Follow the two orange arrows; the blue ones only say that the bank's setup comes first. Bob saw Ann's b, so he comes after her: `wr(b)`.
 // He missed her a, so he comes before her: `rw(a)`. That is a cycle, and indeed his total of 110 never existed. This anomaly is **read
-// skew**. *Try it:* let Bob read 50 from b, and the cycle is gone.
+// skew**: seeing one key from before another transaction's commit, and one from after it. *Try it:* let Bob read 50 from b, and the cycle
+// is gone.
 //
 // ### Serializable does not mean recent
 //
@@ -132,8 +134,8 @@ dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 // The order "Bob, then Ann" explains everything, so this is serializable. **Strict serializability** adds a fourth kind of arrow,
 // `realtime`: if A finished before B began, A must come first. Now there is a cycle.
 //
-// Strict serializability is lesson 50's linearizability, with the whole database as the object and transactions as the operations. Plain
-// serializability ignores real time.
+// Strict serializability is lesson 50's linearizability, with the whole database in place of one register, and transactions as the
+// operations. Plain serializability ignores real time.
 //
 // ### Your turn: tell two models apart
 //
@@ -141,10 +143,10 @@ dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 // gets the names of two models, and returns such a history as text. There will be eight pairs, each with a different `keeps`, so you can
 // switch on that and return `""` for the rest.
 //
-// - Each line is one transaction, such as `a: read x nothing, write y 1`, and begins after the previous line has finished. `|` separates
+// - Write a transaction as `ann: read x nothing, write y 1`. Each line begins after the previous line has finished. `|` separates
 //   concurrent transactions, and `!` at the end aborts one.
 // - Keys start as `nothing`. Values are whole numbers; never write the same one twice to a key, so that each read identifies its write.
-// - Instead, all keys may be lists, with steps such as `append x 1` and `read x [1, 2]`.
+// - Optionally, make all keys lists: `append x 1` adds an element, and `read x [1, 2]` returns the whole list.
 // - Use at most forty transactions. `modelMap(Story.of("…"))` shows which models a history satisfies.
 //
 // In stage 1, keep `serializable` and break `strict-serializable`. Work from the definitions, without looking back.
@@ -184,8 +186,8 @@ stepByStep("Dirty read: Bob sees money that never existed", "before: cash=100 ·
         "ann: write cash=900", "bob: read cash→900", "ann: abort", "bob: commit"))
 
 // %% [markdown]
-// The traditional remedy is a lock on each key. A *write lock* keeps all other locks off that key. A *read lock* keeps only writers out. A
-// transaction that cannot get its lock waits. The longer locks are held, the fewer anomalies remain:
+// The traditional remedy is a lock on each key. A *write lock* excludes every other lock on that key. A *read lock* excludes only write
+// locks. A transaction that cannot get its lock waits. The longer locks are held, the fewer anomalies remain:
 //
 // - **Read uncommitted** holds write locks until the transaction ends, which prevents dirty writes. Readers take no locks.
 // - **Read committed** also prevents dirty reads: a reader takes a lock for the moment of the read, or is shown the last committed value.
@@ -367,8 +369,9 @@ interleaving(new Database(), depositSteps)
 //
 // ### Stage 2: snapshots
 //
-// Add a history that keeps `read-committed` and breaks `snapshot-isolation`. Every read must name its result, since no database fills it
-// in. What can a transaction that sees only committed values still get wrong?
+// Add a history that keeps `read-committed` and breaks `snapshot-isolation`. Use the notation of stage 1, not a schedule: keep each
+// transaction's steps together, leave out `commit`, and give every read its result. What can a transaction that sees only committed values
+// still get wrong?
 
 // %%
 grade("50-separations", MySeparations.class)
@@ -453,7 +456,7 @@ interleaving(new Validating(), maintenance)
 // %% [markdown]
 // Bob aborts, because s1 has changed since he read it. Why is the result serializable? A writer that passes the test would have read the
 // same values at the moment of its commit, so it is as if it had run entirely at that moment. A transaction that only reads has in effect
-// run at the moment of its snapshot. Those moments give us the serial order.
+// run at the moment of its snapshot. Those moments give us the one-at-a-time order.
 //
 // Validation is cautious: it aborts for one `rw` arrow, which is not yet a cycle. Under snapshot isolation, every cycle has two `rw`
 // arrows in a row ([proof](#Serializable-snapshot-isolation)). **Serializable snapshot isolation** (SSI) tracks reads, and aborts only
