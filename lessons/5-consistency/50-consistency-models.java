@@ -707,7 +707,7 @@ distsys.see.StateGraph.from(Model.LINEARIZABLE, model -> {
 // | sequential | one order, which agrees with each client's own | the two flags | no |
 // | causal | causes before effects | the answer without its question | to sticky clients |
 // | PRAM | each writer's writes in order | the dead link | to sticky clients |
-// | read your writes | I see what I wrote | Ann's missing picture | to sticky clients |
+// | read your writes | I see what I wrote | Ann's missing photo | to sticky clients |
 // | monotonic reads | what I saw does not vanish | Bob's reload | yes; see below |
 // | monotonic writes | my writes appear in order | the dead link | yes; see below |
 // | writes follow reads | my writes appear after what I read | the answer without its question | yes; see below |

@@ -118,6 +118,9 @@ dependencies(audit, Model.SERIALIZABLE)
 // skew**: seeing one key from before another transaction's commit, and one from after it. *Try it:* let Bob read 50 from b, and the cycle
 // is gone.
 //
+// The lost update is a cycle too. Bob overwrote Ann's version, so he comes after her (`ww`). But he read the version that she replaced, so
+// he comes before her (`rw`).
+//
 // ### Serializable does not mean recent
 //
 // Does a serializable database always show the latest commit? Ann pays a bill of 80. After her commit, Bob in customer support looks it up
@@ -177,8 +180,9 @@ grade("50-separations", MySeparations.class)
 // ## 3 · The weak levels, one anomaly at a time
 //
 // Suppose that a database does nothing to keep transactions apart. One could then overwrite a value that another has not yet committed, a
-// **dirty write**. If Ann and Bob both book the last seat, he might get the seat and she the bill. A transaction could also read an
-// uncommitted value, a **dirty read**:
+// **dirty write**. Suppose that Ann and Bob both book the last seat, by writing their name to `seat` and then to `bill`. If both of Bob's
+// writes fall between Ann's two, he gets the seat and she gets the bill. A transaction could also read an uncommitted value, a **dirty
+// read**:
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a dirty read, step by step
@@ -209,9 +213,9 @@ stepByStep("Dirty read: Bob sees money that never existed", "before: cash=100 ·
 //
 // 1. **Begin.** The transaction notes the current time as its snapshot.
 // 2. **Write.** The value goes into a private buffer. No other transaction can see it, so there are no dirty reads or writes.
-// 3. **Read (rule 1).** The transaction gets its own buffered write if there is one, and otherwise the newest version that is not later
+// 3. **Read.** The transaction gets its own buffered write if there is one, and otherwise the newest version that is not later
 //    than its snapshot.
-// 4. **Commit (rule 2).** If any key in the buffer has a version later than the snapshot, a concurrent transaction has written it, and this
+// 4. **Commit.** If any key in the buffer has a version later than the snapshot, a concurrent transaction has written it, and this
 //    one aborts: the **first committer wins**. Otherwise the clock advances, and all buffered writes become versions with that same time.
 //
 // This is **snapshot isolation**. (The level also allows a transaction to start from an older snapshot; our database always takes the
@@ -252,7 +256,7 @@ class Database {
         return version == null ? null : version.getValue();
     }
     int readTime(Txn txn) {
-        int time = clock;
+        int time = clock;                              // used only if you delete rule 1
         time = txn.snapshot;                           // RULE 1: read the snapshot
         return time;
     }
@@ -330,8 +334,12 @@ Timeline interleaving(Database db, String schedule) {
     while (writes < log.size() && log.get(writes).startsWith(log.getFirst().split(":")[0] + ": write")) writes++;
     boolean hasSetup = writes > 0 && writes + 1 < log.size() && log.get(writes).equals(log.getFirst().split(":")[0] + ": commit");
     String before = hasSetup ? "before: " + String.join(", ", log.subList(0, writes)).replaceAll("\\S+: write ", "") : "";
-    return stepByStep("Serializable: " + (verdict == Verdict.PASS ? "yes" : verdict == Verdict.FAIL ? "no" : "not checked"),
-            before, log.subList(hasSetup ? writes + 1 : 0, log.size()));
+    var state = new StringJoiner(", ", hasSetup ? " · after: " : "after: ", "").setEmptyValue("");
+    db.versions.forEach((key, all) -> { if (!all.isEmpty()) state.add(key + "=" + all.lastEntry().getValue()); });
+    var aborted = log.stream().filter(step -> step.contains(": abort")).map(step -> step.split(":")[0]).toList();
+    String outcome = aborted.isEmpty() ? " · nobody aborts" : " · aborted: " + String.join(", ", aborted);
+    return stepByStep("Serializable: " + (verdict == Verdict.PASS ? "yes" : verdict == Verdict.FAIL ? "no" : "not checked") + outcome,
+            before + state, log.subList(hasSetup ? writes + 1 : 0, log.size()));
 }
 
 // %%
@@ -459,8 +467,9 @@ interleaving(new Validating(), maintenance)
 // run at the moment of its snapshot. Those moments give us the one-at-a-time order.
 //
 // Validation is cautious: it aborts for one `rw` arrow, which is not yet a cycle. Under snapshot isolation, every cycle has two `rw`
-// arrows in a row ([proof](#Serializable-snapshot-isolation)). **Serializable snapshot isolation** (SSI) tracks reads, and aborts only
-// when it finds such a pair. Neither method makes readers wait, but frequent conflicts mean many retries.
+// arrows in a row ([proof](#Serializable-snapshot-isolation)). **Serializable snapshot isolation** (SSI) keeps rule 2, tracks reads, and
+// also aborts when it finds such a pair. Fewer of its aborts are needless, though some still are. Neither method makes readers wait, but
+// frequent conflicts mean many retries.
 //
 // ### The catch: phantoms
 //
@@ -498,17 +507,17 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 //
 // ## 7 · What does your database provide?
 //
-// Here is what each level prevents (✓), and what it leaves to you.
+// Here is what each level prevents, and what it leaves to you.
 //
-// | anomaly | read uncommitted | read committed | repeatable read | snapshot isolation | serializable |
+// | anomaly | read uncommitted | read committed | repeatable read (with locks) | snapshot isolation | serializable |
 // |---|---|---|---|---|---|
-// | dirty write | ✓ | ✓ | ✓ | ✓ | ✓ |
-// | dirty read | possible | ✓ | ✓ | ✓ | ✓ |
-// | non-repeatable read, read skew | possible | possible | ✓ | ✓ | ✓ |
-// | lost update | possible | possible | ✓ | ✓ | ✓ |
-// | write skew on existing keys | possible | possible | ✓ | possible | ✓ |
-// | phantom in a repeated search | possible | possible | possible | ✓ | ✓ |
-// | write skew through phantoms | possible | possible | possible | possible | ✓ |
+// | dirty write | prevented | prevented | prevented | prevented | prevented |
+// | dirty read | **possible** | prevented | prevented | prevented | prevented |
+// | non-repeatable read, read skew | **possible** | **possible** | prevented | prevented | prevented |
+// | lost update | **possible** | **possible** | prevented | prevented | prevented |
+// | write skew on existing keys | **possible** | **possible** | prevented | **possible** | prevented |
+// | phantom in a repeated search | **possible** | **possible** | **possible** | prevented | prevented |
+// | write skew through phantoms | **possible** | **possible** | **possible** | **possible** | prevented |
 //
 // But SQL's names for the levels mean different things in different products. These results are from Martin Kleppmann's test suite
 // [Hermitage](https://github.com/ept/hermitage); ★ marks the default.
@@ -522,10 +531,11 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 // So look for transactions that read something and then decide what to write. In each case below, be ready to retry after an abort.
 //
 // - **They write the key that they read.** Let the database do the arithmetic (in SQL, `SET cash = cash + 10`), or take a write lock as
-//   you read (`SELECT … FOR UPDATE`).
+//   you read (in SQL, `SELECT … FOR UPDATE` reads a row and takes its write lock).
 // - **They write a different key.** Use serializability, or lock all the rows that they read.
 // - **They rely on a search finding nothing.** Use serializability, or *update* one agreed row, such as the room's, before searching. Only
-//   locking it is not enough under snapshot isolation: Bob would wait, get the lock, search his old snapshot, and still book the room.
+//   locking it is not enough under snapshot isolation: Bob would wait, get the lock, search his old snapshot, and still book the room. A
+//   *unique constraint*, with which the database itself rejects a second row for the same room and hour, also works.
 //
 // ### Stage 4: weaker orders
 //
