@@ -28,8 +28,8 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 // messages. After three rounds they are back where they began. All three are healthy and the network loses nothing, yet they stay
 // undecided *forever*. (They cannot simply count all three values, because a process that they wait for might have crashed.)
 //
-// No safe protocol that tolerates a crash can rule this out, unless it relies on timing or on chance. Fischer, Lynch and Paterson
-// (**FLP**) proved it in 1985. You will watch it happen, make it happen yourself, and see why it cannot be fixed.
+// No protocol that is safe (never disagrees) and tolerates a crash can rule this out, unless it relies on timing or on chance. Fischer,
+// Lynch and Paterson (**FLP**) proved it in 1985. You will watch it happen, make it happen yourself, and see why it cannot be fixed.
 //
 // | | |
 // |---|---|

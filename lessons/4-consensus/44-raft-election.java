@@ -358,7 +358,7 @@ cutOff.timeline("role", "term").title("Does a leader that is cut off step down?"
 //
 // A few good runs prove little. Recall that the model checker `explore` tries *every* order of messages, timeouts and crashes, within
 // limits that we set, and tests election safety after each step. Here the limits are two timers that fire, one crash and one restart;
-// `verdict` shows the result.
+// `verdict` shows the result, an `Exploration`.
 
 // %%
 boolean oneLeaderPerTerm(List<Server> servers) {
@@ -412,8 +412,8 @@ switched
 //
 // With a log, it matters *who* wins. Followers make their logs match the leader's, so a leader that lacked a committed entry would erase
 // it. Let's see that happen, with the complete `Raft` and voters that ignore the logs. n0 is cut off while a client writes `x = 1` through
-// `RaftClient`, which finds the leader for it. `Blind` overrides `isUpToDate`, with which a voter compares the ends of two logs. The
-// library's test `Safety::leaderCompleteness` stops the run if a leader lacks a committed entry.
+// `RaftClient`, whose `put` finds the leader and sends it the write. `Blind` overrides `isUpToDate`, with which a voter compares the ends
+// of two logs. The library's test `Safety::leaderCompleteness` stops the run if a leader lacks a committed entry.
 
 // %% jupyter={"source_hidden": true}
 // Helper: lastElection(run) draws the last election of a run

@@ -133,7 +133,8 @@ normal.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply")
 //
 // What if the leader crashes halfway? In the next picture, click one of n1's messages, and crash n1 permanently, either just before or
 // just after it sends that message. Can you make Ann's entry vanish? Can you make it survive although she gets no reply? Ann's `tell`
-// sends one message to one server and does not wait. `check` and `measure` report the outcome of each attempt.
+// sends her write, a `Put`, to `c.node(1)`, which is n1, and does not wait for the reply, `Ok`. `check` and `measure` report the outcome
+// of each attempt.
 
 // %% jupyter={"source_hidden": true}
 // Helper: isKept(run), whether the latest leader has an entry
@@ -702,8 +703,8 @@ grade("45-commit", MyCommit.class)
 // ### What a real service adds
 //
 // Reads need care too: a leader that has been replaced without knowing it would serve stale reads. The simplest cure is to put each read in
-// the log, like a write; there are [two cheaper ways](#Three-ways-to-read). Systems such as etcd and CockroachDB also replace the start of
-// a long log with a **snapshot**, a saved copy of the state machine, and can add and remove servers. [Lesson
+// the log, like a write; there are [two cheaper ways](#Three-ways-to-read). Databases such as etcd and CockroachDB also replace the start
+// of a long log with a **snapshot**, a saved copy of the state machine, and can add and remove servers. [Lesson
 // 45b](45b-raft-as-a-service.ipynb) covers both.
 
 // %% [markdown]

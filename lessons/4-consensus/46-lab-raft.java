@@ -672,7 +672,7 @@ grade("46-raft-log", MyRaft.class)
 // ### Part C, stage 1: remember votes
 //
 // So far, a crashed server stayed down. Now it restarts as a new object with fresh fields. It votes, crashes, is back a millisecond later,
-// and votes for someone else: the term has two leaders.
+// and votes for someone else: the term has two leaders. The cure is *persistence*: keeping state on disk.
 //
 // **Rule 13. Save and sync `currentTerm`, `votedFor` and the log before you send anything that depends on them.** A leader saves an entry
 // before it counts its own copy. *Why:* a server that forgets its vote can vote twice. One that forgets its term can accept entries from a
@@ -749,7 +749,7 @@ outcome(powerCut.run(ms(1400)))
 // </details>
 //
 // For comparison, here is a recording of our solution in the short power cut. Both notes end up on all three servers. Only the messages
-// between Ann and the leader are drawn; each `Noted` is sent after a follower has acknowledged the entry.
+// between Ann and the leader are drawn; each confirmation, `Noted`, is sent after a follower has acknowledged the entry.
 
 // %% tags=["recorded"]
 // Recorded: our solution in the power cut

@@ -406,7 +406,8 @@ sketch("Two-phase commit, with each promise and decision in a Paxos log", "Bob",
 
 // %% [markdown]
 // A transaction gets its timestamp while it holds all its locks. A conflicting one gets the lock only afterwards, and so gets a larger
-// timestamp: timestamp order is a valid serial order. To keep transactions from waiting for each other's locks forever, Spanner uses
+// timestamp: it is as if they had run one at a time, in timestamp order. To keep transactions from waiting for each other's locks forever,
+// Spanner uses
 // *wound-wait*: an older transaction aborts a younger one whose lock it needs, while a younger one waits for an older one.
 //
 // Ordinary two-phase commit blocks while its coordinator is down. Here every vote and decision is in a replicated log, so a new leader
