@@ -90,7 +90,8 @@ stepByStep("Lost update: Bob overwrites a balance that he never saw", "before: c
 // Draw the committed transactions as boxes and the dependencies as arrows. A *cycle* is a path of arrows that returns to its start. If
 // there is one, no order respects all the arrows. **If the graph has no cycle, the history is serializable**, provided that all reads
 // returned committed versions. To find the order, pick a box with no incoming arrow, which must exist if there is no cycle. Run that
-// transaction first, remove its box, and repeat. Every read gets the same version as before.
+// transaction first, remove its box, and repeat. Every read gets the same version as before. Textbooks call this a *precedence graph*, and
+// a history without a cycle *conflict serializable*.
 //
 // Let's try it. Accounts a and b hold 50 each. Ann moves 10 from a to b, while Bob adds up the two balances. He reads a before her
 // transfer, and b after it.
@@ -149,8 +150,9 @@ dependencies(unpaid, Model.STRICT_SERIALIZABLE, Model.SERIALIZABLE)
 // - Write a transaction as `ann: read x nothing, write y 1`. Each line begins after the previous line has finished. `|` separates
 //   concurrent transactions, and `!` at the end aborts one.
 // - Keys start as `nothing`. Values are whole numbers; never write the same one twice to a key, so that each read identifies its write.
-// - Optionally, make all keys lists: `append x 1` adds an element, and `read x [1, 2]` returns the whole list.
-// - Use at most forty transactions. `modelMap(Story.of("…"))` shows which models a history satisfies.
+// - Optionally, make all keys lists: `append x 1` adds an element, and `read x [1, 2]` returns the whole list, which reveals the order of
+//   the writes.
+// - Use at most forty transactions. `modelMap(Story.of("…"))` shows which models a history satisfies; ignore those that you have not met.
 //
 // In stage 1, keep `serializable` and break `strict-serializable`. Work from the definitions, without looking back.
 
@@ -219,7 +221,8 @@ stepByStep("Dirty read: Bob sees money that never existed", "before: cash=100 ·
 //    one aborts: the **first committer wins**. Otherwise the clock advances, and all buffered writes become versions with that same time.
 //
 // This is **snapshot isolation**. (The level also allows a transaction to start from an older snapshot; our database always takes the
-// newest.) Here is how a snapshot repairs Bob's total from section 2, first as a sketch and then as code.
+// newest.) Here is how a snapshot repairs Bob's total from section 2, first as a sketch and then as code, where rule 1 marks step 3 and
+// rule 2 marks step 4.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a reader keeps its snapshot while a writer commits
@@ -468,8 +471,8 @@ interleaving(new Validating(), maintenance)
 //
 // Validation is cautious: it aborts for one `rw` arrow, which is not yet a cycle. Under snapshot isolation, every cycle has two `rw`
 // arrows in a row ([proof](#Serializable-snapshot-isolation)). **Serializable snapshot isolation** (SSI) keeps rule 2, tracks reads, and
-// also aborts when it finds such a pair. Fewer of its aborts are needless, though some still are. Neither method makes readers wait, but
-// frequent conflicts mean many retries.
+// also aborts when it finds such a pair. Fewer of its aborts are needless, though some still are, since a pair need not be part of a
+// cycle. Neither method makes readers wait, but frequent conflicts mean many retries.
 //
 // ### The catch: phantoms
 //
@@ -491,7 +494,8 @@ stepByStep("Phantoms: each search misses the other’s new row", "before: no boo
 // *predicate*) itself, usually as a range of keys: "all keys that begin with `room/`".
 //
 // Snapshot isolation allows the double booking too, but at least a repeated search finds the same rows in a snapshot. Repeatable read does
-// not promise that, but it prevents the write skew of section 5. So neither level implies the other.
+// not promise that: if Bob searches again after Ann's commit, her booking appears. But it prevents the write skew of section 5. So neither
+// level implies the other.
 //
 // ### Two-phase locking
 //
