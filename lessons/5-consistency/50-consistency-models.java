@@ -92,10 +92,7 @@ timeline(slowWrite, Model.LINEARIZABLE)
 // see that write or a later one, because the write's point is already in the past. That rules out Bob's stale read at the top of the page.
 // *Try it:* let Eve read 12, and watch the points move.
 //
-// A write that gets no response has a bar that never ends: it may take effect at any later time, or never. The definition also extends to
-// other objects, such as queues: in the order of the points, each operation must return what a single copy would. (Grouping several
-// operations into a transaction raises a separate question, *serializability*: do transactions seem to run one at a time, in some order,
-// though not necessarily that of real time? Lesson 50b covers it.)
+// A write that gets no response has a bar that never ends: it may take effect at any later time, or never.
 //
 // ### Your turn: a checker for one register
 //
@@ -375,16 +372,14 @@ labelled(normal).request("Read")                         // follow the first rea
 // must agree on a current fact, such as who holds a lock. That is why etcd, a store for such facts, is linearizable by default.
 //
 // The price is waiting. ABD needs one or two round trips to a majority for every operation, so a replica that is cut off cannot answer.
-// Other algorithms save round trips, but none escapes the CAP theorem: if a write completes on one side, the other side must either keep a
-// reader waiting or risk a stale answer. [Lesson 52](52-cap-and-pacelc.ipynb) explores that choice, known as the CAP theorem.
+// Other algorithms save round trips, but none escapes the CAP theorem: if a write completes on one side of a partition, the other side must
+// either keep a reader waiting or risk a stale answer. [Lesson 52](52-cap-and-pacelc.ipynb) explores that choice.
 //
 // Why not simply read from a leader? It may have been replaced without knowing it, and so miss newer writes. It must first check with a
 // majority that it still leads, or hold a lease.
 //
 // ABD cannot provide compare-and-set ("write 31 only if the value is still 12"). Two coordinators could both see 12 in the query phase,
-// and both go ahead. Choosing one winner takes consensus, such as [Raft](../4-consensus/45-raft-log.ipynb). Even there, reading the
-// leader's copy is not enough: a leader that has been replaced without knowing it would return stale values. It must put the read in its
-// log, or confirm with a majority that it still leads.
+// and both go ahead. Choosing one winner takes consensus, such as [Raft](../4-consensus/45-raft-log.ipynb).
 //
 // ### Stage 2: concurrent calls
 //
