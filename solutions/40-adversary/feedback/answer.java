@@ -1,6 +1,6 @@
 class Villain implements Adversary {
     final Protocol protocol;
-    final int[] waited = new int[3];            // by process, how many moves ago it had one
+    final int[] waited = new int[3];            // by process, moves since its last
 
     Villain(Protocol protocol) { this.protocol = protocol; }
 

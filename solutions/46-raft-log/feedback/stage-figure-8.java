@@ -23,7 +23,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             case Heartbeat _ -> sendHeartbeats();
             case AppendEntries m -> onAppendEntries(from, m);
             case Appended m -> onAppended(from, m);
-            case InstallSnapshot m -> onInstallSnapshot(from, m);
+            case InstallSnapshot m -> onInstallSnapshot(from, m);    // optional part D
         }
     }
 
@@ -60,7 +60,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         role = Role.FOLLOWER;
     }
 
-    void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1, 3 and 5
+    void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1 and 3
         boolean canVote = votedFor == null || votedFor.equals(from);
         int lastTerm = termAt(lastIndex());
         boolean isUpToDate = m.lastLogTerm() > lastTerm

@@ -3,7 +3,7 @@ class MyChecker implements RegisterChecker {
         return explains(calls, null);
     }
 
-    /** Whether the calls that are left can be explained, if the register holds {@code value} now. */
+    /** Whether the calls in left can be explained, if the register holds value. */
     boolean explains(List<Call> left, Long value) {
         if (left.stream().noneMatch(Call::isAnswered)) return true;             // what is left may never have happened
         long firstReturn = left.stream().mapToLong(Call::returned).min().getAsLong();

@@ -1,5 +1,6 @@
 class MyClassifier implements Classifier {
-    @Override public String letters(List<Asked> all, java.time.Duration cut, java.time.Duration healed, java.time.Duration far) {
+    @Override public String letters(List<Asked> all, java.time.Duration cut,
+            java.time.Duration healed, java.time.Duration far) {
         boolean available = true;
         long sum = 0, answers = 0;
         for (Asked a : all) {

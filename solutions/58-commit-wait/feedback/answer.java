@@ -1,7 +1,8 @@
 class MyLeader extends GroupLeader {
-    final Map<String, Long> coming = new TreeMap<>();                       // will become visible here, with this timestamp or a later one
-    final Set<String> mine = new TreeSet<>();                               // those of them that this leader coordinates
-    final List<Read> reads = new ArrayList<>();                             // not answered yet
+    // Transactions not yet released here, each with its smallest possible timestamp
+    final Map<String, Long> coming = new TreeMap<>();
+    final Set<String> mine = new TreeSet<>();      // those that this leader coordinates
+    final List<Read> reads = new ArrayList<>();    // stage 3: not answered yet
 
     @Override protected long prepare(String transaction) {
         coming.put(transaction, latest());
@@ -29,14 +30,15 @@ class MyLeader extends GroupLeader {
     @Override protected void look() {
         for (String transaction : List.copyOf(mine)) {
             long stamp = coming.get(transaction);
-            if (earliest() <= stamp) continue;                              // the commit wait
+            if (earliest() <= stamp) continue;     // the commit wait
             mine.remove(transaction);
             coming.remove(transaction);
             release(transaction, stamp);
             reply(transaction, stamp);
         }
         for (Read read : List.copyOf(reads)) {
-            if (earliest() <= read.at() || coming.values().stream().anyMatch(least -> least <= read.at())) continue;
+            if (earliest() <= read.at() || coming.values().stream()
+                    .anyMatch(least -> least <= read.at())) continue;
             reads.remove(read);
             answer(read);
         }

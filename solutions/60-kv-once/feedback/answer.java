@@ -1,41 +1,31 @@
-class MyStore extends RaftReplica {                                         // or: extends MyRaft
+class MyStore extends RaftReplica {
     record Wanted(NodeId client, int number, Call what) {}
     final Map<String, String> data = new TreeMap<>();
+    final Map<NodeId, ClientReply> sessions = new TreeMap<>();
 
     @Override protected void request(NodeId client, Object request) {
         if (!(request instanceof ClientRequest(int number, Call what))) return;
-        if (propose(new Wanted(client, number, what)) == 0) send(client, new NotLeader(number));
+        int index = propose(new Wanted(client, number, what));
+        if (index == 0) send(client, new NotLeader(number));
     }
 
     @Override protected void applied(int index, Object command) {
         if (!(command instanceof Wanted(NodeId client, int number, Call what))) return;
-        ClientReply before = last.get(client);
-        if (before == null || before.number() < number) last.put(client, new ClientReply(number, carryOut(what)));
-        send(client, last.get(client));                                     // an old answer does no harm: its number says so
+        ClientReply latest = sessions.get(client);
+        if (latest == null || number > latest.number()) {
+            latest = new ClientReply(number, execute(what));
+            sessions.put(client, latest);
+        }
+        if (number == latest.number()) send(client, latest);
     }
 
-    /** By client: the answer to the latest of its requests that was carried out. */
-    final Map<NodeId, ClientReply> last = new TreeMap<>();
-
-    Answer carryOut(Call what) {
-        return switch (what) {
-            case Put(String key, String value) -> { data.put(key, value); yield new Done(); }
-            case Append(String key, String text) -> { data.merge(key, text, String::concat); yield new Done(); }
-            case Get(String key) -> new Value(data.getOrDefault(key, ""));
-        };
-    }
-
-    // ---------------------------------------------------------------- part C
-
-    record All(Map<String, String> data, Map<NodeId, ClientReply> last) {}
-
-    @Override protected Object snapshot() { return new All(Map.copyOf(data), Map.copyOf(last)); }
-
-    @Override protected void restore(Object snapshot) {
-        var all = (All) snapshot;
-        data.clear();
-        data.putAll(all.data());
-        last.clear();
-        last.putAll(all.last());
+    Answer execute(Call what) {
+        switch (what) {
+            case Get(String key) -> { return new Value(data.getOrDefault(key, "")); }
+            case Put(String key, String value) -> data.put(key, value);
+            case Append(String key, String text) ->
+                    data.merge(key, text, String::concat);
+        }
+        return new Done();
     }
 }

@@ -1,4 +1,4 @@
-class MyStore extends RaftReplica {                                         // or: extends MyRaft
+class MyStore extends RaftReplica {
     record Wanted(NodeId client, int number, Call what) {}
     final Map<String, String> data = new TreeMap<>();
 

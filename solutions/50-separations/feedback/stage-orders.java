@@ -1,0 +1,32 @@
+class MySeparations implements Separations {
+    public String history(String keeps, String breaks) {
+        return switch (keeps) {
+            case "serializable" -> """
+                    a: write x 1
+                    b: read x nothing
+                    """;
+            case "read-committed" -> """
+                    a: write x 1, write y 2 | b: read x nothing, read y 2
+                    """;
+            case "snapshot-isolation" -> """
+                    a: read x nothing, write y 1 | b: read y nothing, write x 2
+                    """;
+            case "pram" -> """
+                    a: write x 1
+                    b: read x 1
+                    b: write y 2
+                    c: read y 2
+                    c: read x nothing
+                    """;
+            case "causal" -> """
+                    a: write x 1 | b: write y 2
+                    a: read y nothing | b: read x nothing
+                    """;
+            case "sequential" -> """
+                    a: write x 1
+                    b: read x nothing
+                    """;
+            default -> "";
+        };
+    }
+}

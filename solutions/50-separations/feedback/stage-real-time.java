@@ -1,0 +1,11 @@
+class MySeparations implements Separations {
+    public String history(String keeps, String breaks) {
+        return switch (keeps) {
+            case "serializable" -> """
+                    a: write x 1
+                    b: read x nothing
+                    """;
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,17 @@
+class MySeparations implements Separations {
+    public String history(String keeps, String breaks) {
+        return switch (keeps) {
+            case "serializable" -> """
+                    a: write x 1
+                    b: read x nothing
+                    """;
+            case "read-committed" -> """
+                    a: write x 1, write y 2 | b: read x nothing, read y 2
+                    """;
+            case "snapshot-isolation" -> """
+                    a: read x nothing, write y 1 | b: read y nothing, write x 2
+                    """;
+            default -> "";
+        };
+    }
+}
