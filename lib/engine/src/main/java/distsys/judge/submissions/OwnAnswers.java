@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 record OwnAnswers(String exercise, String name, List<Marked> marked, String problem) {
 
-    private static final String STRING = "\"((?:\\\\.|[^\"\\\\\n])*)\"", VALUE = "(?:\"(?:\\\\.|[^\"\\\\\n])*\"|\\d+)";
+    private static final String STRING = "\"((?:\\\\.|[^\"\\\\\n])*+)\"", VALUE = "(?:\"(?:\\\\.|[^\"\\\\\n])*+\"|\\d+)";
     private static final Pattern EACH = Pattern.compile(STRING + "|(\\d+)");
 
     OwnAnswers {

@@ -14,9 +14,12 @@ import jdk.jshell.Snippet;
 /** Finds the mistakes in code that JShell has rejected, or has accepted with unresolved references. */
 public final class Slips {
 
-    /** Matches strings, characters and comments. It is a compile-time constant, so using it does not make a tab download this class. */
-    public static final String NO_CODE = "(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*\""
-            + "|'(?:\\\\.|[^'\\\\\n])+'|//[^\n]*|/\\*.*?\\*/";
+    /**
+     * Matches strings, characters and comments. It is a compile-time constant, so using it does not make a tab download this class.
+     * The quantifiers are possessive because a greedy one uses stack for each character, and a recorded run is a very long string.
+     */
+    public static final String NO_CODE = "(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*+\""
+            + "|'(?:\\\\.|[^'\\\\\n])++'|//[^\n]*|/\\*.*?\\*/";
 
     private static final int MOST = 5;
 

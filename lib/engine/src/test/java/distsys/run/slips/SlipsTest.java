@@ -117,4 +117,9 @@ class SlipsTest {
                     assertTrue(advice.contains(fix), advice);
                 });
     }
+
+    @Test @DisplayName("a string as long as a recorded run does not overflow the stack")
+    void longString() {
+        assertEquals("recorded()", ("recorded(\"" + "a\\n".repeat(50_000) + "\")").replaceAll(Slips.NO_CODE, ""));
+    }
 }
