@@ -35,7 +35,11 @@ export class JupyterLab {
    * @jupyterlab/cells. The toolbar names the kernel sooner, as soon as it has been asked for.
    */
   async open(path) {
-    await Promise.all([this.page.waitForEvent('websocket', (socket) => socket.url().includes('/api/kernels/')), this.show(path)]);
+    await Promise.all([this.kernelConnection(), this.show(path)]);
+  }
+
+  kernelConnection() {
+    return this.page.waitForEvent('websocket', (socket) => socket.url().includes('/api/kernels/'));
   }
 
   /** Leaves the request for a kernel unanswered: saved outputs must work without one, and a JVM takes seconds to start. */
@@ -62,8 +66,10 @@ export class JupyterLab {
     return this.read(path);
   }
 
-  async stopKernels() {
-    for (const { id } of await (await this.#request('GET', 'sessions')).json()) await this.#request('DELETE', `sessions/${id}`);
+  /** Stops one notebook's kernel, or without a path, all of them. */
+  async stopKernels(path = '') {
+    const sessions = await (await this.#request('GET', 'sessions')).json();
+    for (const { id } of sessions.filter((session) => session.path.endsWith(path))) await this.#request('DELETE', `sessions/${id}`);
   }
 
   #onServer(path) {

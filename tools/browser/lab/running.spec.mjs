@@ -87,7 +87,8 @@ test('Shift-Enter alone goes through the first lesson, and keeps each output in 
     if (index === answer) await expect(cell.locator('details:not([open]) > summary')).toBeVisible();
     await page.keyboard.press('Shift+Enter');
     if (!isCode(model)) continue;
-    await expectFinished(cell);
+    if (model.metadata.jupyter?.source_hidden) await expect(cell).toContainClass('distsys-has-run'); // it has no prompt
+    else await expectFinished(cell);
     if (await output.count() === 0) continue;
     await expect(async () => {
       const { y, height } = await output.boundingBox();
