@@ -1,6 +1,6 @@
 """A cell tagged `recorded` runs with the reference answers. Learners get its picture, and neither its code nor theirs.
 
-The picture is packed into the built cell's source, so it needs no other file on a desk or in a tab. distsys.see.html.Recording reads it.
+The picture is packed into the built cell's source, so it needs no other file on a desk or in a tab. distsys.Recording reads it.
 """
 
 import base64

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.consistency.Story;
-import distsys.judge.check.map.Linearization;
+import distsys.judge.check.drawing.Linearization;
 import distsys.judge.check.txn.Model;
 import distsys.judge.check.txn.Transaction;
 import distsys.see.Timeline;

@@ -1,6 +1,6 @@
 package distsys;
 
-import distsys.judge.check.map.HistoryDrawing;
+import distsys.judge.check.drawing.HistoryDrawing;
 import distsys.judge.check.txn.Model;
 import distsys.see.Shown;
 import distsys.trace.History;

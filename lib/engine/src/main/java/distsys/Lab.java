@@ -23,7 +23,6 @@ import distsys.see.Shown;
 import distsys.see.Showpiece;
 import distsys.see.SideBySide;
 import distsys.see.SpaceTime;
-import distsys.see.html.Recording;
 import distsys.see.touch.Knob;
 import distsys.trace.History;
 import distsys.trace.Trace;

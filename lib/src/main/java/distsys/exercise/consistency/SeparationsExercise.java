@@ -5,7 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.consistency.Separations;
 import distsys.algo.consistency.Story;
 import distsys.judge.check.Verdict;
-import distsys.judge.check.map.HistoryDrawing;
+import distsys.judge.check.drawing.HistoryDrawing;
 import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Model;
 import distsys.judge.grade.Asks.Runs;

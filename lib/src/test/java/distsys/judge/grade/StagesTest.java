@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import distsys.Depth;
 import distsys.exercise.Answers;
 import distsys.judge.progress.Progress;
 import distsys.judge.submissions.Reference;
@@ -53,7 +54,7 @@ class StagesTest {
     @TestFactory Stream<DynamicTest> eachAnswerFromTheCoreAlonePassesItsStageAndFailsTheNext() {
         return staged().filter(e -> Files.isDirectory(FROM_THE_CORE.resolve(e.id()))).map(exercise -> dynamicTest(exercise.id(), () -> {
             List<Stage> stages = Stages.of(exercise);
-            for (int i = 0; i < stages.size(); i++) {
+            for (int i = 0; i < Depth.of(stages.size() - 1, stages.size()); i++) {     // the last stage runs the whole visible check
                 passes(i + 1, exercise, compiled(exercise.id(), FROM_THE_CORE.resolve(exercise.id(), stages.get(i).id() + ".jsh")));
             }
         }));

@@ -1,10 +1,9 @@
-package distsys.see.html;
+package distsys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.Lab;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

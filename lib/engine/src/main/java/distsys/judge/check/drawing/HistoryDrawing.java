@@ -1,6 +1,7 @@
-package distsys.judge.check.map;
+package distsys.judge.check.drawing;
 
 import distsys.judge.check.Verdict;
+import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Found;
 import distsys.judge.check.txn.Isolation;
 import distsys.judge.check.txn.MicroOp;

@@ -1,4 +1,4 @@
-package distsys.see.html;
+package distsys;
 
 import distsys.see.Shown;
 import java.io.ByteArrayInputStream;
@@ -8,12 +8,12 @@ import java.util.Base64;
 import java.util.zip.InflaterInputStream;
 
 /** A picture that was drawn when its lesson was built. tools/course/recordings.py packs it: Base64 of zlib of text, NUL and HTML. */
-public record Recording(String text, String html) implements Shown {
+record Recording(String text, String html) implements Shown {
 
     private static final String DAMAGED = "This recording is damaged; undo your edit to its cell, or copy the cell from the lesson again.";
 
     /** Unpacks one, and throws an {@link IllegalArgumentException} if it is damaged. */
-    public static Shown of(String packed) {
+    static Shown of(String packed) {
         String whole;
         try (var in = new InflaterInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(packed)))) {
             whole = new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-package distsys.judge.check.map;
+package distsys.judge.check.drawing;
 
 import distsys.judge.check.txn.MicroOp;
 import distsys.judge.check.txn.Transaction;
