@@ -1,4 +1,4 @@
-"""Searches files for worked solutions: as plain text, JSON or highlighted HTML, and inside jars, zips and the tab's packs.
+"""Searches files for worked solutions: as plain text, JSON or highlighted HTML, and inside jars, zips, recordings and the tab's packs.
 
     python -m tests.solution_search PATH...    # prints the files that contain one of ours
 """
@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from course import worked
+from course import recordings, worked
 from course.paths import SOLUTIONS
 
 MARKUP = [re.compile(pattern) for pattern in (rb"</?span[^>]*>", rb"&#?\w+;", rb"\\(?:n|u[0-9a-fA-F]{4})", rb"// (?:BEGIN|END) SOLUTION")]
@@ -35,6 +35,8 @@ def unpacked(content: bytes) -> Iterator[bytes]:
     with suppress(zlib.error):
         content = zlib.decompress(content, 32 + zlib.MAX_WBITS)  # zlib or gzip: https://docs.python.org/3/library/zlib.html#zlib.decompress
     yield content
+    for call in re.findall(rb'recorded\(\\"[^)]*', content):  # in a notebook's JSON
+        yield recordings.unpacked("".join(re.findall(r'\\("[\w+/=]+\\")', call.decode()))).encode()
 
 
 def search(places: Iterable[Path], solutions: Iterable[Path]) -> list[Path]:
