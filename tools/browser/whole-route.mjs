@@ -6,7 +6,7 @@ import { expect, test } from '@playwright/test';
 import { parse } from '../../web/page/snippets.js';
 import { root } from './settings.mjs';
 
-export const LAPTOP = { width: 1366, height: 768 }, TIMEOUT_MS = 1_800_000;
+export const LAPTOP = { width: 1366, height: 768 }, TIMEOUT_MS = 3_600_000;
 /** Lab 60's page, which must find the Raft that passed in lab 46. */
 export const OWN_PAGE = { lesson: '60-lab-kv', file: 'my-store.html', title: 'on my own Raft, survives a crashed leader and a partition' };
 

@@ -7,6 +7,9 @@ import { expectKernel, leaveExercise, verdictOf, write } from './lesson-page.mjs
 
 test.use({ viewport: LAPTOP });
 
+/** One wait covers starting Java, compiling, and all stages of a lab. */
+const CHECKING = { timeout: 600_000 };
+
 /** The last stage's check includes the earlier stages. */
 async function solve(page, { id, stages, answer }) {
   await page.locator(`#exercise-${id} a`).press('Enter');
@@ -14,7 +17,7 @@ async function solve(page, { id, stages, answer }) {
     await write(page, answer);
     if (stages.length > 1) await page.locator('.ex-stages button').last().click();
     await page.locator('.ex-check').click();
-    await expect(verdictOf(page)).toHaveAttribute('data-state', /passed|failed/);
+    await expect(verdictOf(page)).toHaveAttribute('data-state', /passed|failed/, CHECKING);
     expect(await verdictOf(page).textContent()).toContain('Solved');
   } finally {
     await leaveExercise(page);
@@ -24,6 +27,7 @@ async function solve(page, { id, stages, answer }) {
 async function downloadOwnPage(page, stop) {
   const cell = page.locator(`[data-cell=${publishingCell(stop).id}]`), link = cell.getByRole('link', { name: `Download ${OWN_PAGE.file}` });
   await press(cell, 'Run');
+  await expect(link).toBeVisible(CHECKING);
   const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
   expect(/<title>.*?<\/title>/s.exec(readFileSync(await download.path(), 'utf8'))[0]).toContain(OWN_PAGE.title);
 }
