@@ -13,10 +13,6 @@ import distsys.outage.Shift;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
 import distsys.see.Shown;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -188,23 +184,7 @@ public final class Room implements Shown {
 
     /** Adds the repair task to a page. */
     Page handover(Page page) {
-        return page.heading("Now repair the code")
-                .say("This system can fail in several ways. Everyone repairs the following one, even if their shift had another cause.")
-                .say(scenario.goal()).say("This code was running:").lines("source", shippedSource())
-                .say("Put this class in the lesson's exercise cell, and override any of those methods in it:")
-                .lines("starter", List.of("class " + exercise.answer() + " implements " + exercise.type().getSimpleName() + " {",
-                        "    public String record() {", "        return \"" + record() + "\";", "    }", "}"));
-    }
-
-    /** The library's jar carries its sources: see lib/pom.xml. */
-    private List<String> shippedSource() {
-        String file = "/META-INF/sources/" + exercise.type().getName().replace('.', '/') + ".java";
-        try (InputStream in = Room.class.getResourceAsStream(file)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
-                    .dropWhile(line -> line.isBlank() || line.startsWith("package ") || line.startsWith("import ")).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Starter.handover(page, exercise, shift());
     }
 
     @Override public String text() {
