@@ -74,14 +74,14 @@ def standing(progress: Part, lesson: Lesson, lessons: list[Lesson]) -> Part:
                   "core": name in lesson.core_exercises, "passed": passed(found, lesson.stages.get(name, []))}
                  for name, found in zip(lesson.exercises, results, strict=True)]
     guessed = min(len(part(own, "guesses")), lesson.predictions)
-    worked = all(solved(exercise) for exercise in exercises) if exercises else lesson.last.startswith(str(own.get("cell", "\n")))
+    worked = all(exercise["passed"] for exercise in exercises) if exercises else lesson.last.startswith(str(own.get("cell", "\n")))
     state = "done" if guessed == lesson.predictions and worked else "begun" if own or any(results) else "new"
     core = [exercise["passed"] for exercise in exercises if exercise["core"]]
 
     def remains(task: dict[str, str]) -> bool:
         if task["kind"] == "guess":
             return guessed < lesson.predictions and task.get("first", task["name"]) not in part(own, "guesses")
-        return not (solved(exercises[lesson.exercises.index(task["name"])]) if task["kind"] == "exercise" else worked)
+        return not (exercises[lesson.exercises.index(task["name"])]["passed"] if task["kind"] == "exercise" else worked)
 
     return {"lesson": lesson.name, "title": lesson.title, "part": lesson.part, "notebook": lesson.notebook, "state": state,
             "done": all(core) if core else state == "done", "guessed": guessed, "predictions": lesson.predictions, "exercises": exercises,
@@ -89,8 +89,9 @@ def standing(progress: Part, lesson: Lesson, lessons: list[Lesson]) -> Part:
 
 
 def stages(exercise: Part, declared: list[dict[str, str]]) -> list[Part]:
-    """A solved exercise has passed them all, even if it was solved before it had stages."""
-    return [{**stage, "passed": solved(exercise) or stage["id"] in part(exercise, "stages")} for stage in declared]
+    """Full points pass them all, even if they were earned before there were stages, unless the grader has kept the stages open."""
+    covered = solved(exercise) and not exercise.get("stagesOpen")
+    return [{**stage, "passed": covered or stage["id"] in part(exercise, "stages")} for stage in declared]
 
 
 def passed(exercise: Part, declared: list[dict[str, str]]) -> bool:

@@ -71,6 +71,17 @@ class StagesAndWhatRemains(Desk):
         self.assertEqual(lesson["remaining"], [{"kind": "guess", "name": "Who?", "cell": "c2"}])
         self.assertIn("10 of 10 points, 2 of 2 stages\n    still to guess: Who?", progress.text(self.shown()))
 
+    def test_full_points_do_not_pass_stages_that_the_grader_kept_open(self) -> None:
+        self.write(exercises={"31-belief": {"stagesOpen": True, "stages": {"calm": {"at": "2026"}}} | FULL})
+        self.assertIn("10 of 10 points, 1 of 2 stages", progress.text(self.shown()))
+        self.assertFalse(self.shown()["lessons"][0]["done"])
+
+    def test_passing_all_stages_finishes_an_exercise_without_full_points(self) -> None:
+        self.write(exercises={"31-belief": {"points": 6, "of": 10, "stages": {"calm": {}, "loss": {}}}})
+        lesson = self.shown()["lessons"][0]
+        self.assertTrue(lesson["done"])
+        self.assertNotIn("exercise", [task["kind"] for task in lesson["remaining"]])
+
     def test_stages_hints_and_a_solution_are_shown_without_points_and_forgotten_only_with_their_exercise(self) -> None:
         entry = {"stages": {"calm": {"at": "2026", "source": "class A {}"}}, "asked": {"a": 2, "b": 1}, "solutions": {"loss": "2026"}}
         self.write(exercises={"31-belief": entry, "15-lock": entry})

@@ -105,7 +105,7 @@ export class Screen {
 
   numberOf(stage) { return this.stages.indexOf(stage) + 1; }
 
-  isDone(stage) { return isSolved(this.saved) || Boolean(this.saved.stages?.[stage.id]); }
+  isDone(stage) { return isSolved(this.saved) && !this.saved.stagesOpen || Boolean(this.saved.stages?.[stage.id]); }
 
   /** `saved` is the learner's progress. */
   open(saved) {
@@ -129,7 +129,7 @@ export class Screen {
     this.cell.check = this.exercise.check;
     if (this.following && this.stage === this.checkedStage) this.advance(this.following);
     this.choose(this.stage ?? this.stages.find(stage => !this.isDone(stage)) ?? this.stages.at(-1));
-    if (isSolved(this.saved) && this.checked === null) this.showSolvedEarlier();
+    if (this.saved.of && this.stages.every(stage => this.isDone(stage)) && this.checked === null) this.showSolvedEarlier();
     this.showLines();
     (editor.element.contains(this.before.focus) && !NARROW.matches ? editor.view : this.heading).focus();
     runner.runAhead([this.exercise.check]);

@@ -16,6 +16,14 @@ public interface BrokerSoftware extends Handover {
         return written;
     }
 
+    /**
+     * Replica, after a restart: how many of its log's entries to keep. The first {@code intact} match their checksums. A follower then
+     * copies what it lacks from the leader.
+     */
+    default int keeps(int entries, int intact) {
+        return entries;
+    }
+
     /** Leader: how many of the three replicas, including itself, must acknowledge an order before it is confirmed. */
     default int quorum() {
         return 2;

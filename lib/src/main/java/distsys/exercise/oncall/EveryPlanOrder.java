@@ -7,6 +7,7 @@ import distsys.algo.oncall.EndpointSoftware.Status;
 import distsys.algo.oncall.EndpointSoftware.Update;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.outage.endpoint.Endpoint;
@@ -18,6 +19,10 @@ import distsys.run.explore.Network;
 import distsys.run.explore.Program;
 import distsys.run.explore.Scope;
 import distsys.run.explore.State;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.LogLine;
+import distsys.trace.Trace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +40,7 @@ final class EveryPlanOrder {
     private static final List<Integer> NEW_PLANS = List.of(Endpoint.PLANS_AT_REST, Endpoint.PLANS_AT_REST + 1);
     private static final int FIRST_PLAN = 1, ADDRESSES = 4;
     private static final NodeId DNS = new NodeId(0, "dns");
-    private static final List<NodeId> IDS = List.of(DNS, new NodeId(1, "enactor-1"), new NodeId(2, "enactor-2"));
+    private static final List<NodeId> IDS = List.of(DNS, new NodeId(1, "e1"), new NodeId(2, "e2"));
     /** FIFO links keep a clean-up ahead of the same enactor's next read, as the pause between two polls does in the simulation. */
     private static final Scope SCOPE = Scope.DEFAULT.withThreads(1).withNetwork(Network.FIFO).withStates(500_000);
 
@@ -76,12 +81,9 @@ final class EveryPlanOrder {
         if (failure != null && failure.cause() instanceof LearnersFault fault) throw fault;
         if (failure != null) throw new IllegalStateException("the exploration failed: " + failure.sentence(), failure.cause());
         Finding safety = found.findings().getFirst(), progress = found.findings().getLast();
-        String tried = "Your code passed the simulated runs, but the explorer tries every order of events for two enactors and " + plans
-                + " new plans, with a new instance of your class for each decision. ";
-        if (safety.verdict() == Finding.Verdict.FAILS) {
-            throw broken("A safety rule can be broken.", tried + "In this order, the record ends up naming a deleted plan, or an older "
-                    + "plan than before.").in(safety.trace());
-        }
+        String tried = "Your code passed the simulated runs, but the explorer tries every order of events for two enactors (e1, e2) and "
+                + plans + " new plans, with a new instance of your class for each decision. ";
+        if (safety.verdict() == Finding.Verdict.FAILS) throw unsafe(safety.trace(), tried);
         if (progress.verdict() == Finding.Verdict.FAILS) {
             throw broken("The automation can get stuck.", tried + "In this order, the record never settles on the last plan with at most "
                     + Endpoint.PLANS_AT_REST + " plans left in the store.").in(progress.trace());
@@ -90,6 +92,16 @@ final class EveryPlanOrder {
                 || progress.verdict() != Finding.Verdict.HOLDS) {
             throw new IllegalStateException("the exploration is incomplete: " + safety.sentence() + "; " + progress.sentence());
         }
+    }
+
+    /** The nodes log the steps that matter. The trace ends at the breach, so the last line says which rule broke. */
+    private static Violation unsafe(Trace trace, String tried) {
+        List<Event> lines = trace.keptOfKind(Kind.LOG);
+        var steps = new StringBuilder("This order breaks the rule:");
+        for (int i = 0; i < lines.size() - 1; i++) {
+            steps.append("\n" + (i + 1) + ". " + lines.get(i).node() + " " + LogLine.of(lines.get(i)).text() + ".");
+        }
+        return broken(LogLine.of(lines.getLast()).text(), tried + steps).in(trace, lines.getLast());
     }
 
     /**
@@ -136,7 +148,7 @@ final class EveryPlanOrder {
             switch (message) {
                 case Read() -> send(from, new Status(newest, stored.contains(newest) ? ADDRESSES : 0, active, !isEmpty()));
                 case Update update -> send(from, new Answered(update.plan(), apply(update)));
-                case CleanUp(int oldest) -> stored = stored.stream().filter(plan -> !deletes(plan, oldest)).toList();
+                case CleanUp(int oldest) -> cleanUp(from, oldest);
                 default -> {
                     stored = Stream.concat(stored.stream(), Stream.of(++newest)).toList();
                     if (newest < last) after(seconds(1), new Publish());
@@ -149,12 +161,25 @@ final class EveryPlanOrder {
             // To an enactor, throttling looks like a rejection, so only an acceptable update needs this branch.
             if (!hasThrottled && random().nextInt(2) == 1) {
                 hasThrottled = true;
-                log("throttles the update");
+                log("throttles the update to plan " + update.plan());
                 return false;
+            }
+            log("accepts the update to plan " + update.plan());
+            if (!stored.contains(update.plan())) {
+                log("The record must never be empty, but it names the deleted plan " + update.plan() + ".");
+            } else if (update.plan() < active) {
+                log("The record must never go back, but it went from plan " + active + " to plan " + update.plan() + ".");
             }
             hasGoneBack |= update.plan() < active;
             active = update.plan();
             return true;
+        }
+
+        private void cleanUp(NodeId enactor, int oldest) {
+            List<Integer> deleted = stored.stream().filter(plan -> deletes(plan, oldest)).toList();
+            for (int plan : deleted) log("deletes plan " + plan + " in " + enactor + "'s clean-up, while plan " + active + " is active");
+            stored = stored.stream().filter(plan -> !deleted.contains(plan)).toList();
+            if (deleted.contains(active)) log("The record must never be empty, but its plan " + active + " was deleted.");
         }
 
         private boolean deletes(int plan, int oldest) {
@@ -181,6 +206,7 @@ final class EveryPlanOrder {
                 hasSeenLast = status.newest() == last;
                 boolean applies = answers.ask(software -> software.applies(status), "applies", status);
                 hasChecked = applies && !hasChecked && answers.ask(EndpointSoftware::checksAgain, "checksAgain");
+                if (applies && !hasChecked) log("sends an update to plan " + status.newest());
                 send(DNS, applies && !hasChecked ? new Update(status.newest(), status.active()) : new Read());
             }
             if (message instanceof Answered(int plan, boolean ok)) {

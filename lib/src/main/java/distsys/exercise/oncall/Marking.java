@@ -18,6 +18,8 @@ import distsys.trace.Plural;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** The checks behind {@link OnCall}. None of them says anything about the system until the record has a diagnosis. */
 public final class Marking {
@@ -73,17 +75,39 @@ public final class Marking {
     /** Returns the measured result in a sentence, if it meets the goal. */
     static <S extends Handover> String repair(OnCall<S> exercise, Trial<S> trial) {
         Scenario<S> scenario = exercise.scenario();
-        shift(exercise, trial.make());
+        long own = ownSeed(exercise, trial);
         String unsafe = scenario.probe(trial::make);
         if (!unsafe.isEmpty()) throw broken(UNSAFE, unsafe);
         var site = new Site<>(scenario, trial.seed(), Site.Mode.EXAM, trial::make, List.of());
+        String measured = meetsGoal(scenario, site, scenario.describe(site), trial);
+        if (trial.isIllustrated()) {
+            var again = new Site<>(scenario, own, Site.Mode.INCIDENT, trial::make, List.of());
+            examined(again, trial);
+            trial.illustrate(() -> RepairPictures.load().replayed(scenario, again, site));
+        }
+        return measured;
+    }
+
+    /** The seed of the shift in the answer's record. */
+    static <S extends Handover> long ownSeed(OnCall<S> exercise, Trial<S> trial) {
+        return seed(exercise, shift(exercise, trial.make()).name());
+    }
+
+    /**
+     * Runs the site, and returns the measured result in a sentence if it meets the scenario's goal.
+     *
+     * @param description what happens in this run, in a sentence
+     */
+    static <S extends Handover> String meetsGoal(Scenario<S> scenario, Site<S> site, String description, Trial<S> trial) {
         Tally tally = examined(site, trial);
-        String run = scenario.describe(site) + " ", shortfall = scenario.shortfall(tally);
+        trial.illustrate(() -> RepairPictures.load().failed(scenario, site));
+        String run = description + " ", shortfall = scenario.shortfall(tally);
         if (!tally.breach().isEmpty()) throw broken(UNSAFE, run + tally.breach());
         if (tally.damage() > 0) {
             throw broken("Data was damaged.", run + "It ended with " + Plural.of(tally.damage(), "record") + " lost or wrong.");
         }
         if (!shortfall.isEmpty()) throw broken("The goal was missed.", run + shortfall);
+        trial.illustrate(() -> RepairPictures.load().passed(scenario, site, description));
         return tally.measured();
     }
 
@@ -96,12 +120,19 @@ public final class Marking {
         }
     }
 
-    static <S extends Handover> void diagnosis(OnCall<S> exercise, Trial<S> trial) {
+    /** One point for each right part, and one more if all are right. */
+    public static int diagnosisPoints(List<String> given, List<String> truth) {
+        int right = (int) IntStream.range(0, truth.size()).filter(i -> given.get(i).equals(truth.get(i))).count();
+        return right == truth.size() ? right + 1 : right;
+    }
+
+    static <S extends Handover> void diagnosis(OnCall<S> exercise, Trial<S> trial, IntConsumer partialCredit) {
         Shift shift = shift(exercise, trial.make());
         List<String> truth = exercise.scenario().culprit(seed(exercise, shift.name())).diagnosis();
         for (Part part : Part.values()) {
             String given = shift.diagnosis().get(part.ordinal());
             if (given.equals(truth.get(part.ordinal()))) continue;
+            partialCredit.accept(diagnosisPoints(shift.diagnosis(), truth));
             throw broken("The diagnosis is wrong.", part.title + ": it was not “" + given + "”. The debriefing tells the story.");
         }
     }

@@ -3,6 +3,7 @@ package distsys.exercise.oncall;
 import distsys.algo.oncall.BrokerSoftware;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
+import distsys.judge.grade.Stage;
 import distsys.outage.Scenario;
 import distsys.outage.queue.Orders;
 
@@ -11,6 +12,12 @@ import distsys.outage.queue.Orders;
         explanation = "Copies in memory can all vanish together, so a confirmed order needs a copy that outlasts the power cut: "
                 + "on a disk, or at a sender that will resend it.",
         visible = @Runs(seeds = 6, length = 1, nodes = 1), submission = @Runs(seeds = 24, length = 1, nodes = 1))
+@Stage(id = "own", title = "Your outage", checks = "ownOutage", in = MissingOrdersStages.class, seeds = 1,
+        task = "The outage that you diagnosed happens again, with nobody on call. Edit the code so that 95% of requests succeed and no "
+                + "confirmed order is lost.")
+@Stage(id = "both", title = "Both failures", checks = {"repair", "garbledLog"}, seeds = 2,
+        task = "This system can fail in two ways, and your shift showed you one. Meet the whole goal, which is at the top of the class "
+                + "that you got after your diagnosis.")
 public final class MissingOrdersExercise extends OnCall<BrokerSoftware> {
 
     @Override public Scenario<BrokerSoftware> scenario() {

@@ -36,6 +36,11 @@ public abstract class OnCall<S extends Handover> implements Exercise {
         return Marking.author(this, answer);
     }
 
+    /** A shift cannot be played again, so a wrong diagnosis costs points but does not keep the incident open. */
+    @Override public String decisiveProperty() {
+        return "repair";
+    }
+
     /** This is first because a report explains its first failure, and the other two can no longer be changed. */
     @Order(1)
     @Property(kind = Kind.GOAL, points = 4,
@@ -59,9 +64,9 @@ public abstract class OnCall<S extends Handover> implements Exercise {
                 "The loudest symptom need not be the cause. A diagnosis must explain what changed first, and all that followed.",
                 "Put the evidence in time order, and rule out each choice that contradicts it. Then compare with the debriefing. This "
                         + "mark depends on your record, not on your repair."})
-    @DisplayName("Diagnosis: all three parts are right")
+    @DisplayName("Diagnosis: all three parts are right (otherwise, one point for each right part)")
     void diagnosis(Trials<S> trials) {
-        trials.each(trial -> Marking.diagnosis(this, trial));
+        trials.each(trial -> Marking.diagnosis(this, trial, trials::partialCredit));
     }
 
     @Order(3)

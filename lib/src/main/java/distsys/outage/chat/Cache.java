@@ -101,7 +101,7 @@ final class Cache extends Service {
 
     /** The job works through the spare hosts too, so its next batch reaches this cache again. */
     private void visit() {
-        if (mode == Mode.INCIDENT) after(seconds(Job.BETWEEN_BATCHES), Timer.VISIT);
+        if (mode == Mode.INCIDENT || variant.isEndless()) after(seconds(variant.betweenBatches()), Timer.VISIT);
         if (isFaulty) return;                               // or the job would cure the look-alike by accident
         note(variant.job().logLine);
         silentUntil = time() + SILENCE;

@@ -19,6 +19,21 @@ import java.util.stream.IntStream;
 /** A chat service whose database copes only while the caches are warm. A routine job gets two of them replaced with empty ones. */
 public final class Chat implements Scenario<ChatSoftware> {
 
+    private final boolean isRolloutEndless;
+
+    public Chat() {
+        this(false);
+    }
+
+    private Chat(boolean isRolloutEndless) {
+        this.isRolloutEndless = isRolloutEndless;
+    }
+
+    /** A harder test of a repair: the rollout returns to the same two caches before they can refill. */
+    public static Chat withEndlessRollout() {
+        return new Chat(true);
+    }
+
     @Override public Briefing briefing() {
         return new Briefing("The chat app will not load for most users.", "users", "web manager", "db-1 db-2 db-3 cache-1 cache-2 cache-3")
                 .link("users", "web", "start-up", "When the app starts, it needs the member lists of the user's nine channels.")
@@ -62,7 +77,7 @@ public final class Chat implements Scenario<ChatSoftware> {
     }
 
     @Override public void build(Site<ChatSoftware> site) {
-        Variant variant = Variant.of(site);
+        Variant variant = isRolloutEndless ? Variant.of(site).endless() : Variant.of(site);
         site.add(Clients.NAME, () -> new Clients(site));
         site.add(Web.NAME, () -> new Web(site, variant));
         site.add(Manager.NAME, () -> new Manager(site));
@@ -75,7 +90,7 @@ public final class Chat implements Scenario<ChatSoftware> {
         site.change(-80_000, Shard.nameOf(variant.shard()) + " moved to another host for maintenance.");
         site.change(-2_400, "web: release 207 deployed (cache client, emoji search).");
         site.change(5, "Security scan started: a batch of hosts every " + Job.BETWEEN_BATCHES + " s.");
-        site.change(10, "Agent rollout, step 3 of 4, started: a batch of hosts every " + Job.BETWEEN_BATCHES + " s.");
+        site.change(10, "Agent rollout, step 3 of 4, started: a batch of hosts every " + variant.betweenBatches() + " s.");
     }
 
     @Override public Culprit culprit(long seed) {

@@ -77,7 +77,7 @@ public final class Orders implements Scenario<BrokerSoftware> {
                     + "unchecked: its error message lists impossible order numbers. It stopped following the leader, but kept answering "
                     + "lookups. The leader had lost nothing, so the cure was a new disk and then a rebuild; a merge would only spread the "
                     + "garbage. It could have been worse: when the disk failed, most confirmed orders were not on any disk yet. That is "
-                    + "why your repair must survive a power cut.",
+                    + "why the second stage of your repair adds a power cut.",
                     List.of("replace-disk " + odd, "rebuild " + odd), variant.second());
         }
         boolean isPower = variant.trigger() == Trigger.POWER;
@@ -96,7 +96,8 @@ public final class Orders implements Scenario<BrokerSoftware> {
     }
 
     @Override public String goal() {
-        return "At some point the leader loses power for 4 s, alone or with one or both followers. With no operator, at least 95% of all "
+        return "A follower's disk garbles its log, or the leader loses power for 4 s, alone or with one or both followers. Stage 1 "
+                + "replays only your own outage, and the points are for the power cuts. With no operator, at least 95% of all "
                 + "requests must succeed, each within 1 s. At the end, every confirmed order must be in the leader's log. The shop must "
                 + "never show an order that the replica did not find.";
     }

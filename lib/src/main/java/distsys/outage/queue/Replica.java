@@ -74,6 +74,9 @@ final class Replica extends Service {
     }
 
     private void recover() {
+        int intact = (int) log.stream().takeWhile(order -> order >= 0).count();
+        int kept = Math.clamp(software.keeps(log.size(), intact), 0, log.size());
+        if (kept < log.size()) truncate(kept);
         note("INFO loaded " + synced + " entries from disk and " + (written - synced) + " from the operating system's memory; "
                 + "reason for the last stop: " + lastStop);
         if (isDiskBroken) note("ERROR cannot write to disk sda");

@@ -106,7 +106,7 @@ final class Proof {
                 List<String> guess = Arrays.stream(Part.values()).map(part -> draws.pick(List.copyOf(briefing.options(part).keySet())))
                         .toList();
                 if (scale.shortfall(scale.with(plan)).isEmpty()) points += 2;
-                if (guess.equals(scenario.culprit(scale.seed()).diagnosis())) points += 4;
+                points += Marking.diagnosisPoints(guess, scenario.culprit(scale.seed()).diagnosis());
             }
         }
         return points / (10 * RANDOM_PLAYS * scales.size());

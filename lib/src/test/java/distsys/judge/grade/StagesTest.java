@@ -71,6 +71,8 @@ class StagesTest {
             Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
             if (i == stages.size() - 1 && !Files.exists(file)) break;
             hasPicture(i, passes(i + 1, exercise, compiled(id, file)));
+            // Such an exercise's last stage asks for more than the reference answer needs for full points.
+            if (i == stages.size() - 1 && !exercise.decisiveProperty().isEmpty()) return;
         }
         hasPicture(stages.size() - 1, passes(stages.size(), exercise, Answers.right(id)));
     }

@@ -46,16 +46,21 @@ final class Answer {
         return stages.size() - 1;
     }
 
+    boolean hasDecisiveProperty() {
+        return !exercise.decisiveProperty().isEmpty();
+    }
+
     /** The first stage that no version has passed, or else the last. */
     int currentStage() {
         Map<String, String> passed = progress.stages(exercise.id());
-        int stage = progress.isSolved(exercise.id()) ? lastStage() : 0;
+        int stage = progress.pointsCoverStages(exercise.id()) ? lastStage() : 0;
         while (stage < lastStage() && passed.containsKey(stages.get(stage).id())) stage++;
         return stage;
     }
 
     /** Runs the visible check, and if that fails, finds the stage at which the answer is. */
     Attempt grade() {
+        if (hasDecisiveProperty()) return check(lastStage());
         Nondeterminism.forget();
         Attempt whole = whole(exercise.visible());
         if (whole.isPassed() || lastStage() == 0 || !whole.report().problem().isEmpty()) return saved(whole);
@@ -68,7 +73,9 @@ final class Answer {
         Nondeterminism.forget();
         if (lastStage() == 0) return saved(whole(exercise.visible()));
         Attempt staged = stagesUpTo(stage);
-        return saved(staged.isPassed() && stage == lastStage() ? whole(exercise.visible()).afterStages() : staged);
+        if (staged.isPassed() && stage == lastStage()) return saved(whole(exercise.visible()).afterStages());
+        // Points that are already earned must not wait for a stage that carries none.
+        return saved(hasDecisiveProperty() && staged.report() == null ? staged.with(whole(exercise.visible())) : staged);
     }
 
     Attempt submit() {
@@ -83,7 +90,7 @@ final class Answer {
         var judgements = new ArrayList<Judgement>();
         Report report = Grader.judge(exercise, scope, this::subject, judgements::addAll);
         List<Row> rows = Row.of(exercise, scope, report.findings(), judgements);
-        Finding failure = report.failure();
+        Finding failure = obstacle(report);
         Row shown = rows.get(failure == null ? 0 : report.findings().indexOf(failure));
         boolean isViolation = failure != null && !judgements.isEmpty()
                 && judgements.get(report.findings().indexOf(failure)).result() instanceof Judgement.Violated;
@@ -93,6 +100,13 @@ final class Answer {
         }
         int stage = report.problem().isEmpty() ? lastStage() : 0;
         return new Attempt(this, stage, failure == null ? stages.size() : 0, rows, shown, report, List.of(), Nondeterminism.seen(), false);
+    }
+
+    /** The finding that keeps the exercise from being solved; null if there is none. */
+    private Finding obstacle(Report report) {
+        if (!hasDecisiveProperty() || report.verdict() == Verdict.FAULT) return report.failure();
+        return report.findings().stream().filter(f -> f.key().equals(exercise.decisiveProperty()) && f.verdict() != Verdict.PASS)
+                .findFirst().orElse(null);
     }
 
     private Attempt stagesUpTo(int last) {
@@ -116,8 +130,11 @@ final class Answer {
     private Attempt saved(Attempt attempt) {
         boolean isNew = attempt.stagesPassed() > currentStage();
         Report report = attempt.report();
+        // The submission check runs no stages.
+        int passed = hasDecisiveProperty() && lastStage() > 0 && attempt.isSubmission() ? 0 : attempt.stagesPassed();
+        if (report != null && report.verdict() == Verdict.PASS && passed < stages.size()) progress.keepStagesOpen(exercise.id());
         if (report != null && report.verdict() != Verdict.FAULT) progress.checked(exercise.id(), report.points(), report.outOf());
-        progress.passed(exercise.id(), stages.stream().limit(attempt.stagesPassed()).map(Stage::id).toList(), source);
+        progress.passed(exercise.id(), stages.stream().limit(passed).map(Stage::id).toList(), source);
         return attempt.concluded(isNew);
     }
 

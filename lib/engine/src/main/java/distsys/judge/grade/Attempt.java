@@ -42,7 +42,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
         return report;
     }
 
-    /** This stage's failure, beside the result of the whole check. */
+    /** This stage's result, beside the result of the whole check. */
     Attempt with(Attempt whole) {
         return new Attempt(answer, stage, stagesPassed, rows, shown, whole.report, whole.rows, nondeterminism, hasAdvanced);
     }
@@ -72,7 +72,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     }
 
     boolean isSolved() {
-        return report != null && report.verdict() == Verdict.PASS;
+        return report != null && isPassed() && stage == answer.lastStage();
     }
 
     boolean isSubmission() {
@@ -95,6 +95,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     }
 
     String headline() {
+        if (isSolved() && report.verdict() != Verdict.PASS) return "Your code passes. The missing points don't depend on it.";
         if (isPassed()) return isSolved() ? "All properties hold." : praise(stage);
         return report != null && !report.problem().isEmpty() ? report.problem() : shown.headline();
     }

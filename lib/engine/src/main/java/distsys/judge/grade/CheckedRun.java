@@ -42,6 +42,8 @@ final class CheckedRun implements Experiment {
     private int place = -1;
     /** Null until it is needed. */
     private Called called;
+    /** Null unless the run has already been repeated, and gave an illustration. */
+    private Supplier<Shown> illustrated;
 
     /** When the check calls the answer, relative to the run that is shown. */
     private enum Called { DURING, ALSO_AFTER, ONLY_OUTSIDE }
@@ -74,7 +76,9 @@ final class CheckedRun implements Experiment {
         Finding f = new Judgement(Grader.method(answer.exercise, property), new Judgement.NotRun(Verdict.PASS), null).finding();
         try {
             Tap tap = new CheckedRun(answer, scope, f.on(scope.run(0), null), title).judge(List.of());
-            return new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
+            var run = new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
+            run.illustrated = tap.illustration;
+            return run;
         } catch (RuntimeException | Steps.StepsExhausted e) {       // it may need all of its runs; the verdict stands without a picture
             return new CheckedRun(answer, scope, f, title);
         }
@@ -96,8 +100,8 @@ final class CheckedRun implements Experiment {
 
     /** The cluster view as HTML, whose buttons work from now on, or else the illustration. The page has to ask for any source. */
     String picture() {
-        if (finding.trace() == null) return illustration();
-        if (finding.trace().events().isEmpty() || SpaceTime.of(finding.trace()).isBlank()) return "";
+        if (finding.trace() == null || finding.trace().events().isEmpty()) return illustration();
+        if (SpaceTime.of(finding.trace()).isBlank()) return "";
         List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
         Description look = answer.exercise.view();
         View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
@@ -110,9 +114,9 @@ final class CheckedRun implements Experiment {
 
     /** What the check gave to {@link Trial#illustrate}, as HTML; empty if nothing. */
     private String illustration() {
-        if (finding.told() == null || !scope.isOfStage()) return "";
+        if (finding.told() == null || !scope.isOfStage() && !answer.hasDecisiveProperty()) return "";
         try {
-            Supplier<Shown> picture = judge(List.of()).illustration;
+            Supplier<Shown> picture = illustrated != null ? illustrated : judge(List.of()).illustration;
             return picture == null ? "" : picture.get().html();
         } catch (RuntimeException | Steps.StepsExhausted e) {       // the verdict stands without a picture
             return "";

@@ -104,6 +104,14 @@ public interface Exercise {
         return null;
     }
 
+    /**
+     * The one property that an answer needs, besides any stages, to solve the exercise; empty if it needs them all. It is for an exercise
+     * whose other points cannot be earned by trying again. Its stages may ask for more than the mark does, so full points don't pass them.
+     */
+    default String decisiveProperty() {
+        return "";
+    }
+
     private Asks asks() {
         Asks asks = getClass().getAnnotation(Asks.class);
         if (asks == null) throw new IllegalStateException(getClass().getSimpleName() + " has neither @Asks nor these methods of its own");

@@ -132,7 +132,7 @@ public final class ExerciseResponder implements Responders.Responder {
         if (report != null && report.verdict() != Verdict.FAULT) json.put("points", report.points()).put("of", report.outOf());
         ArrayNode stages = json.putArray("stages"), rows = json.putArray("rows");
         Map<String, String> versions = progress.stages(id);
-        boolean wasSolved = progress.isSolved(id);
+        boolean wasSolved = progress.pointsCoverStages(id);
         for (Stage stage : answer.stages) {
             stages.add(Stages.json(stage).put("state", attempt.stateOf(stages.size()).word())
                     .put("done", wasSolved || versions.containsKey(stage.id()))

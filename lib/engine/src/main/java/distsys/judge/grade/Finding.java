@@ -38,6 +38,8 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
     static final String IDLE = "Nothing happened that could be judged:";
     /** A value of {@code got}. It is no component of its own, because the components are released API. */
     static final String BLOCKED = "another mistake";
+    /** For the same reason, the key in {@code coverage} of the points that a failed property still earns. */
+    static final String PARTIAL_CREDIT = "partial credit";
     static final String NOT_JUDGED = "Not judged, because another mistake came first: ";
 
     public Finding {
@@ -63,7 +65,7 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
 
     /** What was earned. */
     public int earned() {
-        return verdict == Verdict.PASS ? points : 0;
+        return verdict == Verdict.PASS ? points : coverage.getOrDefault(PARTIAL_CREDIT, 0);
     }
 
     /** What tells this failure from another: where it broke and how, not on which seed. */

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * One thing an answer must do: a method with a {@code @DisplayName} sentence and one parameter, its {@link Trials}.
- * It is passed or failed as a whole.
+ * It is passed or failed as a whole, though a failure may earn {@linkplain Trials#partialCredit partial credit}.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

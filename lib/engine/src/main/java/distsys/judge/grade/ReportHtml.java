@@ -37,7 +37,8 @@ final class ReportHtml {
             return card("", plain()) + (run == null || run.isBlank() ? "" : run.html()) + ReportPrints.html(report, null);
         }
         String card = ExerciseResponder.offer(attempt, card(data("exercise", report.exercise()) + data("stage", stageId()), guided()));
-        if (attempt.isPassed() && !attempt.showsStages()) return card + ReportPrints.html(report, null);
+        boolean showsWorkingRun = attempt.showsStages() || attempt.answer().hasDecisiveProperty() && !attempt.isSubmission();
+        if (attempt.isPassed() && !showsWorkingRun) return card + ReportPrints.html(report, null);
         CheckedRun run = celebrates ? attempt.workingRun(attempt.stage() - 1) : attempt.run(attempt.shown());
         String picture = run.picture(), rest = run.calls() + ReportPrints.html(report, run);
         for (String html : List.of(card + picture + timeAxis(run) + rest, card + picture + rest)) {
@@ -54,7 +55,12 @@ final class ReportHtml {
     }
 
     private String heading() {
-        return text("div", "font-size:16px;font-weight:650", report.headline()) + text("div", SMALL, report.ground());
+        return text("div", "font-size:16px;font-weight:650", report.headline()) + text("div", SMALL, ground());
+    }
+
+    private String ground() {
+        boolean isLocked = attempt != null && !attempt.isPassed() && !report.later().isEmpty();
+        return report.ground() + (isLocked ? "; its button appears once you have solved the exercise" : "");
     }
 
     private String plain() {
@@ -82,7 +88,7 @@ final class ReportHtml {
         }
         out.append(celebrates ? fold("", SMALL, "Its checks and hints", rows(attempt.rows())) : rows(attempt.rows()));
         if (!attempt.others().isEmpty()) {
-            out.append(fold("", SMALL, "The whole check: " + report.score(), text("div", SMALL, report.ground()) + rows(attempt.others())));
+            out.append(fold("", SMALL, "The whole check: " + report.score(), text("div", SMALL, ground()) + rows(attempt.others())));
         }
         return out.append(versions()).toString();
     }

@@ -23,7 +23,8 @@ final class ReportText {
         var out = new StringBuilder(report.headline()).append('\n');
         if (!report.ground().isEmpty()) out.append(report.ground()).append('\n');
         if (!report.problem().isEmpty()) out.append('\n').append(report.problem()).append('\n');
-        if (report.failure() != null && report.problem().isEmpty()) out.append('\n').append(verdict()).append('\n');
+        boolean isComplete = report.failure() == null && (attempt == null || attempt.isPassed());
+        if (!isComplete && report.problem().isEmpty()) out.append('\n').append(verdict()).append('\n');
         if (attempt != null && attempt.showsStages()) out.append('\n').append(stages());
         if (!report.findings().isEmpty()) out.append('\n');
         if (attempt != null && !attempt.others().isEmpty()) out.append("The whole exercise, with all its stages:\n");
@@ -40,11 +41,14 @@ final class ReportText {
         if (attempt != null && !attempt.isSubmission() && !attempt.shown().hints().isEmpty()) {
             out.append('\n').append(hints(attempt, attempt.answer().uncovered(attempt.shown()))).append('\n');
         }
-        if (report.verdict() == Verdict.PASS) out.append('\n').append(success(report)).append('\n');
+        if (attempt == null ? report.verdict() == Verdict.PASS : attempt.isSolved()) {
+            out.append('\n').append(success(report)).append('\n');
+        }
         return out.toString().stripTrailing() + ReportPrints.text(report);
     }
 
     private String verdict() {
+        if (attempt != null && attempt.isPassed()) return attempt.label() + ". " + attempt.headline();
         Row row = attempt == null ? new Row(report.failure(), report.scope(), "", List.of()) : attempt.shown();
         String sentence = row.headline() + " " + row.detail();
         if (!row.scope().isOfStage()) return sentence + shortest(row.finding());

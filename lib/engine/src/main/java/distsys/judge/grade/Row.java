@@ -87,7 +87,8 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints) {
             case UNTESTED -> "not tested yet";
             case PASSED -> finding.runs() == 1 ? "1 run" : "all " + finding.runs() + " runs";
             case FAILED -> scope.isOfStage() || finding.failed() == 0 || finding.runs() == 1 ? "fails"
-                    : "fails in " + finding.failed() + " of " + finding.runs() + " runs";
+                    : "fails in " + finding.failed() + (finding.runs() < scope.runs() ? " of the first " : " of ") + finding.runs()
+                            + " runs";
         };
     }
 

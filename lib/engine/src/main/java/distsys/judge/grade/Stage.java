@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * One step toward an exercise's answer, with a short task and a quick check. An exercise's class has two to five of these, in order, or
- * none. Stages carry no points, and the last one passes only if the whole visible check does.
+ * none. Stages carry no points, and the last one passes only if the whole visible check does, or else its
+ * {@linkplain Exercise#decisiveProperty decisive property}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

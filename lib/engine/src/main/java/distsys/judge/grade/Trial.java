@@ -262,6 +262,11 @@ public final class Trial<T> {
         if (tap != null) tap.illustrate(picture);
     }
 
+    /** Whether this trial is a repeat for display. An illustration cannot call the answer, so a check prepares it only then. */
+    public boolean isIllustrated() {
+        return tap != null;
+    }
+
     boolean wasTested() {
         return tested;
     }

@@ -112,6 +112,11 @@ public final class Trials<T> {
         note = sentence;
     }
 
+    /** The property earns this many of its points even if it fails. Of several calls, the lowest counts. */
+    public void partialCredit(int points) {
+        coverage.merge(Finding.PARTIAL_CREDIT, points, Math::min);
+    }
+
     String note() {
         return note;
     }

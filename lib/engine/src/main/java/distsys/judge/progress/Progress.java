@@ -200,6 +200,16 @@ public final class Progress {
         return kept.path("of").asInt() > 0 && kept.path("points").asInt() == kept.path("of").asInt();
     }
 
+    /** Whether the exercise's points make all of its stages count as passed, even those that were added later. */
+    public synchronized boolean pointsCoverStages(String exercise) {
+        return isSolved(exercise) && !state().path("exercises").path(exercise).path("stagesOpen").asBoolean();
+    }
+
+    /** The full points that are about to be saved will pass no stage. An exercise that already has full points keeps its ticks. */
+    public synchronized void keepStagesOpen(String exercise) {
+        if (!isSolved(exercise)) change(all -> object(all, "exercises", exercise).put("stagesOpen", true));
+    }
+
     /** The submission check has run. Its last result stays. */
     public synchronized void submitted(String exercise, int points, int of) {
         String now = now();
