@@ -89,7 +89,10 @@ def joined(mine: Any, theirs: Any, path: tuple[str, ...] = ()) -> Any:
         return mine
     if (progress.number(theirs, "points") or 0) > (progress.number(mine, "points") or 0):
         mine, theirs = theirs, mine
-    return theirs | {name: joined(value, theirs.get(name), (*path, name)) for name, value in mine.items()}
+    both = theirs | {name: joined(value, theirs.get(name), (*path, name)) for name, value in mine.items()}
+    if any(progress.solved(one) and not one.get("stagesOpen") for one in (mine, theirs)):
+        both.pop("stagesOpen", None)  # full points that have passed all stages in either file still do
+    return both
 
 
 def free_name(file: Path, content: bytes) -> Path:

@@ -114,6 +114,12 @@ class DeskAndTab(unittest.TestCase):
         calls = [[some_progress(lessons, draw), some_progress(lessons, draw)] for _ in range(40)]
         self.assertEqual(in_node("merge.js", "joined", calls), [importing.joined(*call) for call in calls])
 
+    def test_an_import_does_not_reopen_stages(self):
+        old, new = ({"exercises": {"80": {"points": 10, "of": 10} | more}} for more in ({}, {"stagesOpen": True}))
+        calls = [[old, new], [new, old], [new, new]]
+        self.assertEqual([importing.joined(*call) for call in calls], [old, old, new])
+        self.assertEqual(in_node("merge.js", "joined", calls), [old, old, new])
+
     def test_every_merge_keeps_the_latest_versions_the_most_hints_and_the_first_look_at_a_solution(self):
         best, other = {"points": 2, "of": 3}, staged(1, "second")["stages"]
         old, new = staged(1) | best | {"stages": staged(1)["stages"] | other}, staged(2)

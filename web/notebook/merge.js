@@ -32,5 +32,8 @@ export function joined(mine, theirs, path = []) {
   const points = one => Number.isInteger(one.points) ? one.points : 0;
   const [first, second] = points(theirs) > points(mine) ? [theirs, mine] : [mine, theirs];
   const entries = Object.entries(first).map(([name, value]) => [name, joined(value, second[name], [...path, name])]);
-  return { ...second, ...Object.fromEntries(entries) };
+  const both = { ...second, ...Object.fromEntries(entries) };
+  // Full points that have passed all stages in either file still do.
+  if ([mine, theirs].some(one => Number.isInteger(one.points) && one.points === one.of && !one.stagesOpen)) delete both.stagesOpen;
+  return both;
 }

@@ -8,8 +8,9 @@ const isSolved = ({ points, of }) => points !== null && points === of;
 
 function resultOf(exercise, found, core, declared = []) {
   const best = { points: number(found.points), of: number(found.of) };
-  const stages = declared.map(stage => ({ ...stage, passed: isSolved(best) || Object.hasOwn(part(found, 'stages'), stage.id) }));
-  const passed = stages.length ? stages.every(stage => stage.passed) : isSolved(best) || Object.hasOwn(part(found, 'stages'), 'all');
+  const isCovered = isSolved(best) && !found.stagesOpen;
+  const stages = declared.map(stage => ({ ...stage, passed: isCovered || Object.hasOwn(part(found, 'stages'), stage.id) }));
+  const passed = stages.length ? stages.every(stage => stage.passed) : isCovered || Object.hasOwn(part(found, 'stages'), 'all');
   return { exercise, ...best, stages, core, passed, solutionSeen: !isEmpty(part(found, 'solutions')) };
 }
 
@@ -18,12 +19,12 @@ function standing(progress, lesson) {
   const exercises = lesson.exercises.map((name, i) =>
     resultOf(name, results[i], !lesson.further_exercises.includes(name), lesson.stages[name]));
   const guessed = Math.min(Object.keys(part(own, 'guesses')).length, lesson.predictions);
-  const worked = exercises.length ? exercises.every(isSolved) : lesson.last.startsWith(own.cell ?? '\n');
+  const worked = exercises.length ? exercises.every(one => one.passed) : lesson.last.startsWith(own.cell ?? '\n');
   const state = guessed === lesson.predictions && worked ? 'done' : [own, ...results].every(isEmpty) ? 'new' : 'begun';
   const core = exercises.filter(one => one.core), done = core.length ? core.every(one => one.passed) : state === 'done';
   const remains = {
     guess: task => guessed < lesson.predictions && !Object.hasOwn(part(own, 'guesses'), task.first ?? task.name),
-    exercise: task => !isSolved(exercises.find(one => one.exercise === task.name)),
+    exercise: task => !exercises.find(one => one.exercise === task.name).passed,
     end: () => !worked,
   };
   const remaining = lesson.tasks.filter(task => remains[task.kind](task)).map(({ kind, name, cell }) => ({ kind, name, cell }));

@@ -27,7 +27,8 @@ class RepairCharts implements RepairPictures {
     @Override public Shown failed(Scenario<?> scenario, Site<?> test) {
         Page page = compare(new Page().title("The dashboard of the run that failed"), scenario, test);
         var untilEnd = new Shift("", Collections.nCopies((END - Timetable.PAGED) / Timetable.STEP, Action.WAIT), List.of());
-        return Dashboard.still(page, new Evidence(scenario.briefing(), untilEnd, test));
+        for (Graph graph : new Evidence(scenario.briefing(), untilEnd, test).graphs()) page.add(graph.text(), graph.html());
+        return page;
     }
 
     @Override public Shown passed(Scenario<?> scenario, Site<?> test, String description) {

@@ -78,7 +78,7 @@ class IncidentsTest {
         for (Part part : Part.values()) assertTrue(exercise.scenario().briefing().options(part).size() >= 5, part.title);
 
         List<String> keys = culprit.diagnosis();
-        assertTrue(room.diagnose(keys.get(0), keys.get(1), keys.get(2)).text().contains("default "));
+        assertTrue(room.diagnose(keys.get(0), keys.get(1), keys.get(2)).text().contains("@Override"));
         String after = room.debrief().text();
         assertTrue(after.contains(culprit.story()) && after.contains(company) && after.contains("Diagnosis: 4 of 4"), after);
         for (String defence : exercise.scenario().defences()) assertTrue(after.contains(defence) && !before.contains(defence), defence);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * Writes values as {@link Canon} does, but for any variable: the work is bounded, no accessor or lookup is called, and an engine's
@@ -117,17 +118,24 @@ final class Values {
         if (value == null) return "null";
         if (parts > MAX_PARTS || enclosing.size() > MAX_DEPTH) return "…";
         if (value instanceof CharSequence text && isJdk(value.getClass())) {
-            return shorten(Canon.text(text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString()));
+            return shorten(readable(text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString()));
         }
         if (value instanceof BigInteger n && n.bitLength() > MAX_PARTS || value instanceof BitSet b && b.cardinality() > MAX_PARTS) {
             return opaque(value);
         }
-        if (isSimple(value)) return shorten(Canon.text(value));
+        if (isSimple(value)) return shorten(readable(value));
         for (Object outer : enclosing) if (outer == value) return "^";
         enclosing.add(value);
         String text = composite(value);
         enclosing.removeLast();
         return shorten(text);
+    }
+
+    /** Only a trace file needs a bar to be escaped. Escaped backslashes are matched too, so that the text after one is left alone. */
+    private static String readable(Object value) {
+        String text = Canon.text(value);
+        if (!text.contains("u007c")) return text;
+        return Pattern.compile("\\\\(\\\\|u007c)").matcher(text).replaceAll(escape -> escape.group(1).length() == 1 ? "$0" : "|");
     }
 
     private static boolean isSimple(Object value) {
