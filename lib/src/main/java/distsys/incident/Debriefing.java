@@ -2,9 +2,8 @@ package distsys.incident;
 
 import distsys.ClusterView;
 import distsys.Lab;
+import distsys.exercise.oncall.OnCall;
 import distsys.outage.Action;
-import distsys.outage.Briefing;
-import distsys.outage.Briefing.Part;
 import distsys.outage.Mitigation;
 import distsys.outage.Monitor;
 import distsys.outage.Scenario;
@@ -16,44 +15,51 @@ import distsys.outage.Tally;
 import distsys.outage.Timetable;
 import distsys.run.Settings;
 import distsys.trace.Plural;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What really happened in a shift that has ended. */
-record Debriefing(Scenario<?> scenario, long seed, Shift shift) {
+record Debriefing(OnCall<?> exercise, long seed, Shift shift) {
 
     /** Takes three runs, and one more for each action. */
     Page page() {
-        Culprit culprit = scenario.culprit(seed);
-        var page = new Page().title("Debriefing").say(culprit.story());
-        diagnosis(page, culprit);
-        mitigation(page, culprit);
+        var page = new Page().title("Debriefing").say(exercise.scenario().culprit(seed).story());
+        new Verdict(exercise, seed, shift).diagnosis(page);
+        Mitigation scale = Mitigation.of(exercise.scenario(), seed);
+        return details(page, scale, scale.with(shift.actions()));
+    }
+
+    /** Adds all that follows the diagnosis. {@code own} is the outcome of this shift. */
+    Page details(Page page, Mitigation scale, Tally own) {
+        Scenario<?> scenario = exercise.scenario();
+        mitigation(page, scenario.culprit(seed), scale, own);
         if (!scenario.defences().isEmpty()) page.heading("What you need for the repair");
         scenario.defences().forEach(page::say);
         Postmortem real = scenario.postmortem();
         page.heading("Modelled on a real report").link(real.title(), real.address()).say(real.facts()).say("What we changed: "
                 + real.changes()).heading("Where the course explains it");
         for (String lesson : real.lessons()) {
-            String[] name = lesson.substring(lesson.indexOf('/') + 1).split("-", 2);
-            page.link("Lesson " + name[0] + ": " + name[1].replace('-', ' '), "../" + lesson + ".ipynb");
+            String number = lesson.substring(lesson.indexOf('/') + 1).split("-", 2)[0];
+            page.link("Lesson " + number + ": " + title(number), "../" + lesson + ".ipynb");
         }
         return page;
     }
 
-    private void diagnosis(Page page, Culprit culprit) {
-        Briefing briefing = scenario.briefing();
-        page.heading("Diagnosis: " + (culprit.diagnosis().equals(shift.diagnosis()) ? 4 : 0) + " of 4 points");
-        for (Part part : Part.values()) {
-            String given = shift.diagnosis().get(part.ordinal()), right = culprit.diagnosis().get(part.ordinal());
-            page.say((given.equals(right) ? "✓ " : "✗ ") + part.title + ": " + briefing.options(part).get(right)
-                    + (given.equals(right) ? "" : " You chose: " + briefing.options(part).get(given)));
+    private static String title(String number) {
+        try (InputStream table = Debriefing.class.getResourceAsStream("/distsys/room/lessons.txt")) {
+            return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines().filter(row -> row.startsWith(number + "\t"))
+                    .findFirst().orElseThrow().split("\t")[1];
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private void mitigation(Page page, Culprit culprit) {
-        Mitigation scale = Mitigation.of(scenario, seed);
-        Tally own = scale.with(shift.actions());
+    private void mitigation(Page page, Culprit culprit, Mitigation scale, Tally own) {
         String shortfall = scale.shortfall(own);
         page.heading("Mitigation: " + (shortfall.isEmpty() ? 2 : 0) + " of 2 points");
         if (!shortfall.isEmpty()) page.say(shortfall);
@@ -89,6 +95,7 @@ record Debriefing(Scenario<?> scenario, long seed, Shift shift) {
 
     /** Both times are in seconds of the shift. */
     ClusterView view(int from, int to) {
+        Scenario<?> scenario = exercise.scenario();
         Site<?> site = Site.of(scenario, seed, shift.actions());
         site.configure(settings -> settings.withKeep(Settings.KEEP, true));
         Scenario.Layout layout = scenario.layout();

@@ -99,7 +99,7 @@ public final class Room implements Shown {
 
     /** What happened, what each action cost, and the real outage behind it. It opens after the diagnosis. */
     public Shown debrief() {
-        return afterDiagnosis("The debriefing", () -> new Debriefing(scenario, seed, shift()).page());
+        return afterDiagnosis("The debriefing", () -> new Debriefing(exercise, seed, shift()).page());
     }
 
     /** The cluster view of the seconds around the trigger. It opens after the diagnosis. */
@@ -113,7 +113,7 @@ public final class Room implements Shown {
         if (from < 0 || to <= from || to > Timetable.END) {
             return new Sentence("Choose two seconds between 0 and " + Timetable.END + ", the earlier one first.");
         }
-        return afterDiagnosis("The cluster view", () -> new Debriefing(scenario, seed, shift()).view(from, to));
+        return afterDiagnosis("The cluster view", () -> new Debriefing(exercise, seed, shift()).view(from, to));
     }
 
     /**

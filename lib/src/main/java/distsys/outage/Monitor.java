@@ -38,9 +38,12 @@ public final class Monitor extends Node<Object> {
     public record Line(long millis, String node, String text) {}
 
     /** One node's part in a request, from {@code began} to {@code ended} in milliseconds. */
-    public record Span(String request, String node, long began, long ended, String text) {}
+    public record Span(String request, String node, long began, long ended, String text, boolean failed) {}
 
-    record Report(int slot, List<Sample> samples, List<Line> lines, List<Span> spans) {
+    /** A period in which a node was running, in milliseconds, and its totals at the end. */
+    record Uptime(String node, long from, long to, Map<Counter, Integer> totals) {}
+
+    record Report(int slot, List<Sample> samples, List<Line> lines, List<Span> spans, Uptime uptime) {
         @Override public String toString() {
             return "Report(slot=" + slot + ")";
         }
@@ -53,6 +56,7 @@ public final class Monitor extends Node<Object> {
         private final Map<String, Map<String, Sample[]>> samples = new HashMap<>();
         private final List<Line> lines = new ArrayList<>();
         private final List<Span> spans = new ArrayList<>();
+        private final List<Uptime> uptimes = new ArrayList<>();
 
         private void add(Report report) {
             for (Sample one : report.samples()) {
@@ -62,6 +66,11 @@ public final class Monitor extends Node<Object> {
             }
             lines.addAll(report.lines());
             spans.addAll(report.spans());
+            uptimes.add(report.uptime());
+        }
+
+        List<Uptime> uptimes() {
+            return uptimes;
         }
 
         /** A panel's lines up to this second. Point {@code i} covers slot {@code i + 1}, and is NaN if nothing was reported. */

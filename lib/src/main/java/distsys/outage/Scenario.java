@@ -62,6 +62,19 @@ public interface Scenario<S extends Handover> {
 
     Culprit culprit(long seed);
 
+    /**
+     * What the operator could see, by the time of the alert, that rules out an answer.
+     *
+     * @param key of an {@linkplain Briefing#option option} that is wrong on this seed
+     * @throws IllegalArgumentException if there is no such option
+     */
+    String evidenceAgainst(long seed, String key);
+
+    /** The everyday lines among which the evidence has to be found. The tutorial has none. */
+    default List<RoutineLog> routineLogs() {
+        return List.of();
+    }
+
     /** How many records are lost or wrong at the end of a run, judged from the nodes' final state and not by the software. */
     default int damage(List<Service> services) {
         return 0;

@@ -7,7 +7,9 @@ import distsys.outage.Monitor.Report;
 import distsys.outage.Monitor.Sample;
 import distsys.outage.Monitor.Span;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A node that sends its metrics, logs and traces to the monitor once per slot, and obeys the operator. Times are in milliseconds. */
 public abstract class Service extends Node<Object> {
@@ -22,6 +24,9 @@ public abstract class Service extends Node<Object> {
     private final transient List<Line> lines = new ArrayList<>();
     private final transient List<Span> spans = new ArrayList<>();
     private transient int suppressed;
+    private transient Map<Counter, Integer> totals = Map.of();
+    /** The time of the last report or restart. */
+    private transient long periodStart;
     private boolean isUp = true;
 
     protected Service(Site<?> site) {
@@ -51,7 +56,8 @@ public abstract class Service extends Node<Object> {
             awaitReport();
         } else if (message == Chore.BOOT) {
             isUp = true;
-            note("started");
+            periodStart = time();
+            note("INFO started");
             begin();
         } else if (isUp) {
             if (message instanceof Action action) obey(action);
@@ -66,9 +72,13 @@ public abstract class Service extends Node<Object> {
 
     private void report() {
         gauges();
-        if (suppressed > 0) lines.add(new Line(time(), name(), "(" + suppressed + " more not shipped)"));
+        if (suppressed > 0) lines.add(new Line(time(), name(), "INFO (" + suppressed + " more not shipped)"));
         int slot = (int) (time() / 1_000 / Timetable.SLOT);
-        send(node(Monitor.NAME), new Report(slot, List.copyOf(samples), List.copyOf(lines), List.copyOf(spans)));
+        // A report that is a second or more late means that the node was paused, and so logged nothing.
+        boolean wasPaused = time() - periodStart >= 1_000L * (Timetable.SLOT + 1);
+        var uptime = new Monitor.Uptime(name(), wasPaused ? time() : periodStart, time(), totals);
+        periodStart = time();
+        send(node(Monitor.NAME), new Report(slot, List.copyOf(samples), List.copyOf(lines), List.copyOf(spans), uptime));
         forgetReport();
     }
 
@@ -105,7 +115,27 @@ public abstract class Service extends Node<Object> {
 
     /** Adds this node's part, which ends now, to the trace of a request. Trace only a sample of the requests. */
     protected final void span(String request, long began, String text) {
-        spans.add(new Span(request, name(), began, time(), text));
+        span(request, began, text, false);
+    }
+
+    /** The same for the node that knows the request's outcome. */
+    protected final void span(String request, long began, String text, boolean failed) {
+        spans.add(new Span(request, name(), began, time(), text, failed));
+    }
+
+    /** The name under which to add {@linkplain #span spans} to a user request's trace; null if it is not in the sample. */
+    protected final String traceOf(String users, int request) {
+        return request >= 0 && site.sample(users).get(request) ? users + " #" + request : null;
+    }
+
+    final void addToSample(int request) {
+        site.sample(name()).set(request);
+    }
+
+    /** Adds to a total in this node's {@link RoutineLog}. */
+    protected final void increase(Counter counter, int amount) {
+        totals = new HashMap<>(totals);                     // earlier reports keep the old map
+        totals.merge(counter, amount, Integer::sum);
     }
 
     protected final long time() {

@@ -9,6 +9,7 @@ import distsys.run.Settings;
 import distsys.run.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class Site<S extends Handover> {
     private final List<Change> changes = new ArrayList<>();
     private final Tally tally = new Tally();
     private final Monitor.Records records = new Monitor.Records();
+    private final Map<String, BitSet> samples = new HashMap<>();
     private Settings settings;
 
     /** The actions are taken one {@linkplain Timetable#STEP step} apart. */
@@ -113,6 +115,19 @@ public final class Site<S extends Handover> {
 
     public Tally tally() {
         return tally;
+    }
+
+    /** The numbers of these users' traced requests. It stands in for a flag in each request's headers. */
+    BitSet sample(String users) {
+        return samples.computeIfAbsent(users, _ -> new BitSet());
+    }
+
+    /** The nodes' own log lines and their routine ones, oldest first. */
+    public List<Monitor.Line> log() {
+        var all = new ArrayList<>(records.lines());
+        for (RoutineLog routine : scenario.routineLogs()) all.addAll(routine.lines(this));
+        all.sort(Comparator.comparingLong(Monitor.Line::millis));
+        return all;
     }
 
     /** What has reached the monitor. */

@@ -9,6 +9,7 @@ import distsys.algo.oncall.CellSoftware;
 import distsys.model.NodeId;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Site;
 import distsys.outage.Tally;
@@ -134,6 +135,14 @@ public final class Cells implements Scenario<CellSoftware> {
 
     @Override public String shortfall(Tally tally) {
         return tally.below(98, 70);
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {

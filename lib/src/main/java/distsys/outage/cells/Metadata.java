@@ -5,6 +5,7 @@ import distsys.algo.oncall.CellSoftware.Renewal;
 import distsys.model.NodeId;
 import distsys.model.Work;
 import distsys.outage.Action;
+import distsys.outage.Counter;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.cells.Variant.Weakness;
@@ -60,7 +61,8 @@ final class Metadata extends Service {
             case Renewal request -> admit(new Job(from, request, time()));
             case Done done when done.life() == life -> finish(done);
             case Stalled(boolean isNetwork, int seconds) -> {
-                note(isNetwork ? "INFO eth0: carrier regained after " + seconds + " s" : "INFO full GC took " + seconds + " s");
+                note("WARN no requests handled for " + seconds + " s; see this host's totals");
+                increase(isNetwork ? Counter.LINK_DOWN_SECONDS : Counter.GC_SECONDS, seconds);
                 if (variant.has(cell, Weakness.CONNECTIONS)) leaked = CONNECTIONS - 1;
             }
             default -> { }                                  // work from before a restart
@@ -94,7 +96,7 @@ final class Metadata extends Service {
     }
 
     private void trace(Job job, long began, String text) {
-        String trace = Storage.traceOf(job.from().name(), job.request().asked());
+        String trace = Storage.renewalTrace(job.from().name(), job.request().asked());
         if (trace != null) span(trace, began, text);
     }
 

@@ -7,7 +7,6 @@ import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 
 /** Answers users while it holds a lease, which it renews with its cell's metadata service. */
 final class Storage extends Service {
@@ -44,7 +43,7 @@ final class Storage extends Service {
     }
 
     /** The name of a renewal's trace; null if it is not in the sample. */
-    static String traceOf(String server, long asked) {
+    static String renewalTrace(String server, long asked) {
         return server.endsWith("a") ? "renewal " + server + " at " + asked + " ms" : null;
     }
 
@@ -69,13 +68,13 @@ final class Storage extends Service {
             case Get(int request) -> serve(from, request);
             case Timer.RENEW -> renew();
             case Granted(long when) when when == asked -> {
-                trace("granted");
+                trace("granted", false);
                 leaseEnd = asked + LEASE;
                 timeouts = 0;
                 renewIn(untilTurn());
             }
             case Timer.LATE -> {
-                trace("timed out");
+                trace("timed out", true);
                 if (++timeouts == 1) note("WARN lease renewal: timeout after " + (time() - asked) + " ms");
                 renewIn(Math.clamp(software.retryDelay(timeouts, random().nextDouble()), 0, 1_000L * Timetable.END));
             }
@@ -87,7 +86,7 @@ final class Storage extends Service {
     private void serve(NodeId user, int request) {
         boolean ok = software.mayServe(time(), leaseEnd);
         if (ok && time() >= leaseEnd) tally().breach(name() + " answered a user after its lease had expired.");
-        String trace = Users.traceOf(user.name(), request);
+        String trace = traceOf(user.name(), request);
         if (trace != null) span(trace, time(), ok ? "read the item" : "refused: no lease");
         send(user, new Got(request, ok));
     }
@@ -101,9 +100,9 @@ final class Storage extends Service {
         after(ms(patience), Timer.LATE);
     }
 
-    private void trace(String outcome) {
-        String trace = traceOf(name(), asked);
-        if (trace != null) span(trace, asked, outcome);
+    private void trace(String outcome, boolean failed) {
+        String trace = renewalTrace(name(), asked);
+        if (trace != null) span(trace, asked, outcome, failed);
     }
 
     private void restart() {

@@ -3,10 +3,10 @@ package distsys.outage.chat;
 import distsys.algo.oncall.ChatSoftware;
 import distsys.model.NodeId;
 import distsys.outage.Action;
+import distsys.outage.Counter;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Site.Mode;
-import distsys.outage.Users;
 import distsys.outage.chat.Variant.Job;
 import distsys.outage.chat.Variant.Weakness;
 import distsys.trace.Plural;
@@ -18,7 +18,7 @@ final class Cache extends Service {
 
     static final int COUNT = 3;
     static final long HEARTBEAT = 1_000;
-    private static final long SILENCE = 5_000, BETWEEN_WARNINGS = 30_000, DAY = 86_400_000;
+    private static final long SILENCE = 5_000, DAY = 86_400_000;
     /** In the look-alike, this host is the faulty one. */
     private static final int FIRST_SPARE = COUNT + 1;
     /** The share of lookups that a faulty host loses. */
@@ -36,7 +36,7 @@ final class Cache extends Service {
     private final transient Mode mode;
     private final transient int index;
     private final transient TreeMap<Integer, Entry> memory = new TreeMap<>();
-    private transient long lifetime, silentUntil, quietUntil;
+    private transient long lifetime, silentUntil;
     private transient boolean isDead, isFaulty;
     private int host, entries;
 
@@ -68,6 +68,7 @@ final class Cache extends Service {
     @Override protected void handle(NodeId from, Object message) {
         switch (message) {
             case Get get when !isDead && !(isFaulty && random().chance(LOST)) -> serve(from, get);
+            case Get _ when !isDead -> increase(Counter.RECEIVE_ERRORS, 1);
             case Put(List<Channel> channels) -> channels.forEach(channel -> keep(channel, lifetime));
             case Move(int spare) -> {
                 isFaulty = variant.weakness() == Weakness.SPARE && spare == FIRST_SPARE;
@@ -94,7 +95,7 @@ final class Cache extends Service {
         List<Channel> hits = get.channels().stream().map(memory::get).filter(entry -> entry != null && entry.expires() > time())
                 .map(Entry::channel).toList();
         measure("caches", "hit rate", 100.0 * hits.size() / get.channels().size());
-        String trace = Users.traceOf(Clients.NAME, get.request());
+        String trace = traceOf(Clients.NAME, get.request());
         if (trace != null) span(trace, time(), "had " + hits.size() + " of " + get.channels().size() + " channels");
         send(web, new Got(get.request(), hits));
     }
@@ -111,10 +112,6 @@ final class Cache extends Service {
     @Override protected void gauges() {
         memory.values().removeIf(entry -> entry.expires() <= time());
         measure("caches", name(), 100.0 * memory.size() * COUNT / Channel.COUNT);
-        if (isFaulty && time() >= quietUntil) {
-            note("WARN host " + host + ": receive errors on eth0");
-            quietUntil = time() + BETWEEN_WARNINGS;
-        }
     }
 
     @Override protected void obey(Action action) {

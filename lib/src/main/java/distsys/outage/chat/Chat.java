@@ -8,6 +8,7 @@ import static distsys.outage.Scenario.key;
 import distsys.algo.oncall.ChatSoftware;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Site;
 import distsys.outage.Tally;
@@ -101,7 +102,7 @@ public final class Chat implements Scenario<ChatSoftware> {
                 + ", and the manager replaced two warm caches with empty ones. " + switch (variant.weakness()) {
             case SCATTER -> "The table was sharded by user, so every shard had to look up every missing channel, as the traces show. ";
             case SHARD -> "On its new host, " + Shard.nameOf(variant.shard()) + " needed three times as long per channel as the others. ";
-            case SPARE -> "The new host of " + cache + " lost most lookups: it logged receive errors, and start-ups timed out waiting "
+            case SPARE -> "The new host of " + cache + " lost most lookups: its receive errors rose, and start-ups timed out waiting "
                     + "for it. ";
         } + (isSpare ? "Its heartbeats still arrived, so the manager kept it. It looked like an overload, but the database had time to "
                 + "spare, and a throttle could only turn more users away. Replacing the cache made the faulty host the next spare, so "
@@ -129,6 +130,14 @@ public final class Chat implements Scenario<ChatSoftware> {
 
     @Override public String shortfall(Tally tally) {
         return tally.below(95, 105);
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {

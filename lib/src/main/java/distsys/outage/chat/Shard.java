@@ -6,7 +6,6 @@ import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 import distsys.outage.chat.Variant.Job;
 import distsys.outage.chat.Variant.Weakness;
 import distsys.trace.Plural;
@@ -95,7 +94,7 @@ final class Shard extends Service {
     }
 
     private void trace(Waiting job, long waited, String outcome) {
-        String trace = Users.traceOf(Clients.NAME, job.query().request());
+        String trace = traceOf(Clients.NAME, job.query().request());
         if (trace == null) return;
         span(trace, job.arrived(), "a query for " + Plural.of(job.query().channels().size(), "channel") + " waited " + waited + " ms and "
                 + outcome);

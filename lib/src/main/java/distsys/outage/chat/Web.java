@@ -6,7 +6,6 @@ import distsys.model.NodeId;
 import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
-import distsys.outage.Users;
 import distsys.trace.Plural;
 import java.util.List;
 import java.util.Objects;
@@ -161,7 +160,7 @@ final class Web extends Service {
     private void respond(StartUp startUp, Object response, String outcome) {
         if (startUp.isAnswered) return;
         startUp.isAnswered = true;
-        String trace = Users.traceOf(Clients.NAME, startUp.open.request());
+        String trace = traceOf(Clients.NAME, startUp.open.request());
         if (trace != null) span(trace, startUp.began, outcome);
         send(node(Clients.NAME), response);
     }

@@ -8,6 +8,7 @@ import static distsys.outage.Scenario.key;
 import distsys.algo.oncall.EdgeSoftware;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Site;
 import distsys.outage.Tally;
@@ -132,11 +133,20 @@ public final class Edge implements Scenario<EdgeSoftware> {
         return tally.below(98, 15);
     }
 
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
+    }
+
     @Override public Postmortem postmortem() {
         return new Postmortem("Cloudflare, 18 November 2025", "https://blog.cloudflare.com/18-november-2025-outage/",
                 "A change of permissions was being rolled out across a ClickHouse cluster. On updated nodes, the query behind Bot "
-                + "Management's feature file returned duplicate rows. The proxies had room for 200 features and normally used about 60; "
-                + "the larger file made them panic. A file was generated every five minutes, so the network failed and recovered until "
+                + "Management's feature file returned duplicate rows. The limit was 200 features, and about 60 were in use. "
+                + "The larger file made the newer proxies panic, while the older ones gave all traffic a bot score of zero. "
+                + "A file was generated every five minutes, so the network failed and recovered until "
                 + "all nodes were updated. Engineers first suspected an attack, partly because their status page went down by "
                 + "coincidence. They stopped the generation of files, distributed a good one and restarted the proxies. The change was "
                 + "made at 11:05 UTC, and core traffic had largely recovered by 14:30.",

@@ -5,7 +5,6 @@ import distsys.model.NodeId;
 import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
-import distsys.outage.Users;
 import distsys.outage.edge.Builder.BotFile;
 import java.util.Collections;
 import java.util.List;
@@ -80,10 +79,10 @@ final class Proxy extends Service {
         observe(get);
         boolean canCheck = rules <= room;
         if (!canCheck && !software.servesUnchecked()) {
-            if (!hasPanicked) note("ERROR worker panicked: index " + room + " out of bounds");
+            if (!hasPanicked) note("ERROR worker exited with status 101");
             hasPanicked = true;
             worked += 100;                                  // each panic is written to a crash report
-            respond(client, get, time(), BROKEN, "worker panicked");
+            respond(client, get, time(), BROKEN, "worker panicked: index " + room + " out of bounds");
         } else if (canCheck && file.contains(get.fingerprint())) {
             respond(client, get, time(), REFUSED, "known bot");
         } else if (isChallenged(get) && !get.isBrowser()) {
@@ -112,7 +111,7 @@ final class Proxy extends Service {
 
     private void respond(NodeId client, Get get, long arrived, int status, String how) {
         if (status != OK) measure("errors", "error " + status, 1);
-        String trace = client.name().equals("users") ? Users.traceOf(client.name(), get.request()) : null;
+        String trace = client.name().equals("users") ? traceOf(client.name(), get.request()) : null;
         if (trace != null && (get.attempt() == 1 || status == OK)) span(trace, arrived, how);
         send(client, new Got(get, status));
     }

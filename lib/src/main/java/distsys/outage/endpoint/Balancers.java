@@ -4,7 +4,6 @@ import distsys.model.NodeId;
 import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
-import distsys.outage.Users;
 import distsys.outage.endpoint.Variant.Trigger;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -60,7 +59,7 @@ final class Balancers extends Service {
             case Connect(int request, int address) -> {
                 boolean ok = address >= oldestOpen();
                 if (ok) measure("load", name(), weight);
-                String trace = Users.traceOf(from.name(), request);
+                String trace = traceOf(from.name(), request);
                 if (trace != null) span(trace, time(), text(address) + (ok ? " accepted" : " is not in service"));
                 send(from, new Connected(request, ok));
             }

@@ -8,7 +8,6 @@ import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 import distsys.outage.endpoint.Variant.Trigger;
 import java.util.List;
 import java.util.TreeMap;
@@ -50,7 +49,7 @@ final class Dns extends Service {
         if (revoked.equals(from.name())) return;
         switch (message) {
             case Lookup(int request) -> {
-                String trace = Users.traceOf(from.name(), request);
+                String trace = traceOf(from.name(), request);
                 if (trace != null) span(trace, time(), "answered with " + addresses(active).size() + " addresses");
                 send(from, new Resolved(request, addresses(active)));
             }

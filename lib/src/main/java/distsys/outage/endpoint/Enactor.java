@@ -5,6 +5,7 @@ import distsys.algo.oncall.EndpointSoftware.Status;
 import distsys.algo.oncall.EndpointSoftware.Update;
 import distsys.model.NodeId;
 import distsys.outage.Action;
+import distsys.outage.Counter;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.endpoint.Dns.Verdict;
@@ -54,7 +55,7 @@ final class Enactor extends Service {
             case Status status -> decide(status);
             case Timer.PREPARED -> transmit();
             case Timer.GOT_THROUGH -> {
-                note("INFO eth0: segment to dns acknowledged after 6 retransmissions");
+                increase(Counter.RETRANSMITS, 6);
                 tell(new Update(plan, seen));
             }
             case Verdict verdict -> finish(verdict);
@@ -83,7 +84,7 @@ final class Enactor extends Service {
     /** A faulty link loses large packets only, so reads get through while an update has to be retransmitted. */
     private void transmit() {
         sent = time();
-        if (sent - began > PREPARATION) note("INFO full GC took " + (sent - began) / 1_000 + " s");
+        if (sent - began > PREPARATION) increase(Counter.GC_SECONDS, (int) (sent - began) / 1_000);
         if (suffers(Trigger.NETWORK)) after(ms(variant.delay()), Timer.GOT_THROUGH);
         else tell(new Update(plan, seen));
     }
@@ -95,7 +96,7 @@ final class Enactor extends Service {
         measure("failed", name(), wasAccepted ? 0 : 1);
         if (!wasAccepted) complain("WARN update to plan " + plan + " failed");
         span("update by " + name() + " at " + began + " ms", began, "read plan " + seen + ", prepared plan " + plan + " in "
-                + (sent - began) + " ms, sent it: " + outcome + " after " + (time() - sent) + " ms");
+                + (sent - began) + " ms, sent it: " + outcome + " after " + (time() - sent) + " ms", !wasAccepted);
         tell(new Dns.CleanUp(software.oldestToKeep(plan, wasAccepted)));
         awaitPoll();
     }

@@ -10,6 +10,7 @@ import distsys.algo.oncall.EndpointSoftware.Update;
 import distsys.model.NodeId;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Site;
 import distsys.outage.Tally;
@@ -152,6 +153,14 @@ public final class Endpoint implements Scenario<EndpointSoftware> {
 
     @Override public String shortfall(Tally tally) {
         return tally.below(99, 0);
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {

@@ -36,14 +36,17 @@ final class Clients extends Users {
         isExam = site.mode() == Site.Mode.EXAM;
     }
 
-    /** For a read; null if it is not traced. */
-    static String traceOf(int request) {
-        return request % TRACED == 0 ? NAME + " #" + request : traceOf(NAME, request);
+    @Override protected boolean isAlwaysTraced(int request) {
+        return isRead(request) && request % TRACED == 0 || super.isAlwaysTraced(request);
     }
 
     /** Two requests in five are increments. */
+    private static boolean isRead(int request) {
+        return request % 5 % 2 == 0;
+    }
+
     @Override protected void issue(int request) {
-        if (request % 5 % 2 == 0) {
+        if (isRead(request)) {
             int counter = reads++ % COUNTERS;
             send(node(Gateway.NAME), new Get(request, counter, needed, acknowledged[counter]));
         } else {
@@ -70,9 +73,7 @@ final class Clients extends Users {
         boolean isRight = value >= get.least() && value <= most;
         String outcome = "read " + value + " from counter " + get.counter()
                 + (isRight ? ", as expected" : ", but expected " + get.least() + (most > get.least() ? " to " + most : ""));
-        long latency = finish(get.request(), isRight, outcome);
-        String trace = traceOf(get.request());
-        if (latency >= 0 && trace != null && traceOf(NAME, get.request()) == null) span(trace, time() - latency, outcome);
+        finish(get.request(), isRight, outcome);
         if (isRight || time() < quietUntil) return;
         quietUntil = time() + BETWEEN_WARNINGS;
         note("ERROR " + outcome);

@@ -64,7 +64,7 @@ final class Gateway extends Service {
     }
 
     private void route(Get get, int rank) {
-        String trace = Clients.traceOf(get.request());
+        String trace = traceOf(Clients.NAME, get.request());
         if (trace != null) span(trace, time(), isSilent[rank] ? "answered from the cache" : "forwarded to " + Replica.nameOf(rank));
         if (isSilent[rank]) send(node(Clients.NAME), new Got(get, rank, cache[rank][get.counter()]));
         else send(node(Replica.nameOf(rank)), get);

@@ -143,7 +143,7 @@ final class Member extends Replica {
     private void answer(Get get) {
         long value = rows.get(get.counter()).value();
         measure("reads", name(), 1);
-        String trace = Clients.traceOf(get.request());
+        String trace = traceOf(Clients.NAME, get.request());
         if (trace != null) span(trace, time(), "counter " + get.counter() + " is " + value + " at applied index " + applied);
         send(node(Gateway.NAME), new Got(get, rank, value));
     }

@@ -8,6 +8,7 @@ import static distsys.outage.Scenario.key;
 import distsys.algo.oncall.MemberSoftware;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
 import distsys.outage.Site;
@@ -142,6 +143,14 @@ public final class Members implements Scenario<MemberSoftware> {
 
     @Override public String shortfall(Tally tally) {
         return tally.below(98, 125);
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {

@@ -113,6 +113,10 @@ public final class Orders implements Scenario<BrokerSoftware> {
         return tally.below(95, 0);
     }
 
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
     @Override public Postmortem postmortem() {
         return new Postmortem("Jepsen: NATS 2.12.1, December 2025", "https://jepsen.io/analyses/nats-2.12.1",
                 "Jepsen tested JetStream, the replicated log of the NATS messaging system. By default it acknowledged messages "

@@ -6,7 +6,6 @@ import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 import distsys.outage.queue.Customers.Confirmed;
 import distsys.outage.queue.Customers.LookUp;
 import distsys.outage.queue.Customers.Place;
@@ -202,7 +201,7 @@ final class Replica extends Service {
     }
 
     private void trace(int request, String text) {
-        String trace = Users.traceOf(Customers.NAME, request);
+        String trace = traceOf(Customers.NAME, request);
         if (trace != null) span(trace, time(), text);
     }
 

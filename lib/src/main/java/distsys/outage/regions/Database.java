@@ -3,9 +3,9 @@ package distsys.outage.regions;
 import distsys.algo.oncall.WebsiteSoftware;
 import distsys.model.NodeId;
 import distsys.outage.Action;
+import distsys.outage.Counter;
 import distsys.outage.Service;
 import distsys.outage.Site;
-import distsys.outage.Users;
 import distsys.outage.regions.Log.Write;
 import distsys.outage.regions.Manager.View;
 import distsys.outage.regions.Variant.Trigger;
@@ -104,11 +104,11 @@ final class Database extends Service {
                 awaitTick();
             }
             case Timer.CRASH -> reboot(1_000L * variant.seconds());
-            case Timer.BACK -> note(switch (variant.trigger()) {
-                case NETWORK -> "INFO uplink: carrier regained after " + variant.seconds() + " s";
-                case CRASH -> "INFO last shutdown was unclean; recovered " + log.size() + " writes from disk";
-                case FREEZE -> "WARN watchdog: no thread was scheduled for " + variant.seconds() + " s";
-            });
+            case Timer.BACK -> {
+                note("WARN no contact with the manager for " + variant.seconds() + " s; see this host's totals");
+                if (variant.trigger() == Trigger.NETWORK) increase(Counter.LINK_DOWN_SECONDS, variant.seconds());
+                if (variant.trigger() == Trigger.FREEZE) increase(Counter.FROZEN_SECONDS, variant.seconds());
+            }
             case Timer.REINDEXED -> {
                 hasIndex = true;
                 note("INFO indexes rebuilt; tables unlocked");
@@ -140,7 +140,7 @@ final class Database extends Service {
             send(node("web"), new Web.Refused(query.page(), time() < lockedUntil ? "tables locked" : "read-only"));
             return;
         }
-        String trace = query.done() == 0 ? Users.traceOf("users", query.page()) : null;
+        String trace = query.done() == 0 ? traceOf("users", query.page()) : null;
         if (trace != null) span(trace, began, "first query examined " + (hasIndex ? "12" : "48,000") + " rows");
         var rows = new Web.Rows(query.page(), query.earlier() < 0 || log.has(query.earlier()));
         int copies = query.isLast() ? commit(query.page()) : 0;

@@ -47,6 +47,7 @@ final class Manager extends Service {
     }
 
     @Override protected void begin() {
+        note("INFO config: mode=1 is in service, mode=2 is maintenance");
         after(ms(PERIOD / 2), Timer.TICK);
     }
 
@@ -79,7 +80,7 @@ final class Manager extends Service {
         String chosen = reachable.isEmpty() ? "" : software.successor(reachable);
         if (reachable.stream().noneMatch(one -> one.name().equals(chosen))) return;
         heard.forEach((server, last) -> note(isReachable(server)
-                ? "INFO " + server + ": writes=" + last.replica().writes() + " maintenance=" + last.replica().isInMaintenance()
+                ? "INFO " + server + ": writes=" + last.replica().writes() + " mode=" + (last.replica().isInMaintenance() ? 2 : 1)
                 : "WARN " + server + ": no heartbeat for " + silence(server) / 1_000 + " s"));
         promote(chosen, false);
     }

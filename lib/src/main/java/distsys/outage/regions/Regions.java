@@ -9,6 +9,7 @@ import distsys.algo.oncall.WebsiteSoftware;
 import distsys.algo.oncall.WebsiteSoftware.Replica;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
 import distsys.outage.Site;
@@ -185,6 +186,14 @@ public final class Regions implements Scenario<WebsiteSoftware> {
 
     @Override public String shortfall(Tally tally) {
         return tally.below(95, 50);
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {

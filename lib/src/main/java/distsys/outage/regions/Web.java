@@ -6,7 +6,6 @@ import distsys.outage.Action;
 import distsys.outage.Service;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -82,7 +81,7 @@ final class Web extends Service {
         Job job = jobs.remove(page);
         cancel(new Expired(page));
         int queries = job.load().queries(), done = isCommitted ? queries : job.done();
-        String trace = Users.traceOf("users", page);
+        String trace = traceOf("users", page);
         if (trace != null) span(trace, job.began(), job.server() + " answered " + done + " of " + queries + " queries");
         send(node("users"), new Page(job.load(), software.reportsSaved(isCommitted), isFound, status));
     }

@@ -5,7 +5,6 @@ import distsys.model.NodeId;
 import distsys.outage.Action;
 import distsys.outage.Site;
 import distsys.outage.Timetable;
-import distsys.outage.Users;
 import distsys.outage.settings.Packet.Append;
 import distsys.outage.settings.Packet.Appended;
 import distsys.outage.settings.Packet.Vote;
@@ -217,7 +216,7 @@ final class Server extends Host {
     }
 
     private void trace(NodeId user, int request, long began, String text) {
-        String trace = Users.traceOf(user.name(), request);
+        String trace = traceOf(user.name(), request);
         if (trace != null) span(trace, began, text);
     }
 

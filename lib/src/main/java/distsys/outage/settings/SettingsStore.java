@@ -10,6 +10,7 @@ import distsys.algo.oncall.SettingsSoftware.Position;
 import distsys.model.NodeId;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
 import distsys.outage.Site;
@@ -27,12 +28,13 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
             new Position(2, 40), new Position(2, 41), new Position(9, 400));
 
     @Override public Briefing briefing() {
-        return new Briefing("Users cannot save their settings.", "users", "servers", "sw-a sw-b")
-                .link("users", "servers", "put", "Users try kv-1, kv-2 and kv-3 in turn until they find the leader, which acknowledges a "
+        return new Briefing("Users cannot save their settings.", "users", "kv-1 kv-2 kv-3", "sw-a sw-b")
+                .link("users", "kv-2", "put", "Users try kv-1, kv-2 and kv-3 in turn until they find the leader, which acknowledges a "
                         + "write once a majority has stored it. Users and monitoring have a network of their own.")
-                .link("servers", "sw-a", "Raft", "The servers talk through two switches, which other systems also use. The leader sends "
+                .link("kv-1", "sw-a", "Raft", "The servers talk through two switches, which other systems also use. The leader sends "
                         + "four heartbeats a second. By design, a server calls an election after 1.5 to 3 s without one.")
-                .link("servers", "sw-b", "Raft", "When a server starts, it connects to one switch, and receives all its packets from that "
+                .link("kv-2", "sw-b", "Raft", "This wiring is an example: each server logs which switch it is connected to.")
+                .link("kv-3", "sw-a", "Raft", "When a server starts, it connects to one switch, and receives all its packets from that "
                         + "one. It loads the current firewall policy when it starts, and once an hour.")
                 .panel("term", "Raft term", Fold.MAX)
                 .panel("beats", "Heartbeats sent per second", Fold.PER_SECOND)
@@ -163,7 +165,8 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
 
     @Override public List<String> defences() {
         return List.of("Basic Raft stays safe when a link works in only one direction, but it can stop making progress. Your repair must "
-                + "survive all three faults in the goal, not only the one that you met. Two standard extensions help.",
+                + "survive all three faults in the goal, not only the one that you met. Two standard extensions help. "
+                + "In etcd's Raft library, they are called PreVote and CheckQuorum.",
                 "Pre-vote deals with a follower that cannot receive. Such a server keeps starting new terms, and each one deposes the "
                 + "leader. With pre-vote, it first polls the others: would you vote for me? A poll changes no term and no vote. The "
                 + "server starts a term only if a majority, counting itself, says yes, so one that hears no replies never does. Here, "
@@ -177,6 +180,14 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
                 + "wait prolongs a real outage.",
                 "To see them run, follow the links below: lesson 44 has pre-vote under “Going further”, and lesson 47 has both under "
                 + "“Keeping a leader”.");
+    }
+
+    @Override public String evidenceAgainst(long seed, String key) {
+        return Clues.against(Variant.of(seed), key);
+    }
+
+    @Override public List<RoutineLog> routineLogs() {
+        return Clues.ROUTINE;
     }
 
     @Override public Postmortem postmortem() {
