@@ -86,6 +86,7 @@ export async function useOutputs(page, savedProgress) {
   await test.step('an action in an incident is saved', async () => {
     const card = await run('room');
     await press(card, 'restart meta-2');
+    await press(card, /^Do it/);
     await expect(card).toContainText('It is 1:15.');
     await expect.poll(savedProgress).toContain('restart meta-2');
   });

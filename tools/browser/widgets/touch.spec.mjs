@@ -1,41 +1,12 @@
 // Widgets that ask an engine, on a bare page. distsys.BrowserEngine has the outputs and answers for them; comm.mjs tests real kernels.
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { expect, expectAccessible, pages, root, test } from '../fixtures.mjs';
+import { expect, expectAccessible, root, test } from '../fixtures.mjs';
 import { choose, clickMessage, litLines, press, says } from '../touching.mjs';
+import { ask, desk, show, startEngine, stopEngine } from './engine.mjs';
 
-let engine, answers, desk;
-
-test.beforeAll(() => {
-  const [java, ...args] = JSON.parse(readFileSync(join(pages, 'engine.json'), 'utf8'));
-  desk = mkdtempSync(join(tmpdir(), 'desk-'));
-  engine = spawn(java, [`-Ddistsys.desk=${desk}`, ...args],
-    { stdio: ['pipe', 'pipe', 'inherit'], env: { ...process.env, DISTSYS_SOLUTIONS: join(root, 'solutions') } });
-  answers = createInterface(engine.stdout)[Symbol.asyncIterator]();
-});
-test.afterAll(() => {
-  engine.kill();
-  rmSync(desk, { recursive: true });
-});
-
-async function ask(line) {
-  engine.stdin.write(`${line}\n`);
-  const { value, done } = await answers.next();
-  if (done) throw new Error(`BrowserEngine exited instead of answering ${line}`);
-  return value;
-}
-
-/** Shows an output, connects it as a notebook would, and returns its first live element other than a report's card. */
-async function show(page, name) {
-  await page.exposeFunction('askEngine', ask);
-  await page.setContent(`<!doctype html><html lang="en"><title>An output</title><main>${JSON.parse(await ask(name))}</main></html>`);
-  const live = readFileSync(join(root, 'tools/labextension/static/live.js'), 'utf8');
-  await page.addScriptTag({ type: 'module', content: `${live}\nwatch((element) => connect(element, askEngine, document));` });
-  return page.locator('distsys-live:not([name^=report])').first();
-}
+test.beforeAll(startEngine);
+test.afterAll(stopEngine);
 
 /** Crashes the first node of a cluster view, one step after its beginning. */
 async function crashFirstNode(card) {

@@ -16,6 +16,7 @@ import distsys.algo.commit.TwoPhase;
 import distsys.algo.memcache.Database;
 import distsys.algo.memcache.PlainCache;
 import distsys.algo.memcache.Web;
+import distsys.incident.Incidents;
 import distsys.judge.grade.ReportPages;
 import distsys.model.Node;
 import distsys.run.explore.State;
@@ -32,7 +33,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Stands in for a kernel in tools/browser/widgets/touch.spec.mjs. It answers each line of its input with one line of JSON: the name of an
+ * Stands in for a kernel in tools/browser/widgets/engine.mjs. It answers each line of its input with one line of JSON: the name of an
  * output with that output's HTML, and a widget's question with the library's answer.
  */
 final class BrowserEngine {
@@ -92,6 +93,7 @@ final class BrowserEngine {
 
     private static Shown output(String name) {
         if (name.endsWith(".java")) return ReportPages.of(name);
+        if (name.startsWith("incident ")) return Incidents.incident(name.substring("incident ".length()));
         return switch (name) {
             case "sale" -> sale(Fearful::new).run(ms(200)).touch().label("Decision", "Decision: {commit?commit:abort}")
                     .title("Can one loss tear the sale?").check("all or nothing",

@@ -1,47 +1,65 @@
 package distsys.incident;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Part;
 import distsys.outage.Shift;
+import distsys.outage.Site;
 import distsys.outage.Timetable;
 import distsys.see.Shown;
+import distsys.see.text.Markup;
 import distsys.see.touch.Console;
 import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The operator's screen. Where an engine answers, room.js replaces the lists of actions and diagnoses with controls. */
+/** The operator's screen as text and still pictures. Where an engine answers, the console replaces it: see {@link ConsoleProtocol}. */
 final class Dashboard implements Shown {
 
     private final Room room;
-    private final Page page;
+    private final Page page, card;
 
     Dashboard(Room room) {
         this.room = room;
         page = page(room);
+        card = room.isPaging() ? pager(room.briefing()) : page;
+    }
+
+    /** It has no charts: a published page shows it to everyone, and each name has its own outage. */
+    private static Page pager(Briefing briefing) {
+        return new Page().add("", "<div class=\"ds-pager\" data-page=\"" + Markup.xml(briefing.page()) + "\">").title(alert(briefing))
+                .say("You are on call. Open the room under your name to start or resume your shift.").add("", "</div>");
+    }
+
+    private static String alert(Briefing briefing) {
+        return "Alert at " + Timetable.clock(Timetable.PAGED) + ": " + briefing.page();
     }
 
     private static Page page(Room room) {
         Evidence evidence = room.evidence();
         Shift shift = evidence.shift();
         Briefing briefing = evidence.briefing();
-        var page = new Page().title("Alert at " + Timetable.clock(Timetable.PAGED) + ": " + briefing.page())
-                .say("It is " + Timetable.clock(shift.now()) + ". " + standing(shift));
+        var page = new Page().title(alert(briefing)).say("It is " + Timetable.clock(shift.now()) + ". " + standing(shift));
+        if (shift.isDiagnosed()) {
+            Page verdict = room.verdict();
+            return still(page.add(verdict.text() + "\n", verdict.html()), evidence);
+        }
+        still(page, evidence);
+        if (mayAct(shift)) page.fold("acts", "Actions", actions(briefing));
+        return page.fold("diagnosis", "Diagnosis", options(briefing));
+    }
+
+    /** Adds a run's charts, changes, logs and traces to a page. */
+    static Page still(Page page, Evidence evidence) {
         page.add("\nOne number per 5 s, and a bar after each minute; · means no data.\n",
                 "<div style=\"display:grid;grid-template-columns:repeat(auto-fill,minmax(230px,1fr));gap:10px 18px;margin:10px 0\">");
-        for (Graph graph : evidence.graphs()) page.add(graph.text(), graph.html());
+        // A repair is tested without an operator, so its shift only sets the clock.
+        Shift marked = evidence.site().mode() == Site.Mode.INCIDENT ? evidence.shift() : new Shift("", List.of(), List.of());
+        for (Graph graph : evidence.graphs()) page.add(graph.text(), new Graph(graph.title(), graph.lines(), marked).html());
         page.add("", "</div>");
-        if (mayAct(shift)) page.fold("acts", "Actions", actions(briefing));
-        // Below the buttons, which must not move under the pointer when this list grows.
-        if (!shift.actions().isEmpty()) page.lines("taken", taken(shift));
-        page.fold("changes", "Recent changes", new Page().lines("list", evidence.changes()))
+        if (!marked.actions().isEmpty()) page.lines("taken", taken(marked));
+        return page.fold("changes", "Recent changes", new Page().lines("list", evidence.changes()))
                 .fold("logs", "Logs", new Page().lines("found", evidence.logs("")))
                 .fold("traces", "Request traces", new Page().lines("found", evidence.traces("")));
-        if (!shift.isDiagnosed()) return page.fold("diagnosis", "Diagnosis", options(briefing));
-        return room.handover(page);
     }
 
     private static boolean mayAct(Shift shift) {
@@ -79,40 +97,12 @@ final class Dashboard implements Shown {
         return page;
     }
 
-    /** The questions and answers are listed in docs/incidents.md. */
-    private void answer(JsonNode question, ObjectNode answer) {
-        if (question.has("logs") || question.has("traces")) {
-            Evidence evidence = room.evidence();
-            answer.put("found", String.join("\n", question.has("logs") ? evidence.logs(question.path("logs").asText())
-                    : evidence.traces(question.path("traces").asText())));
-            return;
-        }
-        String refusal = question.has("seen") ? change(question) : "";
-        Shift shift = room.shift();
-        answer.put("html", page(room).html()).put("refusal", refusal).put("diagnosed", String.join(", ", shift.diagnosis()));
-        ArrayNode taken = answer.putArray("taken"), verbs = answer.putArray("verbs"), parts = answer.putArray("parts");
-        shift.actions().forEach(action -> taken.add(action.toString()));
-        room.briefing().verbs().forEach((verb, how) -> how.targets()
-                .forEach(verbs.addObject().put("verb", verb).put("effect", how.effect()).putArray("targets")::add));
-        for (Part part : Part.values()) {
-            ObjectNode options = parts.addObject().put("title", part.title + ": " + part.question).putObject("options");
-            room.briefing().options(part).forEach(options::put);
-        }
-    }
-
-    /** Returns why it was refused; empty if it was done. There is no undo, so a click on an outdated card only refreshes it. */
-    private String change(JsonNode question) {
-        if (question.path("seen").asInt() != room.shift().actions().size()) return "This dashboard was out of date, so nothing was done.";
-        return question.has("act") ? room.take(question.path("act").asText())
-                : room.submit(List.of(question.path("diagnose").asText().split(", ")));
-    }
-
     @Override public String text() {
         return page.text();
     }
 
     @Override public String html() {
-        return Console.html(room.identity(), page.html(), this::answer);
+        return Console.html(room.identity(), card.html(), new ConsoleProtocol(room)::answer);
     }
 
     @Override public String toString() {

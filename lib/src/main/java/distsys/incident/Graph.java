@@ -1,5 +1,7 @@
 package distsys.incident;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.outage.Shift;
 import distsys.outage.Timetable;
 import distsys.see.text.Markup;
@@ -9,7 +11,8 @@ import java.util.SortedMap;
 /**
  * One small chart of a dashboard. A {@link distsys.see.Chart} is as wide as the page, and cannot show gaps.
  *
- * @param lines point {@code i} is at the end of slot {@code i + 1}; NaN is a gap
+ * @param lines point {@code i} is at the end of slot {@code i + 1}; NaN is a gap; all have the same length
+ * @param shift its actions are marked
  */
 record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
 
@@ -46,6 +49,25 @@ record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
                 + Markup.dataUri(svg()) + "\"><div>" + legend + "</div></div>";
     }
 
+    /** For the console, which draws the chart itself. JSON has no NaN, so a gap is null. */
+    void describe(ObjectNode out) {
+        ArrayNode all = out.put("title", title).putArray("lines");
+        lines.forEach((name, points) -> {
+            int style = all.size() % COLOURS.length;
+            ArrayNode values = all.addObject().put("name", name).put("colour", COLOURS[style]).put("dashes", DASHES[style])
+                    .putArray("points");
+            for (double point : points) {
+                if (Double.isFinite(point)) values.add(Math.round(10 * point) / 10.0);
+                else values.addNull();
+            }
+        });
+    }
+
+    /** The second at the right edge. */
+    private int end() {
+        return lines.isEmpty() ? shift.now() : lines.get(lines.firstKey()).length * Timetable.SLOT;
+    }
+
     private String svg() {
         double top = roundUp(lines.values().stream().flatMapToDouble(Arrays::stream).filter(Double::isFinite).max().orElse(0));
         var out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + WIDTH + " " + HEIGHT
@@ -54,7 +76,7 @@ record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
             path(out, "M" + LEFT + " " + y(level, top) + "H" + RIGHT, "stroke=\"#e5e7eb\"");
             label(out, LEFT - 5, y(level, top) + 4, "end", number(level));
         }
-        for (int second = 0; second <= shift.now(); second += shift.now() > 120 ? 60 : 30) {
+        for (int second = 0; second <= end(); second += end() > 120 ? 60 : 30) {
             label(out, x(second), HEIGHT - 5, "middle", Timetable.clock(second));
         }
         for (int step = 0; step < shift.actions().size(); step++) {
@@ -83,7 +105,7 @@ record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
     }
 
     private long x(int second) {
-        return LEFT + Math.round((double) (RIGHT - LEFT) * second / shift.now());
+        return LEFT + Math.round((double) (RIGHT - LEFT) * second / end());
     }
 
     private static long y(double value, double top) {

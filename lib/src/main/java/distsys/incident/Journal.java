@@ -6,8 +6,10 @@ import distsys.outage.Action;
 import distsys.outage.Briefing;
 import distsys.outage.Shift;
 import distsys.outage.Timetable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * A shift in the learner's progress. Each step is stored as a locked guess, whose question is the shift up to that step. However two copies
@@ -15,7 +17,7 @@ import java.util.Map;
  */
 record Journal(String incident, String name, Progress progress) {
 
-    private static final String DIAGNOSIS = "diagnose ";
+    private static final String DIAGNOSIS = "diagnose ", SPELLING = "name";
 
     /** Names that give the same seed share a shift. */
     private String prefix() {
@@ -39,6 +41,28 @@ record Journal(String incident, String name, Progress progress) {
             if (shift.actions().size() == Timetable.STEPS || !briefing.refusal(Action.of(next)).isEmpty()) return shift;
             shift = shift.then(Action.of(next));
         }
+    }
+
+    /** Saves that the shift has begun, and how its name was typed. */
+    void begin() {
+        put(progress.guesses(prefix()), prefix() + SPELLING, name);
+    }
+
+    /** Everyone's shifts in this incident, ordered by name. One that did not begin at the pager has its name in lower case. */
+    List<Shift> all(Briefing briefing) {
+        var shifts = new ArrayList<Shift>();
+        var names = new TreeSet<String>();
+        Map<String, String> entries = progress.guesses(incident + " | ");
+        for (String key : entries.keySet()) names.add(key.split(" \\| ", -1)[1]);
+        for (String plain : names) {
+            String typed = entries.getOrDefault(new Journal(incident, plain, progress).prefix() + SPELLING, plain);
+            try {
+                shifts.add(new Journal(incident, OwnRun.plain(typed).equals(plain) ? typed : plain, progress).read(briefing));
+            } catch (IllegalArgumentException _) {
+                // A name that was damaged by hand must not hide the other shifts.
+            }
+        }
+        return shifts;
     }
 
     /** Adds what is new. */

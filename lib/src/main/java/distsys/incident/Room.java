@@ -31,22 +31,44 @@ public final class Room implements Shown {
     private final OnCall<?> exercise;
     private final Scenario<?> scenario;
     private final Briefing briefing;
-    private final Journal journal;
-    private final long seed;
+    /** The name in the cell's code. The pager can switch to another. */
+    private final String firstName;
+    private Journal journal;
+    private long seed;
+    private boolean isPaging;
     /** The actions that were taken before this room was opened, and that no call has repeated since. */
-    private final List<Action> earlier;
+    private List<Action> earlier;
     private Evidence latest;
+    /** A verdict takes several runs, so the last one is kept, with its shift. */
+    private Page verdict;
+    private Shift judged;
 
     Room(OnCall<?> exercise, String name, Progress progress) {
         this.exercise = exercise;
         scenario = exercise.scenario();
         briefing = scenario.briefing();
+        open(name, progress);
+        firstName = journal.name();
+        isPaging = firstName.isEmpty() && isSaved();
+    }
+
+    private void open(String name, Progress progress) {
         journal = new Journal(exercise.id(), new Shift(name, List.of(), List.of()).name(), progress);
         seed = Marking.seed(exercise, journal.name());
         earlier = new ArrayList<>(shift().actions());
     }
 
-    /** The metrics, recent changes, logs and request traces, with buttons for the actions and the diagnosis. */
+    /**
+     * Makes this the room of that person's shift, so that the lesson's other cells follow the pager.
+     *
+     * @throws IllegalArgumentException if a record could not hold the name
+     */
+    void switchTo(String name) {
+        if (!name.equals(journal.name())) open(name, journal.progress());
+        isPaging = false;
+    }
+
+    /** The console: metrics, recent changes, logs, traces, actions and the diagnosis. A room without a name first asks for one. */
     public Shown dashboard() {
         return new Dashboard(this);
     }
@@ -94,7 +116,7 @@ public final class Room implements Shown {
 
     /** The code to repair, the goal, and a class to start from. It opens after the diagnosis. */
     public Shown source() {
-        return afterDiagnosis("The source", () -> handover(new Page().title("Your shift is over")));
+        return afterDiagnosis("The source", () -> Starter.handover(new Page().title("Your shift is over"), exercise, shift()));
     }
 
     /** What happened, what each action cost, and the real outage behind it. It opens after the diagnosis. */
@@ -148,6 +170,7 @@ public final class Room implements Shown {
         String refusal = briefing.refusal(parse(words));
         if (!refusal.isEmpty()) return refusal;
         journal.write(shift.then(parse(words)));
+        isPaging = false;
         return "";
     }
 
@@ -169,8 +192,33 @@ public final class Room implements Shown {
         return briefing;
     }
 
+    Journal journal() {
+        return journal;
+    }
+
+    String firstName() {
+        return firstName;
+    }
+
+    /** Whether nobody has taken the call yet. */
+    boolean isPaging() {
+        return isPaging;
+    }
+
+    /** False for a replay. */
+    boolean isSaved() {
+        return journal.progress() == Progress.here();
+    }
+
     String identity() {
-        return exercise.id() + " " + journal.name() + (journal.progress() == Progress.here() ? "" : " " + record());
+        return exercise.id() + " " + firstName + (isSaved() ? "" : " " + record());
+    }
+
+    Page verdict() {
+        Shift shift = shift();
+        if (!shift.equals(judged)) verdict = new Verdict(exercise, seed, shift).page();
+        judged = shift;
+        return verdict;
     }
 
     Evidence evidence() {
@@ -180,11 +228,6 @@ public final class Room implements Shown {
         site.run(shift.now());
         latest = new Evidence(briefing, shift, site);
         return latest;
-    }
-
-    /** Adds the repair task to a page. */
-    Page handover(Page page) {
-        return Starter.handover(page, exercise, shift());
     }
 
     @Override public String text() {

@@ -74,6 +74,22 @@ class RoomTest {
         assertEquals("Bob |  |", new Room(EXERCISE, "Bob", Progress.at(desk)).record());
     }
 
+    @Test @DisplayName("shows no one's charts before it has a name")
+    void pager() {
+        assertFalse(Incidents.incident("80").html().contains("<img"));
+        assertTrue(Incidents.incident("80", "Ada").html().contains("<img"));
+    }
+
+    @Test @DisplayName("follows the name from the pager, and lists every saved shift that can be read")
+    void switches() {
+        Room room = room();
+        room.take("wait");
+        Responders.answer("{\"name\": \"" + room.html().split("\"")[1] + "\", \"who\": \"Zoë B\", \"open\": true}");
+        assertEquals(Incidents.replay(ID, "Zoë B | |").text(), room.text());
+        room.journal().progress().guessed(ID + " | a|b | name", "a|b");
+        assertEquals("[ada | wait |, Zoë B |  |]", room.journal().all(room.briefing()).toString());
+    }
+
     @Test @DisplayName("only refreshes a card that is out of date")
     void staleCard() {
         Room room = room();

@@ -88,7 +88,7 @@ public final class Scripts {
                 "live/elements", "touch/asking", "touch/picture", "touch/actions", "touch/results", "touch/touch");
     }
 
-    /** The same for "knob", "poll", "room" or "editors". */
+    /** The same for "knob", "poll" or "editors". */
     public static String ofControl(String name) {
         return ofControls("", "live/elements", "touch/asking", "touch/" + name);
     }

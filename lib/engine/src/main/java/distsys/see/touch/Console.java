@@ -2,8 +2,10 @@ package distsys.see.touch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.see.canvas.Sheet;
 import distsys.see.html.Scripts;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * A live element whose card and answers come from another package: an incident's dashboard, or the two editors. That package fills in the
@@ -11,17 +13,17 @@ import java.util.function.BiConsumer;
  */
 public final class Console implements Responders.Responder {
 
-    private final String script;
+    private final Supplier<String> script;
     private final BiConsumer<JsonNode, ObjectNode> answers;
 
-    private Console(String script, BiConsumer<JsonNode, ObjectNode> answers) {
+    private Console(Supplier<String> script, BiConsumer<JsonNode, ObjectNode> answers) {
         this.script = script;
         this.answers = answers;
     }
 
     /** A dashboard. Its name begins with "room", by which a browser tab knows that its questions need the learner's progress. */
     public static String html(String identity, String html, BiConsumer<JsonNode, ObjectNode> answers) {
-        return new Console("room", answers).element(Responders.name("room", identity), "take the call", html);
+        return new Console(Console::roomScript, answers).element(Responders.name("room", identity), "take the call", html);
     }
 
     /**
@@ -31,7 +33,12 @@ public final class Console implements Responders.Responder {
      * @param action what a reader can do once there is an engine
      */
     public static String inCell(String script, String action, String html, BiConsumer<JsonNode, ObjectNode> answers) {
-        return new Console(script, answers).element(Responders.nameInCell(script, html), action, html);
+        return new Console(() -> Scripts.ofControl(script), answers).element(Responders.nameInCell(script, html), action, html);
+    }
+
+    private static String roomScript() {
+        return Scripts.ofControls(Sheet.resource("room/room.css"), "live/elements", "touch/asking", "room/common", "room/charts",
+                "room/evidence", "room/controls", "room/console", "room/room");
     }
 
     private String element(String name, String action, String html) {
@@ -40,7 +47,7 @@ public final class Console implements Responders.Responder {
     }
 
     @Override public ObjectNode hello() {
-        return answer(Responders.object()).put("script", Scripts.ofControl(script));
+        return answer(Responders.object()).put("script", script.get());
     }
 
     @Override public ObjectNode answer(JsonNode question) {

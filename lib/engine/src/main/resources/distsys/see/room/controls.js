@@ -1,0 +1,86 @@
+// Where the operator decides something: the pager, the actions and the diagnosis.
+
+/** With a `challenger`, the name is fixed, because it chooses the seed. */
+function Pager(saved, challenger, status, takeCall) {
+  const isChallenge = challenger !== undefined, name = make("input", {type: "text", maxlength: 100, autocomplete: "name", ...OURS});
+  const form = make("form", {}, ...isChallenge ? [] : [make("label", {}, "Your name", name)],
+    make("button", {"class": "ds-primary", ...OURS}, "Take the call"));
+  form.onsubmit = event => {
+    event.preventDefault();
+    takeCall(challenger ?? name.value);
+  };
+  const resume = ({who, now, isOver}) =>
+    button(isOver ? `Review ${whose(who)}` : `Resume ${whose(who)}, ${clock(now)}`, () => takeCall(who), {"class": "ds-resume"});
+  return part("div", "pager",
+    part("div", "strip", part("b", "alarm", "▲ Firing"),
+      part("div", "alert", make("b", {}, hello.alert), small(`Paged at ${clock(PAGED)}. You are on call.`))),
+    part("div", "call", ...isChallenge ? [] : saved.map(resume),
+      make("div", {}, `Restore the service, then explain the outage. You have ${STEPS} actions, and the clock runs only when you act.`),
+      form, small(isChallenge ? `You get the same outage as in ${whose(challenger)}, and your shift is saved under that name.`
+        : "Your name chooses the cause of the outage, and your shift is saved under it."), status));
+}
+
+/** An action cannot be undone, so it is chosen first and then confirmed. */
+function Runbook(act, openDiagnosis) {
+  const heading = make("b", {}), note = small(""), buttons = new Map();
+  const confirm = button("", () => choice && act(choice), {"class": "ds-confirm"});
+  const diagnose = button("Give your diagnosis…", openDiagnosis);
+  let choice = null;
+
+  function choose(action) {
+    choice = action;
+    for (const [name, control] of buttons) control.ariaPressed = name === choice;
+    confirm.textContent = choice ? `Do it: ${choice} (${STEP} s)` : "Choose an action";
+    confirm.ariaDisabled = !choice;
+  }
+
+  function option(action, words) {
+    buttons.set(action, button(words, () => choose(choice === action ? null : action), {"aria-label": action}));
+    return buttons.get(action);
+  }
+
+  const menu = make("div", {"class": "ds-verbs", role: "group", "aria-label": "Actions"}, ...hello.verbs.map(({verb, effect, targets}) =>
+    make("div", {}, make("b", {}, verb[0].toUpperCase() + verb.slice(1).replaceAll("-", " ")),
+      ...targets.length ? targets.map(target => option(`${verb} ${target}`, target)) : [option(verb, verb)], small(effect))));
+  return {
+    element: make("div", {"class": "ds-tile ds-runbook"}, heading, note, menu, part("div", "decide", confirm, diagnose)),
+    load({taken, diagnosed}) {
+      const isOver = Boolean(diagnosed) || taken.length === STEPS;
+      heading.textContent = diagnosed ? "Your shift is over" : isOver ? "You have no actions left" : "What do you do next?";
+      note.textContent = isOver ? "You can still look at the evidence." : `An action takes ${STEP} s, with no undo. Looking is free.`;
+      for (const [name, control] of buttons) {
+        control.disabled = isOver;
+        if (taken.includes(name)) control.dataset.step = taken.lastIndexOf(name) + 1;
+      }
+      // Without an enabled button, the keyboard has no other way to scroll the list.
+      menu.tabIndex = isOver ? 0 : -1;
+      if (isOver && document.activeElement === confirm) diagnose.focus();
+      confirm.hidden = isOver;
+      diagnose.hidden = Boolean(diagnosed);
+      choose(null);
+    },
+  };
+}
+
+function Diagnosis(submit) {
+  const groups = hello.parts.map(({title, options}, index) => make("fieldset", {}, make("legend", {}, title),
+    ...Object.entries(options).map(([value, sentence]) =>
+      make("label", {}, make("input", {type: "radio", name: `part-${index}`, value, ...OURS}), sentence))));
+  const warning = make("small", {role: "status"}, "You get one try, and it ends your shift. Restore the service first.");
+  const footer = part("div", "row", button("Submit the diagnosis", () => {
+    const chosen = groups.map(group => group.querySelector(":checked")?.value);
+    if (chosen.every(Boolean)) submit(chosen.join(", "));
+    else warning.textContent = "Choose one answer in each of the three lists.";
+  }, {"class": "ds-primary"}), warning);
+  const form = part("form", "diagnosis", ...groups, footer);
+  form.onsubmit = event => event.preventDefault();
+  return {
+    element: form, isTall: true,
+    open({diagnosed}) {
+      if (!diagnosed) return;
+      diagnosed.split(", ").forEach((key, index) => { form.elements[`part-${index}`].value = key; });
+      for (const group of groups) group.disabled = true;
+      footer.hidden = true;
+    },
+  };
+}
