@@ -1,11 +1,8 @@
 // %% [markdown] tags=["edition:3"]
 // # 80 · Orders are missing
 //
-// So far you have seen everything: each message, each field, and the list of faults. An engineer *on call*, whose turn it is to handle
-// failures, sees an automatic alert, a few charts and some logs, while users wait. The obvious action often makes things worse.
-//
-// In the incident room you are that engineer. This short incident shows you around, and seven harder ones follow. Each is modelled on a
-// public report, which you get to see afterwards.
+// You are *on call*: it is your turn to handle failures. You see only an alert, charts and logs, and the obvious action often makes things
+// worse. This short incident, based on a public report, shows you around.
 //
 // | | |
 // |---|---|
@@ -27,6 +24,9 @@ lesson("80-missing-orders", "0.1")
 // A shop stores its orders in a *message log*: a list that grows at the end, kept on three *replicas*. One replica, the *leader*, sends
 // each new order to the other two, its *followers*, and the order is confirmed once two of the three have acknowledged it. When a customer
 // looks up an order, any of the three replicas may answer.
+//
+// Your shift has three steps: **look** for the replica that differs, **mitigate** until 95% of requests succeed, and only then
+// **diagnose**. The section “You are on call” explains each step.
 
 // %% tags=["helper"]
 incident("80-missing-orders").architecture()
@@ -34,16 +34,15 @@ incident("80-missing-orders").architecture()
 // %% [markdown]
 // ## 2 · You are on call
 //
-// To open the room, put your name between the empty quotes and run this code in the lesson. Your name chooses the cause, so your neighbour
-// may have a different one. The *dashboard* that appears has charts of *metrics*, the numbers that nodes report about themselves. Then work
-// in this order:
+// Type your name into the pager<!-- in a notebook --> that the next cell shows,<!-- on the page: , --> and take the call. The *console*
+// that opens has charts of *metrics*, the numbers that nodes report about themselves. Work in this order:
 //
-// 1. **Look.** It costs no time. Find the moment at which the charts change, and which nodes differ from the others. Metrics are messages
-//    too, so a gap is evidence: that node was down or cut off. Open **Logs**; in this incident, search for `reason`, then for `error`. A
-//    *request trace* follows one request through the nodes. **Recent changes** lists suspects, most of them innocent.
+// 1. **Look.** It costs no time. Point at the moment when a chart changes: the other charts and the logs follow. Which node differs from
+//    the others? A gap is evidence too: that node was down or cut off. In this incident, search the **Logs** for `reason`, then for
+//    `error`. Each of the **Traces** follows one request through the nodes. Lettered squares mark recent changes, most of them harmless.
 // 2. **Mitigate:** stop the damage, even if you cannot explain everything yet. Read what each action does, and ask what it could destroy.
-//    An action takes 15 seconds and cannot be undone. Afterwards, check whether the first chart has recovered: 95% is enough. If you need
-//    to see more, **wait**.
+//    Choose one, then confirm it: it takes 15 seconds and cannot be undone. The strip at the top shows how many requests succeed; 95% is
+//    enough. If you need to see more, **wait**.
 // 3. **Diagnose.** The *trigger* set the outage off. The *weakness* was there all along, and made the system vulnerable to the trigger. The
 //    *sustaining cause* is why the system did not recover on its own. You get one try, and it ends your shift, so restore the service
 //    first.
@@ -53,15 +52,17 @@ var room = incident("80-missing-orders", "");
 room.dashboard()
 
 // %% [markdown]
-// Your shift is saved as you go. To play again, use another name. Every button is also [a call](../../docs/incidents.md), such as
-// `room.act("wait")`.
+// <!-- in a notebook -->
 //
-// **Repair.** A mitigation ends this outage, and a repair prevents the next one. After your diagnosis, the dashboard shows the code that
-// was running, a goal, and a class that holds the record of your shift. Put that class in place of the one below, and override the methods
-// that you want to change. The check runs your code through several outages, with no operator to help. Any repair that meets the goal is
-// accepted.
+// If the buttons don't work where you are, use [the calls](../../docs/incidents.md).
 //
-// The repair and the diagnosis are worth 4 points each, and the mitigation 2. `room.debrief()` explains the last two.
+// **Repair.**<!-- on the page: ### Your turn: repair the code -->
+// A mitigation ends this outage, and a repair prevents the next one. Submit your diagnosis first. The repair button in the verdict then
+// gives you a class with the record of your shift and the code that was running. Edit its methods until they meet the goal in the comment
+// at the top, and leave `record()` as it is.
+//
+// The check runs your code through several outages, with no operator to help. Any repair that meets the goal is accepted. The repair and
+// the diagnosis are worth 4 points each, and the mitigation 2.
 
 // %%
 class Repair implements BrokerSoftware {
@@ -86,8 +87,9 @@ grade("80-missing-orders", Repair.class)
 // %% [markdown]
 // ## 3 · Debriefing
 //
-// Run these two cells after your diagnosis. The first tells you what happened, what each of your actions cost, and which real report is
-// behind the incident. The second shows what no operator can see: the nodes and their messages.
+// The verdict comes with a debriefing: what happened, what each action cost, and the real report behind the incident. After your
+// diagnosis, <!-- in a notebook -->the first cell below repeats it, and the second shows<!-- on the page: a cell appears here. Run it to
+// see --> what no operator can see: the nodes and their messages.
 
 // %%
 room.debrief()
@@ -96,7 +98,8 @@ room.debrief()
 room.view()
 
 // %% [markdown]
-// `room.view(60, 75)` shows the seconds after your first action. Your next alert is in [lesson 81](81-failing-requests.ipynb).
+// Your shift is saved as you go. To play again, take the call under another name.<!-- in a notebook --> `room.view(60, 75)` shows the
+// seconds after your first action.<!-- on the page:  -->
 //
 // ## Words
 //

@@ -30,17 +30,23 @@ incident("82-app-will-not-load").architecture()
 // %% [markdown]
 // ## 2 · You are on call
 //
-// To open the room, put your name between the empty quotes and run this code in the lesson. Look first, then restore the service, and only
-// then submit your diagnosis. [Lesson 80](80-missing-orders.ipynb) explains the screen.
+// Type your name into the pager<!-- in a notebook --> that the next cell shows,<!-- on the page: , --> and take the call. Look first, then
+// restore the service, and only then submit your diagnosis. [Lesson 80](80-missing-orders.ipynb) explains the console.
 
 // %%
 var room = incident("82-app-will-not-load", "");
 room.dashboard()
 
 // %% [markdown]
-// **Repair.** After your diagnosis, the dashboard shows the code and the goal. Replace the class below with the one that it gives you, and
-// override what you want to change. `room.debrief()` tells you what happened. If the buttons don't work where you are, use [the
-// calls](../../docs/incidents.md).
+// <!-- in a notebook -->
+//
+// If the buttons don't work where you are, use [the calls](../../docs/incidents.md).
+//
+// **Repair.**<!-- on the page: ### Your turn: repair the code -->
+// Submit your diagnosis first. The repair button in the verdict then gives you a class with the record of your shift and the code that was
+// running. Edit its methods until they meet the goal in the comment at the top, and leave `record()` as it is.
+//
+// The check runs your code through several outages, with no operator to help. Any repair that meets the goal is accepted.
 
 // %%
 class Repair implements ChatSoftware {
@@ -62,7 +68,9 @@ grade("82-app-will-not-load", Repair.class)
 // %% [markdown]
 // ## 3 · Debriefing
 //
-// Run these two cells after your diagnosis, for the story and then for the nodes and their messages.
+// The verdict comes with a debriefing: what happened, what each action cost, and the real report behind the incident. After your
+// diagnosis, <!-- in a notebook -->the first cell below repeats it, and the second shows<!-- on the page: a cell appears here. Run it to
+// see --> what no operator can see: the nodes and their messages.
 
 // %%
 room.debrief()
@@ -71,7 +79,8 @@ room.debrief()
 room.view()
 
 // %% [markdown]
-// `room.view(60, 75)` shows the seconds after your first action. Your next alert is in [lesson 83](83-slow-pages.ipynb).
+// Your shift is saved as you go. To play again, take the call under another name.<!-- in a notebook --> `room.view(60, 75)` shows the
+// seconds after your first action.<!-- on the page:  -->
 //
 // ## Words
 //

@@ -22,6 +22,7 @@ from .failure import Failure
 from .lessons import number_of
 from .paths import TOOLS
 from .site_cells import FURTHER, cells, output, written_exercise
+from .site_incident import arranged
 from .site_routes import Entry, RouteView
 from .site_text import Prose, listing, slug
 from .tab import PLACE
@@ -140,7 +141,7 @@ class Site:
             sections=[one for one in prose.headings if one.level == 2 and one not in behind],
             searched=lesson or file.parts[0] == "docs", number=number_of(file.stem) if lesson else "", lesson=lesson,
             running=self.running(file), views=self.views(file), is_lent=self.is_lent(file), terms=terms(body),
-            in_lesson=self.in_lesson(file, file))
+            in_lesson=self.in_lesson(file, file), is_incident='<div class="shift"' in body)
         return page
 
     def filled(self, template: str, place: Path, title: str, description: str, **values: object) -> bytes:
@@ -195,7 +196,9 @@ class Site:
         if file.suffix == ".md":
             return f'<div class="prose">{prose.html(text)}</div>'
         if file.suffix == ".ipynb":
-            return "\n".join(cells(json.loads(text)["cells"], prose, self.running(file)))
+            all_cells = json.loads(text)["cells"]
+            blocks = list(cells(all_cells, prose, self.running(file)))
+            return "\n".join(arranged(blocks, all_cells) if file in self.lessons else blocks)
         return f"<h1>{escape(file.name)}</h1>{listing(text, file.suffix[1:])}"
 
     def linked(self, html: str, start: Path, found: set[Path]) -> str:

@@ -174,6 +174,15 @@ class Pages(unittest.TestCase):
         self.assertIn("./course lab 95b<", html)
 
 
+class IncidentPages(unittest.TestCase):
+    def test_the_room_comes_first_and_no_cell_is_lost(self):
+        file = Path("notebooks/7-incident-room/84-cannot-connect.ipynb")
+        html = Site(site.COURSE).page(file).content.decode()
+        self.assertEqual(re.findall(r'data-role="(\w+)"', html), ["room", "diagram", "repair", "check", "debriefing", "replay"])
+        self.assertLess(html.index('data-role="room"'), html.index("<table"))
+        self.assertEqual(html.count("<div"), html.count("</div>"))
+
+
 class Folder(unittest.TestCase):
     def setUp(self):
         self.top = Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -68,6 +68,9 @@ await drafts.ready;
 for (const [id, area] of answers) Object.assign(area, { disabled: false, oninput: () => drafts.write(id, area.value || prompt(id)) });
 lesson.exercises.listen();
 
+const shift = document.querySelector('.shift'), room = shift && cellOf(shift.firstElementChild);
+if (room) await import('./incident.js').then(({ Incident }) => new Incident(shift, room).listen());
+
 /** Promises whether the output is live now. It is not if the kernel does not have its run yet. */
 export async function join(output) {
   const cell = cellOf(output), isLive = cell && (cell.isRunning || cell.isCurrent) && await cell.join(output);
@@ -88,9 +91,11 @@ export function followReader() {
     for (const { target, isIntersecting } of entries) near[isIntersecting ? 'add' : 'delete'](cellOf(target));
     if (lesson.exercises.current) return;  // the kernel is kept free for its checks
     if (!savesData) moved.then(() => near.forEach(cell => cell.isFolded || cell.openEditor().catch(() => {})));
+    if (room) return;
     // While the reader is still in the opening prose, the next cells are worth having.
     const next = shown.filter(isAhead).filter((cell, index) => index < FEWEST_AHEAD || near.has(cell));
     lesson.runner.runAhead([...new Set([...next, ...near])]);
   }, NEAR);
   for (const cell of shown) observer.observe(cell.place);
+  if (room) lesson.runner.runAhead([room]);  // and no other cell, since an action would have to wait for it
 }

@@ -44,8 +44,13 @@ export async function copyLink(run, status) {
     const download = element('button', { onclick: () => offerDownload('run.txt', new Blob([word])) }, 'Download it as a file');
     return status.replaceChildren('This run is too long for a link. ', download, ` It can be opened at ${page}`);
   }
+  return offerLink(link, 'Link to this run', status);
+}
+
+/** Copies a link if the browser allows it, and shows it in a field. */
+export async function offerLink(link, ariaLabel, status) {
   const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
-  const field = element('input', { value: link, readOnly: true, ariaLabel: 'Link to this run', onfocus: () => field.select() });
+  const field = element('input', { value: link, readOnly: true, ariaLabel, onfocus: () => field.select() });
   status.replaceChildren(isCopied ? 'Link copied. ' : 'Copy this link: ', field);
   return isCopied || field.focus();
 }

@@ -10,13 +10,17 @@ export function element(tag, properties, ...children) {
   return made;
 }
 
+/** A debriefing links to notebooks, which are pages here. */
+export function linkToPages(outputs) {
+  for (const link of outputs.querySelectorAll('a[href^="../"][href$=".ipynb"]')) link.href = link.href.replace(/ipynb$/, 'html');
+}
+
 /** Adds a message of the kernel to a cell's outputs, in the form that site_cells.py gives them. */
 export function show(outputs, type, content) {
   if (content['text/html']) {
     // Unlike innerHTML, this runs the scripts that make a picture live.
     outputs.append(element('div', { className: 'shown' }, document.createRange().createContextualFragment(content['text/html'])));
-    // A debriefing links to notebooks, which are pages here.
-    for (const link of outputs.querySelectorAll('a[href^="../"][href$=".ipynb"]')) link.href = link.href.replace(/ipynb$/, 'html');
+    linkToPages(outputs);
   } else if (type === 'stream' && outputs.lastChild?.classList.contains('stream')) {
     outputs.lastChild.append(content.text);
   } else if (type === 'download') {

@@ -32,6 +32,8 @@ export class Runner {
   /** The cell that is running ahead, and those that should follow. */
   ahead = null;
   upcoming = [];
+  /** Gives a question to ask just before a cell runs, or null. It restores a choice that the reader made in an output. */
+  reminder = () => null;
 
   /** `path` is that of the notebook. `onAhead(cell)` is told when a cell has run ahead. */
   constructor(path, cells, onAhead = () => {}, environment = {}) {
@@ -191,6 +193,8 @@ export class Runner {
       });
       if (obstacle || isStopped()) return obstacle ?? { cell: target };
       say('Running…');
+      const reminder = this.reminder(target);
+      if (reminder) await this.answerNow(reminder);
       return { error: await this.execute(target, hear, true) };
     }, this.plan(target));
   }
@@ -201,14 +205,14 @@ export class Runner {
   stop() { this.session?.interrupt(); }
 
   /** A question of an output (docs/touch.md). Exercises and incidents' dashboards write to the learner's progress. */
-  answer(question) {
-    return this.first(async () => {
-      if (!/^(room-|report-|exercise)/.test(JSON.parse(question).name)) return this.session.answer(question);
-      const { files, written, keep } = lendProgress();
-      const answer = await this.session.answer(question, files, (type, content) => type === 'saved' && written.push(content));
-      await keep();
-      return answer;
-    });
+  answer(question) { return this.first(() => this.answerNow(question)); }
+
+  async answerNow(question) {
+    if (!/^(room-|report-|exercise)/.test(JSON.parse(question).name)) return this.session.answer(question);
+    const { files, written, keep } = lendProgress();
+    const answer = await this.session.answer(question, files, (type, content) => type === 'saved' && written.push(content));
+    await keep();
+    return answer;
   }
 
   /** Promises where the completed word starts, and the candidates. */

@@ -1,70 +1,114 @@
 // Plays an incident on its page. comm.mjs takes an action in a notebook.
 import { expect, expectAccessible, test } from '../fixtures.mjs';
-import { press, reach, savingData } from '../touching.mjs';
-import { leaveExercise, verdictOf } from './lesson-page.mjs';
+import { press, savingData } from '../touching.mjs';
+import { edit, leaveExercise, verdictOf, write } from './lesson-page.mjs';
 
-/** For the seed without a name. */
-const CURE = ['pause cell-1', 'add-capacity meta-1', 'resume cell-1'], CAUSES = ['garbage collection', 'been shortened', 'Retries kept'];
+const PAGE = 'notebooks/7-incident-room/81-failing-requests.html';
+/** Only a name's letters and digits choose the seed, so this is the shift of the lesson's reference answer. */
+const NAME = '<Reference>';
+const CURE = ['pause cell-1', 'add-capacity meta-1', 'resume cell-1'], CAUSES = ['briefly disrupted', 'been shortened', 'Retries kept'];
 
-test('a reader plays an incident from the alert to the debriefing', async ({ page, site }) => {
-  const card = page.locator('distsys-live[name^=room]');
-  const cell = (words) => page.locator('[data-cell]').filter({ has: page.locator('.code', { hasText: words }) });
-  const takeTheCall = async () => {
-    await page.goto(`${site}notebooks/7-incident-room/81-failing-requests.html`);
-    await reach(card);
-    await press(card, 'Take the call');
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('a reader plays an incident from the pager to the repair', async ({ page, site, newContext }) => {
+  const card = page.locator('[data-role=room] distsys-live'), pager = page.locator('.pager'), strip = card.locator('.ds-strip');
+  const repair = card.locator('[data-repair]').first();
+  const act = async (action) => {
+    await press(card, action);
+    await press(card, /^Do it/);
+    await expect(strip).toContainText(`Done: ${action}.`);
+    await expect(strip).toBeInViewport({ ratio: 1 });
   };
   await page.addInitScript(savingData);
 
-  await test.step('actions are taken by button', async () => {
-    await takeTheCall();
-    for (const action of CURE) {
-      await press(card, action);
-      await expect(card).toContainText(`Done: ${action}.`);
-    }
-  });
-
-  await test.step('the shift is still there after a reload', async () => {
-    await takeTheCall();
-    await expect(card).toContainText('Action 3 at 1:30: resume cell-1');
-  });
-
-  await test.step('logs can be searched', async () => {
-    await card.getByText('Logs', { exact: true }).click();
-    await card.getByLabel('Search the logs').fill('META -hosts');
-    await expect(card.locator('.ds-logs pre')).toHaveText(/^\S+ meta-1 INFO full GC took 7 s$/);
-  });
-
-  await test.step('a complete diagnosis opens the source', async () => {
-    await card.getByText('Diagnosis', { exact: true }).click();
+  await test.step('the page opens on the pager, with no Java in sight', async () => {
+    await page.goto(site + PAGE);
+    await expect(pager.getByRole('button')).toBeInViewport();
+    await expect(page.locator('.code:visible')).toHaveCount(0);
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(4000);
     await expectAccessible(page);
+  });
+
+  await test.step('a name that cannot be saved is refused', async () => {
+    await pager.getByLabel('Your name').fill('a|b');
+    await page.keyboard.press('Enter');
+    await expect(pager).toContainText('A name may have');
+  });
+
+  await test.step('an action’s effect is in sight on a laptop', async () => {
+    await pager.getByLabel('Your name').fill(NAME);
+    await page.keyboard.press('Enter');
+    await expect(card.locator('.ds-console')).toBeFocused();
+    await act(CURE[0]);
+    await expectAccessible(page);
+  });
+
+  await test.step('the shift resumes after a reload, even with the name typed into the cell', async () => {
+    await page.getByLabel('Show collapsed cells').check();
+    await edit(page.locator('[data-role=room]'), '""', `"${NAME}"`);
+    await page.evaluate(async () => (await import('/copy/run/inline.js')).save());
+    await page.reload();
+    await expect(pager.getByLabel('Your name')).toHaveValue(NAME);
+    await press(pager, `Resume ${NAME}’s shift, 1:15`);
+    await expect(card.locator('.ds-console')).toBeFocused();
+    await act(CURE[1]);
+  });
+
+  await test.step('the effect is also in sight on a phone', async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await act(CURE[2]);
+  });
+
+  await test.step('a search with markup stays text', async () => {
+    await card.getByLabel('Search the logs').fill('<img src=x>');
+    await expect(card.locator('.ds-nothing')).toBeVisible();
+    await expect(card.locator('.ds-lines img')).toHaveCount(0);
+  });
+
+  await test.step('a complete diagnosis gets its verdict', async () => {
+    await press(card, 'Give your diagnosis…');
     await press(card, 'Submit the diagnosis');
     await expect(card).toContainText('Choose one answer in each');
-    for (const words of CAUSES) await card.getByLabel(words).check();
+    for (const [at, words] of CAUSES.entries()) await card.locator('fieldset').nth(at).getByLabel(words).check();
     await press(card, 'Submit the diagnosis');
-    await expect(card.locator('.ds-starter')).toContainText(CURE.join('; '));
+    await expect(card.locator('.ds-outcome')).toBeFocused();
+    await expect(card.locator('a[href*="19-queues"]')).toHaveAttribute('href', /\.html$/);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await expectAccessible(page);
   });
 
-  await test.step('the record earns six points', async () => {
-    const starter = await card.locator('.ds-starter').textContent(), answer = cell('class Repair');
-    await answer.locator('.code').first().click();
-    await answer.locator('.cm-focused .cm-content').press('ControlOrMeta+a');
-    await page.keyboard.insertText(starter);
-    await page.keyboard.press('Shift+Enter');
+  await test.step('a colleague’s link has the seed and nothing else', async () => {
+    await card.locator('[data-challenge]').click();
+    const link = await page.getByLabel('Link for a colleague').inputValue(), colleague = await (await newContext()).newPage();
+    expect(link).toBe(`${site}${PAGE}#shift=${encodeURIComponent(NAME)}`);
+    await colleague.addInitScript(savingData);
+    await colleague.goto(link);
+    await expect(colleague.locator('.pager')).toContainText(`the same outage as in ${NAME}’s shift`);
+    await colleague.close();
+  });
+
+  await test.step('the repair starts from the running code, and the record earns six points', async () => {
+    await repair.click();
+    await expect(page.locator('.ex-code')).toContainText(CURE.join('; '));
+    await page.locator('.ex-check').click();
     await expect(verdictOf(page)).toContainText('6 of 10 points');
+  });
+
+  await test.step('returning to the repair keeps the reader’s edits', async () => {
+    await write(page, `${await repair.getAttribute('data-starter')} // mine`);
+    await leaveExercise(page);
+    await repair.click();
+    await page.locator('.ex-code .cm-content').press('ControlOrMeta+End');
+    await expect(page.locator('.ex-code')).toContainText('// mine');
     await leaveExercise(page);
     await expect(page.getByText('Your best result: 6 of 10')).toBeVisible();
   });
 
-  await test.step('the shift plays as a cluster view', async () => {
-    await press(cell('room.view'), 'Run');
-    await expect(cell('room.view').locator('.ds-stage')).toBeVisible();
-  });
-
-  await test.step('the debriefing links to a lesson’s page, and everything fits a phone', async () => {
-    await press(cell('room.debrief'), 'Run');
-    await expect(page.getByRole('link', { name: 'Lesson 19: queues' })).toHaveAttribute('href', /\.html$/);
-    await page.setViewportSize({ width: 390, height: 800 });
-    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+  await test.step('the shift on the screen plays as a cluster view, even if the room is opened anew', async () => {
+    await page.getByLabel('Show collapsed cells').check();
+    await edit(page.locator('[data-role=room]'), NAME, '');
+    await press(page.locator('[data-role=replay]'), 'Run');
+    await expect(page.locator('[data-role=replay] .ds-stage')).toBeVisible();
   });
 });

@@ -58,10 +58,10 @@
     },
     get: async () => {
       const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, { hideHelpers },
-        { offerNext }, { openLinkedFolds }, ...ui] = await Promise.all([
+        { offerNext }, { openLinkedFolds }, { supportIncidents }, ...ui] = await Promise.all([
         shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
         import(new URL('remaining.js', here)), import(new URL('helpers.js', here)),
-        import(new URL('route.js', here)), import(new URL('anchors.js', here)),
+        import(new URL('route.js', here)), import(new URL('anchors.js', here)), import(new URL('incidents.js', here)),
         shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
@@ -74,6 +74,7 @@
           offerRemaining(tracker, ...ui);
           offerNext(tracker);
           openLinkedFolds(tracker);
+          supportIncidents(tracker);
         },
       };
       return () => ({ default: plugin, __esModule: true });
