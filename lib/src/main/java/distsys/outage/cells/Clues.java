@@ -40,7 +40,7 @@ final class Clues {
             case "crashes" -> "No storage server logged a restart before the alert. The traces show them running, and refusing users for "
                     + "lack of a lease.";
             case "exhaustion" -> "There was no time to spare: " + meta + " answered renewals as fast as it could, and its queue still "
-                    + "grew.";
+                    + "stayed long.";
             case "retries" -> "The queue of " + meta + " was almost empty at the alert. The traces show renewals being dropped before "
                     + "they reached it.";
             case "trigger" -> "The stall ended after " + variant.seconds() + " s. From then on, the totals that " + meta + " logged stood "

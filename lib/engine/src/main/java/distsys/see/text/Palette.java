@@ -21,7 +21,7 @@ public final class Palette {
             3, Set.of("committed", "commit", "confirmed", "decided", "done", "inside", "secondary"),
             4, Set.of("collecting", "discovering", "proposing", "removed"),
             5, Set.of("precommitted", "ready", "syncing"),
-            6, Set.of("aborted", "abort", "cancelled", "failed", "expired", "dead", "deleted"));
+            6, Set.of("aborted", "abort", "cancelled", "failed", "expired", "dead", "deleted", "not up"));
     private static final List<Integer> OTHERS = List.of(3, 2, 4, 5);
 
     private final String field;
