@@ -134,8 +134,9 @@ public abstract class Service extends Node<Object> {
 
     /** Adds to a total in this node's {@link RoutineLog}. */
     protected final void increase(Counter counter, int amount) {
-        totals = new HashMap<>(totals);                     // earlier reports keep the old map
-        totals.merge(counter, amount, Integer::sum);
+        var next = new HashMap<>(totals);
+        next.merge(counter, amount, Integer::sum);
+        totals = Map.copyOf(next);                          // reports share it
     }
 
     protected final long time() {
