@@ -27,8 +27,7 @@ class RepairCharts implements RepairPictures {
     @Override public Shown failed(Scenario<?> scenario, Site<?> test) {
         Page page = compare(new Page().title("The dashboard of the run that failed"), scenario, test);
         var untilEnd = new Shift("", Collections.nCopies((END - Timetable.PAGED) / Timetable.STEP, Action.WAIT), List.of());
-        for (Graph graph : new Evidence(scenario.briefing(), untilEnd, test).graphs()) page.add(graph.text(), graph.html());
-        return page;
+        return Dashboard.still(page, new Evidence(scenario.briefing(), untilEnd, test));
     }
 
     @Override public Shown passed(Scenario<?> scenario, Site<?> test, String description) {
@@ -53,7 +52,7 @@ class RepairCharts implements RepairPictures {
         }
         var lines = new TreeMap<>(Map.of("before", successRate(before), "after", successRate(after)));
         var graph = new Graph("Successful requests (%)", lines, new Shift("", List.of(), List.of()));
-        return page.add(graph.text(), "<div style=\"max-width:520px;margin:8px 0\">" + graph.html() + "</div>");
+        return page.add(graph.text(), "<div style=\"max-width:420px;margin:8px 0\">" + graph.html() + "</div>");
     }
 
     private static double[] successRate(Tally tally) {

@@ -23,6 +23,7 @@ final class AppWillNotLoadStages {
         trials.each(trial -> {
             var site = new Site<>(chat, trial.seed(), Site.Mode.EXAM, trial::make, List.of());
             trials.note(Marking.meetsGoal(chat, site, "In this run, a rollout silenced two caches' agents for 5 s every 20 s.", trial));
+            Marking.showOwnOutage(new AppWillNotLoadExercise(), chat, site, trial);
         });
     }
 }

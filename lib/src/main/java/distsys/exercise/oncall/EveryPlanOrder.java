@@ -73,7 +73,7 @@ final class EveryPlanOrder {
     /** Once both enactors have seen the last plan, no older update is left to undo the result. */
     private static boolean isSettled(State<Node<?>> state, int last) {
         return dns(state).active == last && dns(state).stored.size() <= Endpoint.PLANS_AT_REST
-                && state.nodes().stream().allMatch(node -> !(node instanceof Enactor enactor) || enactor.hasSeenLast);
+                && state.nodes().stream().allMatch(node -> !(node instanceof Enactor enactor) || enactor.hasSeenLastPlan);
     }
 
     private static void judge(Explored<Node<?>> found, int plans) {
@@ -190,7 +190,7 @@ final class EveryPlanOrder {
     private static final class Enactor extends Node<Object> {
         private final transient Answers answers;
         private final transient int last;
-        private boolean hasChecked, hasSeenLast;
+        private boolean hasChecked, hasSeenLastPlan;
 
         Enactor(Answers answers, int last) {
             this.answers = answers;
@@ -203,7 +203,7 @@ final class EveryPlanOrder {
 
         @Override protected void receive(NodeId from, Object message) {
             if (message instanceof Status status) {
-                hasSeenLast = status.newest() == last;
+                hasSeenLastPlan = status.newest() == last;
                 boolean applies = answers.ask(software -> software.applies(status), "applies", status);
                 hasChecked = applies && !hasChecked && answers.ask(EndpointSoftware::checksAgain, "checksAgain");
                 if (applies && !hasChecked) log("sends an update to plan " + status.newest());

@@ -75,17 +75,21 @@ public final class Marking {
     /** Returns the measured result in a sentence, if it meets the goal. */
     static <S extends Handover> String repair(OnCall<S> exercise, Trial<S> trial) {
         Scenario<S> scenario = exercise.scenario();
-        long own = ownSeed(exercise, trial);
+        shift(exercise, trial.make());
         String unsafe = scenario.probe(trial::make);
         if (!unsafe.isEmpty()) throw broken(UNSAFE, unsafe);
         var site = new Site<>(scenario, trial.seed(), Site.Mode.EXAM, trial::make, List.of());
         String measured = meetsGoal(scenario, site, scenario.describe(site), trial);
-        if (trial.isIllustrated()) {
-            var again = new Site<>(scenario, own, Site.Mode.INCIDENT, trial::make, List.of());
-            examined(again, trial);
-            trial.illustrate(() -> RepairPictures.load().replayed(scenario, again, site));
-        }
+        showOwnOutage(exercise, scenario, site, trial);
         return measured;
+    }
+
+    /** Illustrates a test that has passed with the learner's own outage, run on their code. */
+    static <S extends Handover> void showOwnOutage(OnCall<S> exercise, Scenario<S> tested, Site<S> test, Trial<S> trial) {
+        if (!trial.isIllustrated()) return;
+        var own = new Site<>(tested, ownSeed(exercise, trial), Site.Mode.INCIDENT, trial::make, List.of());
+        examined(own, trial);
+        trial.illustrate(() -> RepairPictures.load().replayed(tested, own, test));
     }
 
     /** The seed of the shift in the answer's record. */

@@ -78,7 +78,7 @@ public final class Chat implements Scenario<ChatSoftware> {
     }
 
     @Override public void build(Site<ChatSoftware> site) {
-        Variant variant = isRolloutEndless ? Variant.of(site).endless() : Variant.of(site);
+        Variant variant = isRolloutEndless && site.mode() == Site.Mode.EXAM ? Variant.of(site).endless() : Variant.of(site);
         site.add(Clients.NAME, () -> new Clients(site));
         site.add(Web.NAME, () -> new Web(site, variant));
         site.add(Manager.NAME, () -> new Manager(site));

@@ -121,6 +121,7 @@ class IncidentRepairTest {
         assertEquals(1, answer(CHAT, StoresLate.class).grade().stagesPassed());
         Report report = answer(CHAT, AlsoWaits.class).grade().published();
         shows(report.text(), "Solved.");
+        shows(report.html(), "Your outage again, with your fix");
     }
 
     @Tag("slow")
