@@ -28,13 +28,13 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
             new Position(2, 40), new Position(2, 41), new Position(9, 400));
 
     @Override public Briefing briefing() {
-        return new Briefing("Users cannot save their settings.", "users", "kv-1 kv-2 kv-3", "sw-a sw-b")
+        return new Briefing("Users cannot save their settings.", "users", "kv-1 kv-2 kv-3", "switches")
                 .link("users", "kv-2", "put", "Users try kv-1, kv-2 and kv-3 in turn until they find the leader, which acknowledges a "
                         + "write once a majority has stored it. Users and monitoring have a network of their own.")
-                .link("kv-1", "sw-a", "Raft", "The servers talk through two switches, which other systems also use. The leader sends "
+                .link("kv-1", "switches", "Raft", "Servers talk through two switches, which other systems also use. The leader sends "
                         + "four heartbeats a second. By design, a server calls an election after 1.5 to 3 s without one.")
-                .link("kv-2", "sw-b", "Raft", "This wiring is an example: each server logs which switch it is connected to.")
-                .link("kv-3", "sw-a", "Raft", "When a server starts, it connects to one switch, and receives all its packets from that "
+                .link("kv-2", "switches", "Raft", "The switches are sw-a and sw-b. Each server logs which one it is connected to.")
+                .link("kv-3", "switches", "Raft", "On starting, a server connects to one switch, and receives all its packets from that "
                         + "one. It loads the current firewall policy when it starts, and once an hour.")
                 .panel("term", "Raft term", Fold.MAX)
                 .panel("beats", "Heartbeats sent per second", Fold.PER_SECOND)
