@@ -1,6 +1,6 @@
 package distsys.outage;
 
-/** What really happened to users in one run. Nodes write to it directly and never read it, and the operator sees it only afterwards. */
+/** What really happened to users in one run. Nodes write to it directly and never read it, and the operator sees only its counts. */
 public final class Tally {
 
     /** A service counts as healthy when this share of requests succeeds. */

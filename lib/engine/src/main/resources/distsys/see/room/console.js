@@ -92,17 +92,31 @@ function Console(first, status, change, leave) {
     if (share < 1) frame = requestAnimationFrame(() => play(from, began));
   }
 
-  function load(next) {
-    const from = state.now, events = eventsOf(next);
-    state = next;
-    charts.forEach((chart, i) => chart.load(state.graphs[i], events));
-    history.replaceChildren(...events.map(historyRow).reverse());
-    runbook.load(state);
-    cancelAnimationFrame(frame);
-    if (state.now > from && !matchMedia("(prefers-reduced-motion: reduce)").matches) play(from, performance.now());
-    else showUntil(state.now);
+  function loadEvidence() {
+    charts.forEach((chart, i) => chart.load(state.graphs[i], eventsOf(state)));
     if (!pane || state.diagnosed) tabs.select("Logs");
     else pane.open(state);
+  }
+
+  function load(next) {
+    const from = state.now, began = performance.now();
+    state = next;
+    history.replaceChildren(...eventsOf(state).map(historyRow).reverse());
+    runbook.load(state);
+    cancelAnimationFrame(frame);
+    if (state.now <= from || matchMedia("(prefers-reduced-motion: reduce)").matches) {
+      loadEvidence();
+      showUntil(state.now);
+      return;
+    }
+    // The first frame shows the action's result. No time has passed in it, so the charts and logs can wait for the second.
+    strip.show(state, from);
+    frame = requestAnimationFrame(() => {
+      frame = requestAnimationFrame(() => {
+        loadEvidence();
+        play(from, began);
+      });
+    });
   }
 
   load(first);

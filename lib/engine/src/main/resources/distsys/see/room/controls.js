@@ -39,9 +39,13 @@ function Runbook(act, openDiagnosis) {
     return buttons.get(action);
   }
 
-  const menu = make("div", {"class": "ds-verbs", role: "group", "aria-label": "Actions"}, ...hello.verbs.map(({verb, effect, targets}) =>
-    make("div", {}, make("b", {}, verb[0].toUpperCase() + verb.slice(1).replaceAll("-", " ")),
-      ...targets.length ? targets.map(target => option(`${verb} ${target}`, target)) : [option(verb, verb)], small(effect))));
+  function row({verb, effect, targets}) {
+    const title = make("b", {}, verb[0].toUpperCase() + verb.slice(1).replaceAll("-", " "));
+    return targets.length ? make("div", {}, title, ...targets.map(target => option(`${verb} ${target}`, target)), small(effect))
+      : part("div", "single", option(verb, verb), title, " ", small(effect));
+  }
+
+  const menu = make("div", {"class": "ds-verbs", role: "group", "aria-label": "Actions"}, ...hello.verbs.map(row));
   return {
     element: make("div", {"class": "ds-tile ds-runbook"}, heading, note, menu, part("div", "decide", confirm, diagnose)),
     load({taken, diagnosed}) {
