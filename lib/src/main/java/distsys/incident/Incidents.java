@@ -34,7 +34,7 @@ public final class Incidents {
         OnCall<?> exercise = exercise(id);
         Shift shift = Shift.of(record, exercise.scenario().briefing());
         Progress scratch = Progress.nowhere();
-        new Journal(id, shift.name(), scratch).write(shift);
+        new Journal(exercise.id(), shift.name(), scratch).write(shift);
         return new Room(exercise, shift.name(), scratch);
     }
 

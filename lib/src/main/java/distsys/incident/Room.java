@@ -108,10 +108,11 @@ public final class Room implements Shown {
         return refusal.isEmpty() ? dashboard() : new Sentence(refusal);
     }
 
-    /** Submits your one diagnosis, as three words from the dashboard's lists. That ends the shift, and opens the source. */
+    /** Submits your one diagnosis, as three words from the dashboard's lists. That ends the shift, and shows the verdict and source. */
     public Shown diagnose(String trigger, String weakness, String sustainingCause) {
         String refusal = submit(Stream.of(trigger, weakness, sustainingCause).map(Room::plain).toList());
-        return refusal.isEmpty() ? source() : new Sentence(refusal);
+        if (!refusal.isEmpty()) return new Sentence(refusal);
+        return Starter.handover(new Verdict(exercise, seed, shift()).page(), exercise, shift());
     }
 
     /** The code to repair, the goal, and a class to start from. It opens after the diagnosis. */

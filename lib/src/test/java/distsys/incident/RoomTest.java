@@ -54,7 +54,7 @@ class RoomTest {
         Room room = room();
         for (int i = 0; i < 12; i++) room.take("wait");
         assertEquals("You have no actions left; submit your diagnosis.", room.act("wait").text());
-        room.diagnose("disk", "clocks", "users");
+        assertTrue(room.diagnose("disk", "clocks", "users").text().startsWith("That was not the cause"));
         assertEquals("Only your first diagnosis counts.", room.diagnose("gc", "lists", "retries").text());
         assertTrue(room.act("wait").text().startsWith("Your shift ended"));
         assertTrue(room.debrief().text().contains("Diagnosis: 0 of 4 points"));
@@ -119,7 +119,7 @@ class RoomTest {
     void shares() {
         Room room = room();
         room.act("restart", "cell-2");
-        assertEquals(room.text(), Incidents.replay(ID, room.record()).text());
+        assertEquals(room.text(), Incidents.replay("81", room.record()).text());
         assertNotEquals(room.text(), Incidents.replay("81", "Bob | restart cell-2 |").text());
     }
 
