@@ -39,7 +39,7 @@ incident("80-missing-orders").architecture()
 //
 // 1. **Look.** It costs no time. Point at the moment when a chart changes: the other charts and the logs follow. Which node differs from
 //    the others? A gap is evidence too: that node was down or cut off. In this incident, search the **Logs** for `reason`, then for
-//    `error`. Each of the **Traces** follows one request through the nodes. Lettered squares mark recent changes, most of them harmless.
+//    `error`. Each of the **Traces** follows one request through the nodes. **Changes** lists suspects, most of them harmless.
 // 2. **Mitigate:** stop the damage, even if you cannot explain everything yet. Read what each action does, and ask what it could destroy.
 //    Choose one, then confirm it: it takes 15 seconds and cannot be undone. The strip at the top shows how many requests succeed; 95% is
 //    enough. If you need to see more, **wait**.

@@ -29,6 +29,7 @@ def arranged(blocks: list[str], all_cells: Sequence[Cell]) -> list[str]:
     if not blocks[0].startswith('<div class="prose">'):
         return blocks
     introduction, table, facts = blocks[0].removesuffix("</div>").partition(TABLE)
-    briefing = next((block for block in blocks[1:at] if block.startswith('<div class="prose"><h2')), "")
-    return [f"{introduction}</div>", f'<div class="shift" data-incident="{room[1]}">{blocks[at]}{briefing}</div>',
-            *(block for block in blocks[1:at] if block != briefing), f'<div class="prose">{table}{facts}</div>', *blocks[at + 1:]]
+    briefing = [block for block in blocks[1:at] if block.startswith('<div class="prose">')][:2]  # a heading and its text
+    beside = f'<div class="briefing">{"".join(briefing)}</div>'
+    return [f"{introduction}</div>", f'<div class="shift" data-incident="{room[1]}">{blocks[at]}{beside}</div>',
+            *(block for block in blocks[1:at] if block not in briefing), f'<div class="prose">{table}{facts}</div>', *blocks[at + 1:]]

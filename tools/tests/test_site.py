@@ -180,6 +180,7 @@ class IncidentPages(unittest.TestCase):
         html = Site(site.COURSE).page(file).content.decode()
         self.assertEqual(re.findall(r'data-role="(\w+)"', html), ["room", "diagram", "repair", "check", "debriefing", "replay"])
         self.assertLess(html.index('data-role="room"'), html.index("<table"))
+        self.assertLess(html.index("Clients find a database"), html.index('class="setup"'), "the briefing is beside the pager")
         self.assertEqual(html.count("<div"), html.count("</div>"))
 
 

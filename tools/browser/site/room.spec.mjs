@@ -102,13 +102,18 @@ test('a reader plays an incident from the pager to the repair', async ({ page, s
     await page.locator('.ex-code .cm-content').press('ControlOrMeta+End');
     await expect(page.locator('.ex-code')).toContainText('// mine');
     await leaveExercise(page);
-    await expect(page.getByText('Your best result: 6 of 10')).toBeVisible();
+    await expect(page.locator('.best:visible')).toContainText('6 of 10');
   });
 
   await test.step('the shift on the screen plays as a cluster view, even if the room is opened anew', async () => {
     await page.getByLabel('Show collapsed cells').check();
     await edit(page.locator('[data-role=room]'), NAME, '');
+    await page.keyboard.press('Shift+Enter');
+    await press(card, `Review ${NAME}’s shift`);
+    await expect(repair).toBeVisible();
     await press(page.locator('[data-role=replay]'), 'Run');
     await expect(page.locator('[data-role=replay] .ds-stage')).toBeVisible();
+    await press(page.locator('[data-role=debriefing]'), 'Run');  // out of order, so the room's cell runs again first
+    await expect(page.locator('[data-role=debriefing]')).toContainText('Diagnosis: 4 of 4');
   });
 });

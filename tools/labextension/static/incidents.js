@@ -1,7 +1,9 @@
 // What an incident's console and verdict need from a notebook. On a lesson's page, web/page/incident.js does this.
 
 // The status strip sticks to the nearest ancestor that can scroll, which has to be the notebook.
-const CSS = `.jp-Cell:has(.ds-console), .jp-Cell :is(.lm-Widget, .jp-OutputArea-output):has(.ds-console) { overflow: visible !important; }`;
+const CSS = `.jp-Cell:has(.ds-console),
+.jp-Cell :is(.lm-Widget, .jp-OutputArea-output):has(.ds-console) { overflow: visible !important; }
+.jp-Cell .ds-console .ds-decide { position: sticky; bottom: 0; }`;
 const RECORD = /record\(\) \{\s*return (".*");/;
 /** The lesson's own class, whose one method only throws. */
 const UNTOUCHED = /^class \w+ implements \w+ \{\s*public String record\(\) \{\s*(\/\/ YOUR CODE HERE\s*)?throw [^\n]*\s*\}\s*\}\s*$/;
@@ -23,7 +25,7 @@ function openRepair(notebook, from, { repair, starter }) {
 /** A notebook has no address that a colleague could open, but the name alone gives the same outage. */
 async function offerChallenge(button, panel) {
   const { challenge } = button.dataset, lesson = panel.title.label.replace(/\.ipynb$/, '');
-  const words = `Open the lesson ${lesson}, and take the call ${challenge ? `as “${challenge}”` : 'without a name'}.`;
+  const words = `Open lesson ${lesson}, and take the call ${challenge ? `as “${challenge}”` : 'without a name'}.`;
   const status = button.parentElement.querySelector('[role=status]')
     ?? button.parentElement.appendChild(Object.assign(document.createElement('p'), { role: 'status' }));
   const isCopied = await navigator.clipboard?.writeText(words).then(() => true, () => false);
