@@ -62,6 +62,7 @@ export class RunPanel {
 
   /** A run in which none of the learner's lines ran may have a button for the check's own calls instead. */
   openCode() {
+    if (this.place.querySelector('.ds-room')) return;  // an outage has no decisive step, so lit lines would blame an arbitrary method
     const view = this.place.querySelector('.ds-view');
     if (view && !view.player) view.addEventListener('ds-ready', () => this.openCode(), { once: true });
     else if (view?.fetchCode) view.player.showCode();
