@@ -74,7 +74,7 @@ export async function showStanding() {
   for (const box of document.querySelectorAll('.continue')) offerToContinue(box, all);
   for (const box of document.querySelectorAll('.remaining')) showRemaining(box, all.lessons.find(one => one.lesson === box.dataset.of));
   for (const { exercise, points, of, passed } of all.lessons.flatMap(lesson => lesson.exercises).filter(one => one.points !== null)) {
-    for (const line of document.querySelectorAll(`[data-exercise="${CSS.escape(exercise)}"]`)) {
+    for (const line of document.querySelectorAll(`.best[data-exercise="${CSS.escape(exercise)}"]`)) {
       line.textContent = `${passed ? '✓ Solved. ' : ''}Your best result: ${points} of ${of}.`;
     }
   }
