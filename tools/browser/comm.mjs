@@ -26,8 +26,9 @@ export const notebook = notebookOf(Object.values(CELLS));
 const cell = (page, name) => notebookCell(page, Object.keys(CELLS).indexOf(name));
 export const cardOf = (page, name) => cell(page, name).locator('distsys-live');
 
-/** `savedProgress()` returns the content of progress.json as text. */
-export async function useOutputs(page, savedProgress) {
+/** `savedProgress()` returns the content of progress.json as text. `isBrief` leaves out the debugger, the knob and the incident. */
+export async function useOutputs(page, savedProgress, { isBrief = false } = {}) {
+  const unlessBrief = (title, body) => isBrief || test.step(title, body);
   const run = async (name, source) => {
     await runCell(cell(page, name), source);
     return cardOf(page, name);
@@ -56,7 +57,7 @@ export async function useOutputs(page, savedProgress) {
     await expectAccessible(card, { strict: true });
   });
 
-  await test.step('Code shows the lines of the fixed class, and its source stays text', async () => {
+  await unlessBrief('Code shows the lines of the fixed class, and its source stays text', async () => {
     const card = await run('view');
     await press(card, 'Code');
     await expect(litLines(card).first()).toBeVisible();
@@ -65,7 +66,7 @@ export async function useOutputs(page, savedProgress) {
     expect(await page.evaluate(() => window.hacked)).toBeUndefined();
   });
 
-  await test.step('a knob survives an exception', async () => {
+  await unlessBrief('a knob survives an exception', async () => {
     const card = await run('knob');
     await card.getByRole('slider').press('Home');
     await expect(card).toContainText('ArithmeticException');
@@ -83,7 +84,7 @@ export async function useOutputs(page, savedProgress) {
     await expect.poll(savedProgress).toContain('<b>many</b>');
   });
 
-  await test.step('an action in an incident is saved', async () => {
+  await unlessBrief('an action in an incident is saved', async () => {
     const card = await run('room');
     await press(card, 'restart meta-2');
     await press(card, /^Do it/);

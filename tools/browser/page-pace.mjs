@@ -22,7 +22,7 @@ function tools() {
     .filter((cell) => !cell.querySelector(':scope > .setup'));
   async function look(cell, ms) {
     dispatchEvent(new Event('pointermove'));
-    for (const fold of document.querySelectorAll('details.result')) fold.open = true;
+    for (const fold of document.querySelectorAll('details.result, details.further')) fold.open = true;
     cell.scrollIntoView({ block: 'center' });
     await pause(ms);
   }
@@ -64,9 +64,10 @@ const MEASURES = {
   click: ['', crash, LOOK],
   first: [FIRST, async ([ms]) => {
     const { find, look, run } = window.reader;
+    const sweep = find('.seeds(1, ');
     await look(document.querySelector('h1'), ms / 2);
-    await look(find('var pairs'), ms / 2);
-    return { 'first changed cell': await run(find('var pairs'), (source) => source.replace('ms(10)', 'ms(20)')) };
+    await look(sweep, ms / 2);
+    return { 'first changed cell': await run(sweep, (source) => source.replace('ms(10)', 'ms(20)')) };
   }],
   verdict: [RAFT, async ([ms]) => {
     const { find, look, run } = window.reader;
@@ -89,11 +90,11 @@ async function crash([, , ms]) {
   return { moving, [`click after ${ms} ms`]: Math.round(performance.now() - start) };
 }
 
-/** Runs in the page. The first eleven visible cells run once each, in order, as in pace.mjs, which gives JupyterLab's times. */
+/** Runs in the page. The first eleven visible cells, exercises aside, run once each, in order. pace.mjs gives JupyterLab's times. */
 async function everyCell([firstLook, ms, isEdited]) {
   const { cells, look, run, edit } = window.reader, times = [];
   await look(document.querySelector('h1'), firstLook);
-  for (const cell of cells().slice(0, 11)) {
+  for (const cell of cells().filter((one) => !/YOUR CODE HERE|grade\(/.test(one.textContent)).slice(0, 11)) {
     await look(cell, ms);
     times.push(await run(cell, isEdited && ((source) => `// changed\n${source}`)));
     if (isEdited) await edit(cell, (source) => source.replace('// changed\n', ''));

@@ -11,7 +11,7 @@ import { codeCells, lessons } from './tab/outputs.mjs';
 const HEAD = `# Which files are packed together, so that a lesson downloads little that it does not use. Names without a dot are classes.
 # Written by tools/browser/together.mjs (see docs/tab.md). If it is out of date, more is downloaded, but nothing breaks.`;
 /** The code cell of the first lesson that draws its first picture. */
-const FIRST_PICTURE = 3;
+const FIRST_PICTURE = 2;
 const WIDTH = 140;
 /** A file that this many lessons read is downloaded for all that read any such file. */
 const MANY = 8;

@@ -31,13 +31,17 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(litLines(race)).toContainText([/from = Ann/, /case Write/]);
   });
 
-  const puzzleLink = await test.step('the puzzle’s obvious move works', async () => {
-    const card = puzzle.locator('distsys-live');
+  const puzzleLink = await test.step('the puzzle’s obvious move works, on a phone', async () => {
+    const card = puzzle.locator('distsys-live'), desktop = page.viewportSize();
+    await page.setViewportSize({ width: 320, height: 700 });
     await card.locator(':scope > .controls button').click();
     await says(card, '✗ Not yet');
     await clickMessage(card, /^Read.* from Bob/);
     await press(card, 'Delay it');
     await says(card, '✓ Goal reached');
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+    await expectAccessible(card, { strict: true });
+    await page.setViewportSize(desktop);
     return copyLink(puzzle);
   });
 
@@ -111,7 +115,7 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await press(check, 'Run');
     await expect(statusOf(check)).toHaveText('Done.');
     await expect(page.getByText('✓ Solved. Your best result: 1 of 1.')).toBeVisible();
-    await expect(page.locator('.lessons').getByLabel('1 of 2 exercises solved')).toBeVisible();
+    await expect(page.locator('.lessons').getByRole('img', { name: '1 of 2 exercises solved' })).toBeVisible();
     return copyLink(exercise);
   });
 

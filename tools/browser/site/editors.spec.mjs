@@ -1,4 +1,4 @@
-// Lesson 55b's two editors, on its page. This is also the test of running ahead with the real JVM.
+// Lesson 55b's two editors and its knob, on its page. This is also the test of running ahead with the real JVM.
 import { expect, expectAccessible } from '../fixtures.mjs';
 import { press, reach } from '../touching.mjs';
 import { lessonAt, pageOf, test } from './changing-site.mjs';
@@ -20,9 +20,10 @@ test('two people edit one text', async ({ page, server }) => {
   }
 
   await test.step('the editors become live while the reader reads', async () => {
-    // Without the later cells, nothing runs ahead during the other steps.
-    const { cells } = lessonAt(LESSON);
-    server.publishLesson(LESSON, cells.slice(0, cells.findIndex((cell) => cell.source.includes('= editors(')) + 1));
+    // Of the later cells, only the knob and what it needs may run ahead.
+    const { cells } = lessonAt(LESSON), editors = cells.findIndex((cell) => cell.source.includes('= editors('));
+    const isForKnob = ({ source }) => /^(record Place|class ByFraction|\/\/ Helper: the number|knob\()/.test(source);
+    server.publishLesson(LESSON, cells.filter((cell, index) => index <= editors || isForKnob(cell)));
     await page.goto(pageOf(LESSON));
     await reach(card);
     await press(card, 'Start again');
@@ -60,5 +61,15 @@ test('two people edit one text', async ({ page, server }) => {
     await box('Ann').fill('a'.repeat(2_000));
     await expect(card).toContainText('at most 1,000 keystrokes');
     await expectTexts('ABC', 'ABCD');
+  });
+
+  await test.step('a knob gets a new result from Java', async () => {
+    const knob = page.locator('distsys-live[name^=knob]'), slider = knob.getByRole('slider', { name: 'characters typed' });
+    await reach(knob);
+    const start = Number(await slider.inputValue()), before = await knob.locator('.ds-result').textContent();
+    await slider.press('ArrowRight');
+    await expect(knob).toHaveAttribute('data-shown', String(start + 1));
+    await expect(knob.locator('.ds-status')).toBeEmpty();
+    await expect(knob.locator('.ds-result')).not.toHaveJSProperty('textContent', before);
   });
 });

@@ -73,9 +73,9 @@ test('the first lesson runs from a link, downloads at most 6 MB, and then works 
 
   await test.step('the link below a cell of the page runs the notebook up to that cell', async () => {
     const html = published(`notebooks/${LESSON.replace('.ipynb', '.html')}`).toString();
-    await page.goto(site + /id="cell-6".*?class="run-cell" href="..\/..\/([^"]*)"/s.exec(html)[1].replace('&amp;', '&'));
-    await expect(inActiveCell(page, '.ds-chart img').first()).toBeVisible();
-    await expectFinished(page);
+    await page.goto(site + /id="cell-2".*?class="run-cell" href="..\/..\/([^"]*)"/s.exec(html)[1].replace('&amp;', '&'));
+    await expect(inActiveCell(page, '.ds-trace svg').first()).toBeVisible();
+    await expect(page.locator('.jp-Cell.jp-mod-active')).toContainClass('distsys-has-run'); // a collapsed cell has no prompt
   });
 
   await test.step('Run All shows what the committed notebook shows', async () => {

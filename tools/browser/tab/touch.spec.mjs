@@ -1,6 +1,6 @@
 // Outputs that ask the kernel of the site's notebook, from end to end.
 import { notebook, useOutputs } from '../comm.mjs';
-import { test } from '../fixtures.mjs';
+import { isFull, test } from '../fixtures.mjs';
 import { hasKernel } from '../touching.mjs';
 
 test('outputs reach the kernel', async ({ page, site }) => {
@@ -11,6 +11,7 @@ test('outputs reach the kernel', async ({ page, site }) => {
   }, notebook);
   await page.goto(`${site}run/notebooks/index.html?path=touch.ipynb`);
   await hasKernel(page);
+  // CI has the other steps in JupyterLab, and their outputs on this JVM in site/: cells, editors and room.
   await useOutputs(page, () => page.evaluate(async () =>
-    JSON.stringify((await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true })).content)));
+    JSON.stringify((await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true })).content)), { isBrief: !isFull });
 });

@@ -1,10 +1,11 @@
 // Outputs that ask the worker of a lesson's page, from end to end.
+// CI saves this start of Java: on a phone, cells.spec.mjs touches a run, and editors.spec.mjs turns a knob.
 import { expect, expectAccessible, test } from '../fixtures.mjs';
 import { clickMessage, press, reach, savingData, says } from '../touching.mjs';
 
 test.use({ viewport: { width: 320, height: 700 } });
 
-test('on a phone, a reader touches a run and turns a knob without opening a notebook', async ({ page, site }) => {
+test('on a phone, a reader touches a run and turns a knob without opening a notebook', { tag: '@full' }, async ({ page, site }) => {
   const card = page.locator('distsys-live[name^=touch]').first(), knob = page.locator('distsys-live[name^=knob]').first();
   await page.addInitScript(savingData);
   await page.goto(`${site}notebooks/4-consensus/41-commit-protocols.html`);
