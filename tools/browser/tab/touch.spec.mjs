@@ -11,7 +11,8 @@ test('outputs reach the kernel', async ({ page, site }) => {
   }, notebook);
   await page.goto(`${site}run/notebooks/index.html?path=touch.ipynb`);
   await hasKernel(page);
+  const savedProgress = () => page.evaluate(async () =>
+    JSON.stringify((await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true })).content));
   // CI has the other steps in JupyterLab, and their outputs on this JVM in site/: cells, editors and room.
-  await useOutputs(page, () => page.evaluate(async () =>
-    JSON.stringify((await window.jupyterapp.serviceManager.contents.get('progress.json', { content: true })).content)), { isBrief: !isFull });
+  await useOutputs(page, savedProgress, { isBrief: !isFull });
 });
