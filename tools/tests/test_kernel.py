@@ -2,6 +2,7 @@
 
 import json
 import os
+import random
 import subprocess
 import sys
 import tempfile
@@ -12,7 +13,7 @@ from functools import cache
 from pathlib import Path
 from unittest import mock
 
-from course import environment, jdk, library
+from course import environment, jdk, library, recordings
 
 from .depth import slow
 
@@ -101,6 +102,12 @@ class KernelCase(unittest.TestCase):
 
         self.client.execute_interactive(code, output_hook=take, timeout=120, stop_on_error=False)
         return output
+
+
+class Recordings(KernelCase):
+    def test_a_large_recording_shows_its_picture(self) -> None:
+        html = f"<p>{random.Random(1).randbytes(60_000).hex()}</p>"
+        self.assertEqual(self.cell("distsys.Lab." + recordings.packed(f"a run\0{html}")).shown[-1]["text/html"], html)
 
 
 class RuleSwitch(KernelCase):

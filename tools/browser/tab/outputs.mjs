@@ -9,11 +9,11 @@ const joined = text => Array.isArray(text) ? text.join('') : text;
 export const lessons = () => readdirSync(join(root, 'notebooks'), { recursive: true })
   .filter(file => /^\d[^/]*\/\d[^/]*\.ipynb$/.test(file)).sort();
 
-/** A lesson's code cells, each with its number among all cells. */
+/** A lesson's code cells, each with its number among all cells. A repeated check is left out, since the build keeps no report for it. */
 export function codeCells(lesson) {
   return JSON.parse(readFileSync(join(root, 'notebooks', lesson), 'utf8')).cells
     .map((cell, number) => ({ ...cell, number, source: joined(cell.source), isLive: cell.metadata.tags?.includes('live') ?? false }))
-    .filter(cell => cell.cell_type === 'code');
+    .filter(cell => cell.cell_type === 'code' && !(cell.source.startsWith('grade(') && cell.outputs.length === 0));
 }
 
 /** A message of the kernel in the tab as an output of a notebook. */
