@@ -121,6 +121,7 @@ test.describe('without scripts', () => {
 
   test('a result can be opened, and its picture is there', async ({ page }) => {
     await page.goto(RAFT_PAGE);
+    await page.locator('.further > summary').click();
     await page.locator('.result > summary').first().click();
     await expect.poll(async () => (await page.locator('.result img').first().boundingBox())?.width).toBeGreaterThan(500);
   });
