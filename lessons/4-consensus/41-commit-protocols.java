@@ -763,7 +763,7 @@ class ThreePC extends TwoPC {
 // The banks' timeouts are 100 ms apart, so only one backup acts at a time. Move the crash: when does the abort turn into a commit?
 
 // %%
-knob("the shop crashes at (ms)", 11, 29, at ->
+knob("the coordinator crashes at (ms)", 11, 29, at ->
     messages(sites(ThreePC::new).crash(0, ms(at)).run(ms(300)))).at(18)
 
 // %% [markdown]
