@@ -30,7 +30,7 @@ final class Clues {
             case "rollout", "scan" -> "The log shows the " + key + " only on database hosts. It was the " + variant.job().key + " that "
                     + "reached " + cache + " just before its heartbeats stopped.";
             case "traffic", "retries" -> "The “received” line of “Start-ups per second” stayed flat, at just over three.";
-            case "expiry" -> "The cache that was not moved stayed almost full. The other two emptied all at once, when the manager moved "
+            case "expiry" -> "Until the alert, one cache stayed almost full. The other two emptied all at once, when the manager moved "
                     + "them.";
             case "scatter" -> "In the traces, the shards' queries add up to the number of channels that the caches missed, not to three "
                     + "times that number.";
@@ -40,7 +40,7 @@ final class Clues {
                     : "“Database utilization” was similar on all three shards.";
             case "spare", "heartbeats" -> "The traces show all three caches answering promptly, and start-ups waiting for the database. "
                     + "No cache's total of receive_errors rose.";
-            case "evictions" -> "The chart of the caches shows that the two that were moved were far from full.";
+            case "evictions" -> "At the alert, the chart of the caches showed that the two that were moved were far from full.";
             case "locks" -> isSpare
                     ? "The failed traces timed out waiting for " + cache + ", before any query was sent."
                     : "The database had no time to spare: utilization reached 100%, while the time per channel did not change.";

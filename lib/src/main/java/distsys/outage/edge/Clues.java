@@ -37,10 +37,10 @@ final class Clues {
                     ? "Every file had the same size, and no proxy returned error 500."
                     : "The proxies still served some requests with a large file, at four times the work. They shed the rest with error "
                     + "503.";
-            case "locks" -> "A file was published every 10 s, but a wave came only about every 30 s.";
+            case "locks" -> "Until the alert, a file was published every 10 s, but a wave came only about every 30 s.";
             case "expiry" -> variant.isAttack()
                     ? "Each wave came with a flood from one new fingerprint, and the work per request did not grow."
-                    : "Each wave began with a file from " + replica + ", and ended with the next file.";
+                    : "The first wave began with a file from " + replica + ", and ended with the next file.";
             case "leak" -> "No proxy logged a restart before the alert, and none has a gap in its metrics until then.";
             case "retries" -> "The first wave ended soon after the next file was published, although users were retrying at the time.";
             case "rotation" -> "The files' traces show the same number of rows, 60, from all three replicas.";
