@@ -46,6 +46,8 @@ test('a reader plays an incident from the pager to the repair', async ({ page, s
   await test.step('the shift resumes after a reload, even with the name typed into the cell', async () => {
     await page.getByLabel('Show collapsed cells').check();
     await edit(page.locator('[data-role=room]'), '""', `"${NAME}"`);
+    await page.getByLabel('Show collapsed cells').uncheck();
+    await expect(page.locator('[data-role=room] > .cm-editor'), 'an editor is hidden like a listing').toHaveCSS('display', 'none');
     await page.evaluate(async () => (await import('/copy/run/inline.js')).save());
     await page.reload();
     await expect(pager.getByLabel('Your name')).toHaveValue(NAME);

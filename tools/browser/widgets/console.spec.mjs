@@ -24,16 +24,25 @@ async function act(card, action) {
 
 test('an action’s effect is in sight on a laptop and on a phone', async ({ page }) => {
   const card = await takeTheCall(page, 81, ''), strip = card.locator('.ds-strip');
+  await expect(strip.getByText('0 failed since 1:00', { exact: true }), 'counted from the alert, as in the verdict').toBeVisible();
   await act(card, 'pause cell-1');
+  await press(card, 'Give your diagnosis…');
+  await expect(card).toContainText('Restore the service first.');
+  await card.getByRole('tab', { name: 'Logs' }).click();
   await expect(strip).toContainText(/Firing.*Success \d+ → \d+%.*11 of 12/);
   for (const part of [strip, ...await card.locator('.ds-tile').all()]) await expect(part).toBeInViewport({ ratio: 0.99 });
 
   await page.setViewportSize({ width: 390, height: 700 });
+  await expect(card.getByRole('button', { name: 'Choose an action…' })).toBeInViewport();
+  await press(card, 'Choose an action…');
+  await expect(card.getByRole('button', { name: 'wait', exact: true })).toBeInViewport();
   for (const action of ['add-capacity meta-1', 'resume cell-1', 'wait', 'resume cell-2']) await act(card, action);
   await expect(card.getByRole('slider').first(), 'the page has scrolled to the actions').not.toBeInViewport();
   await expect(strip).toBeInViewport({ ratio: 0.99 });
   await expect(strip).toContainText(/Recovered.*100% succeed now/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await press(card, 'Give your diagnosis…');
+  await expect(card.locator('.ds-diagnosis [role=status]')).toHaveText('You get one try, and it ends your shift.');
 });
 
 test('an action’s seconds are drawn as they pass, or at once with reduced motion', async ({ page }) => {

@@ -88,12 +88,12 @@ record ConsoleProtocol(Room room) {
         if (shift.isDiagnosed()) out.put("verdict", room.verdict().html());
     }
 
-    /** One entry per slot. */
+    /** One entry per slot. Failures count from the alert, as in the verdict. */
     private static void health(ArrayNode out, Tally tally, int now) {
         for (int second = Timetable.SLOT; second <= now; second += Timetable.SLOT) {
             long success = Math.round(100 * tally.success(second - Timetable.SLOT, second));
             boolean isFiring = second <= Timetable.PAGED || success < HEALTHY_PERCENT;
-            out.addObject().put("success", success).put("failed", tally.failures(0, second))
+            out.addObject().put("success", success).put("failed", tally.failures(Timetable.PAGED, second))
                     .put("alert", isFiring ? "firing" : tally.isHealthyAt(second) ? "recovered" : "recovering");
         }
     }

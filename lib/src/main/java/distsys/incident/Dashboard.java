@@ -41,20 +41,20 @@ final class Dashboard implements Shown {
         var page = new Page().title(alert(briefing)).say("It is " + Timetable.clock(shift.now()) + ". " + standing(shift));
         if (shift.isDiagnosed()) {
             Page verdict = room.verdict();
-            return still(page.add(verdict.text() + "\n", verdict.html()), evidence);
+            return still(page.add(verdict.text() + "\n", verdict.html()), evidence, evidence.graphs());
         }
-        still(page, evidence);
+        still(page, evidence, evidence.graphs());
         if (mayAct(shift)) page.fold("acts", "Actions", actions(briefing));
         return page.fold("diagnosis", "Diagnosis", options(briefing));
     }
 
     /** Adds a run's charts, changes, logs and traces to a page. */
-    static Page still(Page page, Evidence evidence) {
+    static Page still(Page page, Evidence evidence, List<Graph> graphs) {
         page.add("\nOne number per 5 s, and a bar after each minute; · means no data.\n",
                 "<div style=\"display:grid;grid-template-columns:repeat(auto-fill,minmax(230px,1fr));gap:10px 18px;margin:10px 0\">");
         // A repair is tested without an operator, so its shift only sets the clock.
         Shift marked = evidence.site().mode() == Site.Mode.INCIDENT ? evidence.shift() : new Shift("", List.of(), List.of());
-        for (Graph graph : evidence.graphs()) page.add(graph.text(), new Graph(graph.title(), graph.lines(), marked).html());
+        for (Graph graph : graphs) page.add(graph.text(), new Graph(graph.title(), graph.lines(), marked).html());
         page.add("", "</div>");
         if (!marked.actions().isEmpty()) page.lines("taken", taken(marked));
         return page.fold("changes", "Recent changes", new Page().lines("list", evidence.changes()))

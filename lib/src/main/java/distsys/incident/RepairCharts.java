@@ -25,9 +25,13 @@ class RepairCharts implements RepairPictures {
     public static final class Provider extends RepairCharts {}
 
     @Override public Shown failed(Scenario<?> scenario, Site<?> test) {
-        Page page = compare(new Page().title("The dashboard of the run that failed"), scenario, test);
+        Page page = compare(new Page().title("The dashboard of the run that failed")
+                .say("This is another outage of the same system, so its cause may differ from the one in your shift."), scenario, test);
         var untilEnd = new Shift("", Collections.nCopies((END - Timetable.PAGED) / Timetable.STEP, Action.WAIT), List.of());
-        return Dashboard.still(page, new Evidence(scenario.briefing(), untilEnd, test));
+        var evidence = new Evidence(scenario.briefing(), untilEnd, test);
+        List<Graph> graphs = evidence.graphs();
+        // The first chart repeats the comparison, unless it has a line for each group of users.
+        return Dashboard.still(page, evidence, graphs.getFirst().lines().size() > 1 ? graphs : graphs.subList(1, graphs.size()));
     }
 
     @Override public Shown passed(Scenario<?> scenario, Site<?> test, String description) {

@@ -26,6 +26,7 @@ final class Starter {
                 .replaceAll("(?m)^    default ", "    @Override\n    public ");
         return comment("", "Goal: " + exercise.scenario().goal()) + "//\n" + plainComments(parts[0].substring(parts[0].indexOf("/**")))
                 + "class " + exercise.answer() + " implements " + exercise.type().getSimpleName() + " {\n"
+                + comment("    ", "Your shift, for the diagnosis and mitigation points. Leave it as is.")
                 + "    public String record() {\n        return \"" + shift + "\";\n    }\n" + plainComments(members).stripTrailing();
     }
 

@@ -109,7 +109,7 @@ public final class Chat implements Scenario<ChatSoftware> {
                 + "the " + job + " had to be paused too, or its next batch would bring that host back."
                 : "Warm caches had hidden that. Now most start-ups timed out before their queries were answered, so little was stored and "
                 + "the misses continued. Pausing the " + job + " only kept it from emptying the caches again, and restarting them or "
-                + "adding hosts would discard even more entries. A throttle let the caches refill, if it was lifted gradually.");
+                + "adding hosts would discard even more entries. A throttle let the caches refill, unless it was lifted too soon.");
         List<String> diagnosis = List.of(job, key(variant.weakness()), isSpare ? "heartbeats" : "misses");
         List<String> cure = isSpare ? List.of("replace " + cache, "pause " + job)
                 : List.of("pause " + job, "throttle 15", "wait", "throttle 30", "wait", "throttle 60", "throttle 100");

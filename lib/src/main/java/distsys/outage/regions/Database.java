@@ -33,7 +33,7 @@ final class Database extends Service {
 
     private final transient WebsiteSoftware software;
     private final transient Variant variant;
-    private final transient boolean isStruck;
+    private final transient boolean isStruck, isIsolatedStandby;
     /** The relay log is what a replica has received from the present primary, whether or not it can apply it. */
     private final transient Log log = new Log(), relay = new Log();
     private final transient int[] sent = new int[SERVERS.size()], applied = new int[SERVERS.size()];
@@ -52,6 +52,7 @@ final class Database extends Service {
         this.variant = variant;
         view = View.first(variant);
         isStruck = site.mode() != Site.Mode.HEALTHY && name.equals(variant.first());
+        isIsolatedStandby = site.mode() != Site.Mode.HEALTHY && variant.has(name, Weakness.LINK);
         hasIndex = !variant.has(name, Weakness.INDEX);
         isLagging = variant.has(name, Weakness.LAG);
         isInMaintenance = variant.has(name, Weakness.MAINTENANCE);
@@ -99,16 +100,13 @@ final class Database extends Service {
             case Resend(int epoch, int start) when epoch == view.epoch() -> sent[SERVERS.indexOf(from.name())] = start;
             case Replay(List<Write> extra) when isPrimary() -> merge(from, extra);
             case Timer.TICK -> {
+                if (isIsolatedStandby && time() / 1_000 == variant.second() + variant.seconds()) noteLostContact();
                 if (isPrimary()) ship();
                 else if (isDiverged) reconcile();
                 awaitTick();
             }
             case Timer.CRASH -> reboot(1_000L * variant.seconds());
-            case Timer.BACK -> {
-                note("WARN no contact with the manager for " + variant.seconds() + " s; see this host's totals");
-                if (variant.trigger() == Trigger.NETWORK) increase(Counter.LINK_DOWN_SECONDS, variant.seconds());
-                if (variant.trigger() == Trigger.FREEZE) increase(Counter.FROZEN_SECONDS, variant.seconds());
-            }
+            case Timer.BACK -> noteLostContact();
             case Timer.REINDEXED -> {
                 hasIndex = true;
                 note("INFO indexes rebuilt; tables unlocked");
@@ -116,6 +114,12 @@ final class Database extends Service {
             default -> { }                                  // from another epoch
         }
         writes = log.size();
+    }
+
+    private void noteLostContact() {
+        note("WARN no contact with the manager for " + variant.seconds() + " s; see this host's totals");
+        if (variant.trigger() == Trigger.NETWORK) increase(Counter.LINK_DOWN_SECONDS, variant.seconds());
+        if (variant.trigger() == Trigger.FREEZE) increase(Counter.FROZEN_SECONDS, variant.seconds());
     }
 
     private void adopt(View next) {

@@ -15,7 +15,7 @@ function Strip(status) {
       element.dataset.alert = alert;
       alarm.textContent = WORDS[alert];
       gauges.replaceChildren(gauge(`${success}%${trend >= 5 ? " ↑" : trend <= -5 ? " ↓" : ""}`, "succeed now"),
-        gauge(figure(failed), "failed so far"), gauge(`${STEPS - state.taken.length} of ${STEPS}`, "actions left"),
+        gauge(figure(failed), `failed since ${clock(PAGED)}`), gauge(`${STEPS - state.taken.length} of ${STEPS}`, "actions left"),
         gauge(clock(second), state.diagnosed ? "shift over" : second < state.now ? "clock running" : "clock paused"));
     },
   };
@@ -41,10 +41,13 @@ function Console(first, status, change, leave) {
     "System map": {element: map, isTall: true, open: async () => map.firstChild ?? map.replaceChildren(fragment(await look("map") ?? ""))},
     "Diagnosis": diagnosis,
   }, selected => {
+    const shrinks = pane?.isTall && !selected.isTall && !state.diagnosed;
     pane = selected;
     element.classList.toggle("ds-tall", Boolean(pane.isTall));
     pane.open(state);
     pane.point?.(cursor);
+    // A tall pane may have scrolled the charts out of sight.
+    if (shrinks && element.offsetHeight <= innerHeight) element.scrollIntoView({block: "nearest"});
   });
   const runbook = Runbook(act => change({act}), () => {
     tabs.select("Diagnosis");

@@ -23,15 +23,20 @@ function Pager(saved, challenger, status, takeCall) {
 /** An action cannot be undone, so it is chosen first and then confirmed. */
 function Runbook(act, openDiagnosis) {
   const heading = make("b", {}), note = small(""), buttons = new Map();
-  const confirm = button("", () => choice && act(choice), {"class": "ds-confirm"});
+  const confirm = button("", () => choice ? act(choice) : showActions());
   const diagnose = button("Give your diagnosis…", openDiagnosis);
   let choice = null;
 
   function choose(action) {
     choice = action;
     for (const [name, control] of buttons) control.ariaPressed = name === choice;
-    confirm.textContent = choice ? `Do it: ${choice} (${STEP} s)` : "Choose an action";
-    confirm.ariaDisabled = !choice;
+    confirm.textContent = choice ? `Do it: ${choice} (${STEP} s)` : "Choose an action…";
+    confirm.classList.toggle("ds-ready", Boolean(choice));
+  }
+
+  function showActions() {
+    menu.scrollIntoView({block: "nearest"});
+    menu.querySelector("button").focus();
   }
 
   function option(action, words) {
@@ -70,7 +75,7 @@ function Diagnosis(submit) {
   const groups = hello.parts.map(({title, options}, index) => make("fieldset", {}, make("legend", {}, title),
     ...Object.entries(options).map(([value, sentence]) =>
       make("label", {}, make("input", {type: "radio", name: `part-${index}`, value, ...OURS}), sentence))));
-  const warning = make("small", {role: "status"}, "You get one try, and it ends your shift. Restore the service first.");
+  const warning = make("small", {role: "status"});
   const footer = part("div", "row", button("Submit the diagnosis", () => {
     const chosen = groups.map(group => group.querySelector(":checked")?.value);
     if (chosen.every(Boolean)) submit(chosen.join(", "));
@@ -80,7 +85,9 @@ function Diagnosis(submit) {
   form.onsubmit = event => event.preventDefault();
   return {
     element: form, isTall: true,
-    open({diagnosed}) {
+    open({diagnosed, health, taken}) {
+      const shouldAct = health.at(-1).alert === "firing" && taken.length < STEPS;
+      warning.textContent = `You get one try, and it ends your shift.${shouldAct ? " Restore the service first." : ""}`;
       if (!diagnosed) return;
       diagnosed.split(", ").forEach((key, index) => { form.elements[`part-${index}`].value = key; });
       for (const group of groups) group.disabled = true;
