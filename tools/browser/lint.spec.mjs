@@ -19,7 +19,7 @@ const overrideConfig = [js.configs.recommended, {
   rules: { 'no-restricted-properties': ['error', { property: 'waitForTimeout', message: 'Wait for a condition, or use page.clock.' }] },
 }];
 
-for (const files of ['web', 'tools/labextension/static/{helpers,live,outputs,scripts}.js', 'tools/browser']) {
+for (const files of ['web', 'tools/labextension/static/{anchors,helpers,incidents,live,outputs,route,scripts}.js', 'tools/browser']) {
   test(`ESLint accepts ${files}`, async () => {
     const results = await new ESLint({ cwd: root, overrideConfigFile: true, overrideConfig }).lintFiles(files);
     expect(results.flatMap(({ filePath, messages }) =>

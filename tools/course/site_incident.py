@@ -8,8 +8,8 @@ from .merge import Cell, text
 OPENS_ROOM = re.compile(r'var room = incident\("([\w-]+)", ""\);\s*room\.dashboard\(\)')
 TABLE = '<div class="table"'
 # incident.css decides when a cell's code is shown, by its role. A cell without a role is shown as in any lesson.
-ROLES = {"room": OPENS_ROOM, "diagram": r"incident\(.*\)\.architecture\(\)", "repair": r"class Repair\b.*", "check": r"grade\(.*\)",
-         "debriefing": r"room\.debrief\(\)", "replay": r"room\.view\(\)"}
+ROLES = {"room": OPENS_ROOM.pattern, "diagram": r"incident\(.*\)\.architecture\(\)", "repair": r"class Repair\b.*",
+         "check": r"grade\(.*\)", "debriefing": r"room\.debrief\(\)", "replay": r"room\.view\(\)"}
 
 
 def role_of(cell: Cell) -> str:

@@ -162,7 +162,8 @@ class Publishing(unittest.TestCase):
         self.handout()
         self.assertEqual(search([self.top / "out"], solutions), [])
         self.write({"out/pack.bin": zlib.compress(STAGE.encode()), "out/cells.json": json.dumps(LESSON.splitlines(keepends=True)),
-                    "out/page.html": tool("site_text").listing(STAGE, "java"), "out/run.json": json.dumps(tool("recordings").packed(STAGE))})
+                    "out/page.html": tool("site_text").listing(STAGE, "java"),
+                    "out/run.json": json.dumps(tool("recordings").packed(STAGE))})
         with zipfile.ZipFile(self.top / "out/a.jar", "w", zipfile.ZIP_DEFLATED) as jar:
             jar.writestr("a", STAGE)
         self.assertEqual([file.name for file in search([self.top / "out"], solutions)],

@@ -10,4 +10,8 @@ class Repair implements BrokerSoftware {
     @Override public long syncInterval() {
         return 0;          // sync immediately, because a customer is waiting
     }
+
+    @Override public int keeps(int entries, int intact) {
+        return intact;     // the leader has a good copy of the rest
+    }
 }

@@ -1,0 +1,10 @@
+class Repair implements ChatSoftware {
+    public String record() {
+        return "Reference | pause rollout; throttle 15; wait; throttle 30; wait;"
+                + " throttle 60; throttle 100 | rollout, shard, misses";
+    }
+
+    @Override public boolean mayQuery(int pending) {
+        return pending < 2;     // a few queries finish in time, and refill the caches
+    }
+}
