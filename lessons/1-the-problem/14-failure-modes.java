@@ -433,12 +433,12 @@ class StoreWriter extends StoreNode {
 }
 
 // %% jupyter={"source_hidden": true}
-// Helpers: store(n, writer, reader) builds a cluster, and store(n, writer) one that never reads; showWrite(run) draws it
+// Helpers: store(n, writer, reader) builds a cluster, and writeOnly(n, writer) one that never reads; showWrite(run) draws it
 Cluster<Node<?>> store(int n, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
     var names = Stream.concat(IntStream.range(0, n).mapToObj(i -> "r" + i), Stream.of("writer", "reader")).toArray(String[]::new);
     return cluster(n, StoreReplica::new).with(1, writer).with(1, reader).names(names).until(seconds(1));
 }
-Cluster<Node<?>> store(int n, Supplier<Node<?>> writer) { return store(n, writer, StoreReplica::new); }
+Cluster<Node<?>> writeOnly(int n, Supplier<Node<?>> writer) { return store(n, writer, StoreReplica::new); }
 Object showWrite(Run<Node<?>> run) {
     int n = run.nodes().size() - 2;
     String title = run.node(n) instanceof StoreWriter w
@@ -449,11 +449,11 @@ Object showWrite(Run<Node<?>> run) {
 }
 
 // %% [markdown]
-// The obvious plan is to wait for all three replicas, so that the reader can ask any of them. Our helper `store` builds the cluster, with
-// replicas r0, r1 and r2, and `showWrite` draws the run.
+// The obvious plan is to wait for all three replicas, so that the reader can ask any of them. Our helper `writeOnly` builds a cluster with
+// replicas r0, r1 and r2 and a writer; later, `store` adds a reader. `showWrite` draws the run.
 
 // %%
-var stuck = store(3, () -> new StoreWriter(3)).crash(0, ms(5)).run();
+var stuck = writeOnly(3, () -> new StoreWriter(3)).crash(0, ms(5)).run();
 showWrite(stuck)
 
 // %% [markdown]

@@ -298,19 +298,15 @@ class Replica extends ReplicaBase {
 //
 // Let's run the case from the table: only s1 has Ann's 31 when Bob reads there. Its own version, v2, counts as one reply. The next reply
 // says v1, so s1 writes v2 back before it responds. The helper `threeOf` builds the cluster, `slowFromS1` delays messages to the other
-// replicas, `write` and `read` call the named replica, and `labelled` draws the run.
+// replicas, `writeAt` and `readAt` call the named replica, and `labelled` draws the run.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: a cluster of three replicas, a client's write and read, what Bob read, and labels for the pictures
 Cluster<Replica> threeOf(Supplier<Replica> replica) { return cluster(3, replica).names("s1", "s2", "s3"); }
-void write(Client c, int replica, long value) { ask(c, replica, new Replica.Write(value)); }
-void write(Client c, String replica, long value) { write(c, indexOf(replica), value); }
-void read(Client c, String replica) { read(c, indexOf(replica)); }
 int indexOf(String replica) { return List.of("s1", "s2", "s3").indexOf(replica); }
 Fault slowFromS1(Duration start, Duration length, Duration delay) {
     return new Fault.Lag(start, start.plus(length), List.of(0), List.of(1, 2), delay);
 }
-void read(Client c, int replica) { ask(c, replica, new Replica.Read()); }
 void ask(Client c, int replica, Object request) {
     try {
         c.call(c.node(replica), request, ms(300));
@@ -318,6 +314,10 @@ void ask(Client c, int replica, Object request) {
         // The history keeps this operation open.
     }
 }
+void write(Client c, int replica, long value) { ask(c, replica, new Replica.Write(value)); }
+void read(Client c, int replica) { ask(c, replica, new Replica.Read()); }
+void writeAt(Client c, String replica, long value) { write(c, indexOf(replica), value); }
+void readAt(Client c, String replica) { read(c, indexOf(replica)); }
 List<String> readsOf(Run<?> run) {
     return run.history().operations().stream().filter(op -> op.process().startsWith("Bob"))
             .map(op -> op.isOk() ? "" + Objects.requireNonNullElse(op.output(), "nothing") : "no response").toList();
@@ -342,9 +342,9 @@ distsys.see.SpaceTime withValues(Run<?> run) {
 var slowStores = slowFromS1(ms(17), ms(2), ms(200));     // start, length, extra delay
 var normal = threeOf(Replica::new).latency(constant(ms(2))).fault(slowStores)
         .partition(ms(45), ms(200), 0)                   // later, s1 is cut off
-        .client("Ann", c -> { write(c, "s1", 12); write(c, "s1", 31); })
-        .client("Bob", c -> { c.pause(ms(30)); read(c, "s1"); })
-        .client("Eve", c -> { c.pause(ms(50)); read(c, "s3"); })
+        .client("Ann", c -> { writeAt(c, "s1", 12); writeAt(c, "s1", 31); })
+        .client("Bob", c -> { c.pause(ms(30)); readAt(c, "s1"); })
+        .client("Eve", c -> { c.pause(ms(50)); readAt(c, "s3"); })
         .run(ms(100));
 labelled(normal).request("Read")                         // follow the first read
         .title("What does Bob’s read leave behind for Eve?")
