@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from html import unescape
 from pathlib import Path
-from urllib.parse import unquote
+from urllib.parse import unquote, urlsplit
 
 from course import contents, site, site_front, tab
 from course.failure import Failure
@@ -31,7 +31,7 @@ class WholeSite(unittest.TestCase):
         broken = set()
         for place, html in self.pages.items():
             for address in set(re.findall(r'<(?:a href|img src)="(?!\w+:|/)([^"]*)"', html)):
-                path, _, anchor = unquote(unescape(address)).partition("#")
+                _, _, path, _, anchor = map(unquote, urlsplit(unescape(address)))
                 target = Path(os.path.normpath(place.parent / path)) if path else place
                 if target not in self.files or anchor and anchor not in anchors[target]:
                     broken.add(f"{place}: {address}")

@@ -4,7 +4,6 @@ import distsys.outage.Monitor.Line;
 import distsys.outage.Monitor.Uptime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 
 /**
  * The everyday log lines of one kind of node. They are written after a run, so they cannot change it, and only for the periods in which
@@ -39,7 +38,7 @@ public record RoutineLog(String prefix, int perSlot, List<Counter> counters, Lis
     }
 
     private void write(Uptime uptime, long key, List<Line> lines) {
-        var random = new Random(key + uptime.to() * 0xBF58476D1CE4E5B9L);
+        var random = Scenario.draws(key + uptime.to() * 0xBF58476D1CE4E5B9L);
         int length = (int) (uptime.to() - uptime.from()), kinds = templates.size() + HOST.size(), first = random.nextInt(kinds);
         for (int i = 0; i < perSlot && length > 0; i++) {
             int kind = (first + i) % kinds;
@@ -49,7 +48,7 @@ public record RoutineLog(String prefix, int perSlot, List<Counter> counters, Lis
             lines.add(new Line(uptime.to() - random.nextInt(length), uptime.node(), text));
         }
         if (counters.isEmpty()) return;
-        var history = new Random(key);
+        var history = Scenario.draws(key);
         var text = new StringBuilder("INFO totals this month:");
         for (Counter counter : counters) {
             text.append(counter.label).append(3 + history.nextInt(60) + uptime.totals().getOrDefault(counter, 0)).append(counter.unit);

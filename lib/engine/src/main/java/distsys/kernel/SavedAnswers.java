@@ -54,6 +54,7 @@ public final class SavedAnswers {
         return source.replaceAll("\\b(?:[a-z]+\\.)*" + Pattern.quote(from) + "\\b", Matcher.quoteReplacement(to));
     }
 
+    @SuppressWarnings("removal") // we compile against JJava 1.0-a6, which does not have the replacement for evalRaw
     private static Class<?> define(String name, String source, String advice) {
         try {
             BaseKernel.notebookKernel().evalRaw(source);

@@ -94,7 +94,7 @@ class RecordedCallsTest {
     @Test void writesOrdinaryValuesAsTracesDo() {
         record Pair(Object left, Object right) {}
         Object value = List.of(Map.of(10, 'c', 9, "a\"|"), Set.of(new Pair(2L, null), new Pair(1.5, Optional.empty())), new int[] {1});
-        assertEquals(Canon.text(value), Values.text(value));
+        assertEquals(Canon.text(value).replace("\\u007c", "|"), Values.text(value), "only a trace needs to escape a bar");
     }
 
     @Test void leavesOutOnlyTheMethodThatWouldGrowTooLarge() {
