@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from . import host
 from .cli_parser import Parser
 from .failure import NO, WRONG_USE, YES, Failure
 from .lessons import number_of
@@ -95,9 +96,9 @@ def main(arguments: list[str]) -> int:
     files = [find(name) for name in options.notebooks] or all_notebooks()
     if not files:
         raise Failure(f"there are no notebooks in {shown(NOTEBOOKS)}/; ./course build makes them from lessons/.")
-    from .execute import KERNELS, in_parallel
+    from .execute import in_parallel
     if len(files) > 1:
-        progress(f"running {len(files)} notebooks, {KERNELS} at a time; one takes up to a minute. Ctrl-C stops them.")
+        progress(f"running {len(files)} notebooks, {min(host.workers(), len(files))} at a time; one takes up to a minute. Ctrl-C stops them.")
     outcomes: list[Outcome] = []
     for outcome in in_parallel(run_one, files):
         outcomes.append(outcome)
