@@ -34,7 +34,7 @@ def main(cells: Path, flags: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    from course.environment import isolate
+    from course.install.environment import isolate
     isolate()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

@@ -18,8 +18,8 @@ class Library(BuildHookInterface):  # type: ignore[misc]  # see the import
             self.app.display_warning("The course runs on Linux, macOS and WSL; on Windows, install it inside WSL.")
             return
         sys.path.insert(0, str(Path(self.root, "tools")))
-        from course import artifact, library
-        from course.failure import Failure
+        from course.base.failure import Failure
+        from course.install import artifact, library
         try:
             library.build()
             artifact.COORDINATES.write_text(json.dumps(artifact.dependencies()), encoding="utf-8")

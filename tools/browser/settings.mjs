@@ -1,4 +1,4 @@
-// Where things are, and how deep to test. tools/course/browser.py sets the variables; the defaults let Playwright run without it.
+// Where things are, and how deep to test. tools/course/checks/browser.py sets the variables; the defaults let Playwright run without it.
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

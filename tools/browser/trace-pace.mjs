@@ -5,7 +5,7 @@ import { chromium } from '@playwright/test';
 import { pageUrl } from './fixtures.mjs';
 import { launchOptions, pages } from './settings.mjs';
 
-/** tools/course/browser.py reads these lines. */
+/** tools/course/checks/browser.py reads these lines. */
 const report = (workload, metric, value, unit) => console.log(`# ${workload} ${metric} ${value} ${unit}`);
 
 /** Runs in the page: notes when the first marks have been painted, in milliseconds since navigation began. */

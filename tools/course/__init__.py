@@ -1,7 +1,14 @@
-"""The tools behind ./course.
+"""The tools behind ./course. Each package imports only those above it in this list, which tests/test_layout.py enforces.
 
-`cli` takes the command line apart. `setup` prepares a fresh machine out of steps (`steps`): a private Python
-environment (`environment`), the library's jar (`library`, with `jdk` and `maven`) and the kernel (`kernel`).
-`lab`, `run`, `build`, `test`, `bench`, `jshell`, `doctor` and `new_lesson` are one verb each.
-The lesson pipeline is `lessons` (text to notebook), `execute`, `normalise`, `inspection` and `compare`.
+    base       paths, messages, processes and steps
+    content    what a course consists of: lessons, notebooks, routes and worked solutions
+    install    the JDK, the Python packages, the library and the kernel
+    desk       a learner's copies of the lessons, and their progress
+    authoring  building notebooks and assignments from lessons
+    teaching   handing out and grading
+    workbench  nodes and histories at the terminal
+    site       the website, and the course in a browser tab
+    checks     our own tests, linters and benchmarks
+
+The modules beside this file may use any package. `cli` lists the verbs, each with its module.
 """

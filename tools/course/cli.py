@@ -10,40 +10,42 @@ import sys
 import traceback
 from types import FrameType, ModuleType
 
-from . import environment, jdk, locales, syllabus, temurin
-from .failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
-from .paths import COMMAND, INSTALLED, LOGS, OURS, ROOT, shown
-from .process import JAVA_OPTION_VARIABLES
-from .say import clear, progress, result
+from .base import locales
+from .base.failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
+from .base.paths import COMMAND, INSTALLED, LOGS, OURS, ROOT, shown
+from .base.process import JAVA_OPTION_VARIABLES
+from .base.say import clear, progress, result
+from .content import syllabus
+from .install import environment, jdk, temurin
 
 # verb -> (module, what it does, whether it runs inside the private environment)
 VERBS = {
     "setup": ("setup", "prepare this folder: Python environment, library, kernel", False),
-    "lab": ("lab", "open the notebooks in JupyterLab (sets up first)", True),
+    "lab": ("desk.lab", "open the notebooks in JupyterLab (sets up first)", True),
     "progress": ("progress", "show what you have done, and what comes next: docs/progress.md", False),
-    "review": ("review", "ask some questions of lessons that you have read: docs/progress.md", False),
-    "import": ("importing", "add the zip of your work in a browser to your desk: docs/tab.md", True),
-    "run": ("run", "execute notebooks without a browser and say what failed, where", True),
-    "build": ("build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
-    "site": ("site", "write a website on which the lessons can be read and run: docs/site.md", True),
-    "handout": ("handout", "write a copy of your course for students, without answers: docs/own-course.md", True),
-    "test": ("test", "run the tests (--all: what CI runs): docs/checks.md", True),
-    "lint": ("lint", "check new files for likely mistakes (a part of test): docs/lint.md", True),
-    "check": ("check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),
-    "answer": ("answer", "write an exercise as a project for IntelliJ IDEA or VS Code: docs/editor.md", False),
-    "grade": ("grade", "check an answer in a file; or grade a folder of submissions: gradebook, pages", False),
-    "gradescope": ("gradescope", "write an autograder for Gradescope: docs/instructors.md", False),
-    "similar": ("similar", "show which answers of a class resemble each other: docs/similar.md", False),
-    "maelstrom": ("maelstrom", "run a workload on nodes, in any language or in the simulator", False),
-    "node": ("node", "compile a node into a program that talks Maelstrom's protocol", False),
-    "nbgrader": ("nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
-    "bench": ("bench", "run a benchmark", True),
-    "new-course": ("new_course", "start a course of your own, with some of our lessons: docs/own-course.md", False),
-    "new-lesson": ("new_lesson", "start a lesson: ./course new-lesson 16-snapshots", False),
-    "new-exercise": ("new_exercise", "start a graded exercise: ./course new-exercise 16-snapshot", False),
+    "review": ("desk.review", "ask some questions of lessons that you have read: docs/progress.md", False),
+    "import": ("desk.importing", "add the zip of your work in a browser to your desk: docs/tab.md", True),
+    "run": ("authoring.run", "execute notebooks without a browser and say what failed, where", True),
+    "build": ("authoring.build", "make notebooks/ from lessons/ (--check: compare with the committed ones)", True),
+    "site": ("site.site", "write a website on which the lessons can be read and run: docs/site.md", True),
+    "handout": ("teaching.handout", "write a copy of your course for students, without answers: docs/own-course.md", True),
+    "test": ("checks.test", "run the tests (--all: what CI runs): docs/checks.md", True),
+    "lint": ("checks.lint", "check new files for likely mistakes (a part of test): docs/lint.md", True),
+    "check": ("workbench.check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),
+    "answer": ("desk.answer", "write an exercise as a project for IntelliJ IDEA or VS Code: docs/editor.md", False),
+    "grade": ("teaching.grade", "check an answer in a file; or grade a folder of submissions: gradebook, pages", False),
+    "gradescope": ("teaching.gradescope", "write an autograder for Gradescope: docs/instructors.md", False),
+    "similar": ("teaching.similar", "show which answers of a class resemble each other: docs/similar.md", False),
+    "maelstrom": ("workbench.maelstrom", "run a workload on nodes, in any language or in the simulator", False),
+    "node": ("workbench.node", "compile a node into a program that talks Maelstrom's protocol", False),
+    "nbgrader": ("install.nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
+    "bench": ("checks.bench", "run a benchmark", True),
+    "new-course": ("authoring.new_course", "start a course of your own, with some of our lessons: docs/own-course.md", False),
+    "new-lesson": ("authoring.new_lesson", "start a lesson: ./course new-lesson 16-snapshots", False),
+    "new-exercise": ("authoring.new_exercise", "start a graded exercise: ./course new-exercise 16-snapshot", False),
     "doctor": ("doctor", "check this machine and say what to do", False),
-    "uninstall": ("uninstall", "remove all that set-up has installed; your work stays", False),
-    "jshell": ("jshell", "a plain JShell with the course's library", False),
+    "uninstall": ("install.uninstall", "remove all that set-up has installed; your work stays", False),
+    "jshell": ("workbench.jshell", "a plain JShell with the course's library", False),
 }
 NOT_WRITABLE = (errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOSPC, errno.EDQUOT, errno.ENOTDIR, errno.EEXIST)
 # They test our course and its library, and need what the installed package leaves out.
@@ -91,7 +93,7 @@ def dispatch(arguments: list[str]) -> int:
     module_name, _, needs_environment = VERBS[verb]
     asks_for_help = ("--help" in rest or "-h" in rest) and verb != "nbgrader"
     if needs_environment and not asks_for_help and os.environ.get(INSIDE) != environment.python().as_posix():
-        from . import setup
+        from .install import setup
         module = check_arguments(module_name, rest)
         syllabus.current()  # a mistake in it is told before the set-up, too
         needs_library, needs_cache = (getattr(module, name, lambda _: True)(rest) for name in ("needs_library", "needs_cache"))

@@ -11,14 +11,14 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from . import environment, jdk, kernel, library, maven
-from .cli_parser import Parser
-from .failure import NO, YES, Failure
-from .lab import FIRST_PORT, is_free
-from .lessons import all_lessons, notebook_of
-from .paths import COMMAND, ELSEWHERE, ROOT, STATE, shown
-from .say import result
-from .steps import due, stamped
+from .base.cli_parser import Parser
+from .base.failure import NO, YES, Failure
+from .base.paths import COMMAND, ELSEWHERE, ROOT, STATE, shown
+from .base.say import result
+from .base.steps import due, stamped
+from .content.lessons import all_lessons, notebook_of
+from .desk.lab import FIRST_PORT, is_free
+from .install import environment, jdk, kernel, library, maven
 
 DISK_GB, MEMORY_GB = 2, 1
 SETUP = f"{COMMAND} setup"

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from course import recordings, worked
-from course.paths import SOLUTIONS
+from course.base.paths import SOLUTIONS
+from course.content import recordings, worked
 
 MARKUP = [re.compile(pattern) for pattern in (rb"</?span[^>]*>", rb"&#?\w+;", rb"\\(?:n|u[0-9a-fA-F]{4})", rb"// (?:BEGIN|END) SOLUTION")]
 PUNCTUATION = bytes(byte for byte in range(256) if not bytes([byte]).isalnum())

@@ -7,8 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from course.environment import python
-from course.paths import ROOT
+from course.base.paths import ROOT
+from course.install.environment import python
 
 ALREADY_SET_UP = {"COURSE_INSIDE": python().as_posix()}  # otherwise these verbs would first train the kernel's start-up cache
 

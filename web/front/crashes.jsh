@@ -1,4 +1,4 @@
-// Asks the view what a reader's clicks would ask it (docs/touch.md), and saves the answers for tools/course/site_front.py.
+// Asks the view what a reader's clicks would ask it (docs/touch.md), and saves the answers for tools/course/site/site_front.py.
 {
     var json = new com.fasterxml.jackson.databind.ObjectMapper();
     String html = picture.html(), name = html.split("\"")[1];

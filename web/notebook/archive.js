@@ -1,4 +1,4 @@
-// All of a learner's work as one zip, laid out like a desk. tools/course/importing.py imports it into an installed course.
+// All of a learner's work as one zip, laid out like a desk. tools/course/desk/importing.py imports it into an installed course.
 import './jszip.js';
 import { baseOf, brought, findBase, keepOld, lessonAt, oldCopies, withBase } from './bases.js';
 import { combine, writtenAside } from './combine.js';

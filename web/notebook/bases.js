@@ -4,7 +4,7 @@ import settings from './settings.js';
 import { answer, notebookIn, put } from './storage.js';
 import { aligned, key, same, update } from './update.js';
 
-/** A lesson that gets another name keeps at least this share of its cells, as in tools/course/desk.py. */
+/** A lesson that gets another name keeps at least this share of its cells, as in tools/course/desk/desk.py. */
 const SAME_LESSON = 0.5;
 
 export const isLesson = path => settings.lessons.some(lesson => lesson.notebook === path);

@@ -1,4 +1,4 @@
-// Combines two copies of the same version of a notebook. This is tools/course/combine.py; test_tab.py keeps the two equal.
+// Combines two copies of the same version of a notebook. This is tools/course/desk/combine.py; test_tab.py keeps the two equal.
 import { same, text } from './update.js';
 
 const NOTE = {

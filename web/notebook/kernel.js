@@ -2,7 +2,7 @@
 import { Files } from './files.js';
 import { openSession } from './session.js';
 
-/** The name is that of the installed kernel (tools/course/kernel.py), so a notebook opens in both. */
+/** The name is that of the installed kernel (tools/course/install/kernel.py), so a notebook opens in both. */
 const SPECIFICATION = { name: 'distsys', display_name: 'Java 25 (in this tab)', language: 'java', argv: [], resources: {} };
 const LANGUAGE = { name: 'java', version: '25', mimetype: 'text/x-java', file_extension: '.jshell', codemirror_mode: 'text/x-java' };
 const SUBMITS = /(?<![.\w])submit\(\s*"/;

@@ -1,4 +1,5 @@
-// What `./course progress --json` prints, for `progress()` in a tab, where there is no Python. tools/tests/test_tab.py keeps the two equal.
+// What `./course progress --json` prints, for `progress()` in a tab, where there is no Python.
+// tools/tests/site/test_tab.py keeps the two equal.
 
 /** The object under a name; an empty one if the file, which learners may edit, has something else there. */
 const part = (of, name) => of[name]?.constructor === Object ? of[name] : {};

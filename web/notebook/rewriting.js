@@ -1,4 +1,5 @@
-// Brings a learner's work into a lesson that has been rewritten. This is tools/course/rewriting.py; test_rewriting.py keeps the two equal.
+// Brings a learner's work into a lesson that has been rewritten.
+// This is tools/course/desk/rewriting.py; test_rewriting.py keeps the two equal.
 import { combine } from './combine.js';
 import { key, origins, same, text, update } from './update.js';
 

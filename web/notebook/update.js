@@ -1,4 +1,5 @@
-// Brings a lesson's new version into a learner's copy. This is tools/course/merge.py, which explains it; test_tab.py keeps the two equal.
+// Brings a lesson's new version into a learner's copy.
+// This is tools/course/desk/merge.py, which explains it; test_tab.py keeps the two equal.
 
 const ALIKE = 0.5;
 const NOTE = {

@@ -41,7 +41,7 @@ function sleeper() {
   }
 }
 
-/** The text of a file that tools/course/worked.py has published; null if it cannot be downloaded. */
+/** The text of a file that tools/course/content/worked.py has published; null if it cannot be downloaded. */
 function solution(file) {
   const bytes = given ? null : request(new URL(`../solutions/${file}`, PACKS).href);
   return bytes && new TextDecoder().decode(bytes);

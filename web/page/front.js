@@ -5,7 +5,7 @@ import { copyLink } from './links-to-runs.js';
 const stage = document.querySelector('.stage'), output = stage.querySelector('distsys-live'), view = output.querySelector('.ds-view');
 const [button, story, status, share] = ['.crash', '.story', '.status', '.share'].map(selector => stage.querySelector(selector));
 const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
-/** See tools/course/site_front.py. */
+/** See tools/course/site/site_front.py. */
 const { lesson, cells, hello, crashes, recordings } = JSON.parse(document.querySelector('#front').textContent);
 const STORIES = [story.textContent,
   'Without heartbeats, a follower times out and calls an election. When it has won, crash it too.',

@@ -1,4 +1,4 @@
-// Runs a link's cells and shows the last one's outputs, inside the frame that shared.js makes. tools/course/linking.py packs it.
+// Runs a link's cells and shows the last one's outputs, inside the frame that shared.js makes. tools/course/site/linking.py packs it.
 import { connect, watch } from './extensions/distsys-course/static/live.js';
 import { show } from './outputs.js';
 import { Requests } from './requests.js';

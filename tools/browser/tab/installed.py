@@ -8,8 +8,8 @@ from pathlib import Path
 
 from nbformat.v4 import new_code_cell, new_notebook
 
-from course import jdk
-from course.execute import execute
+from course.authoring.execute import execute
+from course.install import jdk
 
 if __name__ == "__main__":
     os.environ["DISTSYS_SHORTCUTS"] = "off"  # the tab takes the same shortcuts, so compare it with an unchanged JShell

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { python, root } from '../settings.mjs';
 import { asOutput } from './outputs.mjs';
 
-/** As when the notebooks are built (tools/course/execute.py). */
+/** As when the notebooks are built (tools/course/authoring/execute.py). */
 const AS_BUILT = { DISTSYS_DESK: '', DISTSYS_PROGRESS: 'off' };
 
 /**

@@ -23,7 +23,7 @@ export function asOutput(type, content) {
   return { data: content };
 }
 
-/** A built notebook keeps only the first copy of each script (tools/course/scripts.py). What is left still has the script's hash. */
+/** A built notebook keeps only the first copy of each script (tools/course/authoring/scripts.py). The others keep its hash. */
 const withoutScripts = text => text.replace(/(?<=<script>)\/\*script [0-9a-f]+\*\/.*\n/g, '');
 
 /** What a reader sees, as one text: all that is printed, and the text and HTML of each result. The tab makes no PNG. */

@@ -2,7 +2,7 @@
 import { send } from './outputs.js';
 
 const TITLE = 'What remains', WORDS = { guess: 'Make a guess: ', exercise: 'Solve the exercise ', end: 'Run the last cell' };
-/** A lesson is a notebook such as 1-the-problem/15-time-and-clocks.ipynb: tools/course/contents.py. */
+/** A lesson is a notebook such as 1-the-problem/15-time-and-clocks.ipynb: tools/course/content/contents.py. */
 export const LESSON = /(^|\/)\d[^/]*\/\d[^/]*\.ipynb$/;
 export const LINK = 'color:var(--jp-content-link-color);text-decoration:underline';
 export const element = (tag, properties) => Object.assign(document.createElement(tag), properties);

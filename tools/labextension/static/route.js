@@ -1,7 +1,7 @@
 // The Next link at the end of a lesson's core. It is not a cell, so it is never saved, merged or taken for the learner's edit.
 import { element, LESSON, LINK, standingOf } from './remaining.js';
 
-/** As in tools/course/cores.py. */
+/** As in tools/course/content/cores.py. */
 const DIVIDER = /^## Going further *$/m;
 const BOX = `margin:16px 0 8px calc(var(--jp-cell-prompt-width) + 12px);padding:10px 14px;border-left:4px solid var(--jp-brand-color1);
   border-radius:4px;background:var(--jp-cell-editor-background);color:var(--jp-content-font-color1);

@@ -2,7 +2,7 @@
 // collapsed or out of view. So when a picture asks for a script that the page does not have, it is taken from the notebook's model.
 // And if the learner clears or deletes that output, the script moves to the next picture that needs it when the notebook is saved.
 
-/** As in tools/course/scripts.py. */
+/** As in tools/course/authoring/scripts.py. */
 const CARRIED = /(?<=<script>)\/\*script ([0-9a-f]+)\*\/.*\n/g;
 /** The beginning of a script element that only waits for its script: WAIT in Scripts.java. */
 const WAITING = /<script>(?=\(\(h,\.\.\.c\)=>.*?\}\)\("([0-9a-f]+)")/g;

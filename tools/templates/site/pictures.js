@@ -1,5 +1,5 @@
 // Starts the scripts of a page's pictures: those near the reader at once, and the others one by one after the reader's first move.
-// Starting them all while the page loads would block it for a second or more. tools/course/site_cells.py has disabled them.
+// Starting them all while the page loads would block it for a second or more. tools/course/site/site_cells.py has disabled them.
 
 const waiting = new Set(document.querySelectorAll(".shown script[type='text/plain']"));
 /** A notebook carries each script only once, in the first line of some picture's element: distsys.see.html.Scripts. */

@@ -1,6 +1,6 @@
 // Answers from the network when there is one, and otherwise with the last copy. So a reader who is online never sees an old site.
 
-/** tools/course/site.py fills this in. Scripts and packs of different versions do not fit together, so each has a cache of its own. */
+/** tools/course/site/site.py fills this in. Scripts and packs of different versions do not fit together, so each has a cache of its own. */
 const VERSION = "{{ version }}";
 /** What the lessons need to run Java. A new version has packs with other names, and may have more scripts. */
 const JAVA = {{ java }};

@@ -123,7 +123,7 @@ implement(CLASS_TYPE, {
   },
   getClassAccessFlagsRaw0() { return load(this.$of).flags; },
   getClassFileVersion0() { return this.$of.file?.bytes ? this.$of.file.u2(6) : 69; },
-  // As the installed kernel's -ea options say (tools/course/kernel.py).
+  // As the installed kernel's -ea options say (tools/course/install/kernel.py).
   desiredAssertionStatus() { return +/^(distsys|REPL)\//.test(this.$of.name); },
 });
 

@@ -21,7 +21,7 @@ final class Jdk {
 
     private Jdk() {}
 
-    /** Pairs of names and values. Language and time zone are those of the installed kernel (tools/course/kernel.py). */
+    /** Pairs of names and values. Language and time zone are those of the installed kernel (tools/course/install/kernel.py). */
     private static final String[] PROPERTIES = {
         "java.home", Drive.JAVA_HOME, "java.class.path", "", "user.home", Drive.DESK, "user.dir", Drive.DESK, "user.name", "learner",
         "java.io.tmpdir", "/tmp", "os.name", "Browser", "os.arch", "js", "os.version", "1", "java.vm.name", "distsys tab",

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.zip.InflaterInputStream;
 
-/** A picture that was drawn when its lesson was built. tools/course/recordings.py packs it: Base64 of zlib of text, NUL and HTML. */
+/**
+ * A picture that was drawn when its lesson was built.
+ * tools/course/content/recordings.py packs it: Base64 of zlib of text, NUL and HTML.
+ */
 record Recording(String text, String html) implements Shown {
 
     private static final String DAMAGED = "This recording is damaged; undo your edit to its cell, or copy the cell from the lesson again.";

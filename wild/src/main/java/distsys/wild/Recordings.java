@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Runs an experiment on a {@link Release}, or plays its recording where the jars are unavailable. See docs/lessons.md. */
 public final class Recordings {
 
-    /** Learners {@code RUN}. The build chooses one of the others: tools/course/samples.py. */
+    /** Learners {@code RUN}. The build chooses one of the others: tools/course/authoring/samples.py. */
     enum Mode { RUN, PLAY, VERIFY, RECORD }
 
     private final Mode mode;

@@ -30,8 +30,9 @@ public final class Scripts {
      * The script of one kind of picture, packed when it is first needed.
      *
      * <p>Its element has two lines. The first carries the script and unpacks it, unless the page has it already. The second adds the
-     * picture to a queue, which waits for the script. So a page needs the first line only once, anywhere: {@code tools/course/scripts.py}
-     * removes the other copies from a notebook, and {@code tools/labextension} finds one that has not been rendered.
+     * picture to a queue, which waits for the script. So a page needs the first line only once, anywhere:
+     * {@code tools/course/authoring/scripts.py} removes the other copies from a notebook, and
+     * {@code tools/labextension} finds one that has not been rendered.
      */
     public static final class Script {
 

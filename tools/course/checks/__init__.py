@@ -1,0 +1,1 @@
+"""The course's own tests, linters and benchmarks. See docs/checks.md."""

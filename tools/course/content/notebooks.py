@@ -1,0 +1,48 @@
+"""Notebooks and their cells as data. Only the standard library is used, so this works before set-up."""
+
+import json
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from nbformat import NotebookNode
+
+Cell = dict[str, Any]  # as nbformat writes it: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-types
+Notebook = dict[str, Any]
+RECORDED = "recorded"  # a cell's tag: see recordings.py
+
+
+def text(cell: Cell) -> str:
+    source = cell.get("source", "")
+    return source if isinstance(source, str) else "".join(source)
+
+
+def parsed(content: bytes) -> Notebook | None:
+    """Files that Windows' editors saved begin with a byte order mark."""
+    try:
+        notebook = json.loads(content.decode("utf-8-sig"))
+    except ValueError:
+        return None
+    is_notebook = isinstance(notebook, dict) and isinstance(notebook.get("cells"), list) and all(map(is_cell, notebook["cells"]))
+    return notebook if is_notebook else None
+
+
+def is_cell(cell: object) -> bool:
+    """Whether it has what we use of a cell, in the forms that nbformat allows; an editor that is none may have written anything."""
+    if not isinstance(cell, dict) or cell.get("cell_type") not in ("code", "markdown", "raw"):
+        return False
+    source = cell.get("source", "")
+    is_text = isinstance(source, str) or isinstance(source, list) and all(isinstance(line, str) for line in source)
+    return is_text and isinstance(cell.get("metadata", {}), dict) and not isinstance(cell.get("id"), list | dict)
+
+
+def outputs(notebook: "NotebookNode") -> list["NotebookNode"]:
+    return [output for cell in notebook.cells for output in cell.get("outputs", [])]
+
+
+def is_recorded(cell: "NotebookNode") -> bool:
+    return cell.cell_type == "code" and RECORDED in cell.metadata.get("tags", [])
+
+
+def caption(cell: "NotebookNode") -> str:
+    first: str = cell.source.partition("\n")[0]
+    return first if first.startswith("//") else "// A recorded run"

@@ -1,0 +1,77 @@
+"""The private Python environment: in .course/venv, or, in a container, the Python that is there already."""
+
+import contextlib
+import os
+import sys
+from pathlib import Path
+
+from ..base.paths import COURSE, DESK, LOCKS, ROOT, SOLUTIONS, STATE, VENV
+from ..base.process import logged
+from ..base.steps import Step, digest, write_atomically
+from . import packages
+
+REQUIREMENTS = LOCKS / "course.txt"
+# Names the container's prefix when set-up was asked to use it (./course setup --in-place).
+IN_PLACE = STATE / "prefix"
+# The desk that this set-up filled.
+IN_PLACE_DESK = STATE / "desk"
+
+
+def use_current_python() -> None:
+    write_atomically(IN_PLACE, sys.prefix)
+    write_atomically(IN_PLACE_DESK, str(DESK))
+
+
+def for_kernels() -> dict[str, str]:
+    """What a container's kernels cannot find out: its own server starts them, not ./course lab, and their jars are outside the course.
+
+    Not DISTSYS_DESK itself: a kernel specification overrides the server's variables, and a hub may give each user another desk.
+    """
+    if not IN_PLACE_DESK.exists():
+        return {}
+    return {"DISTSYS_DEFAULT_DESK": IN_PLACE_DESK.read_text(encoding="utf-8"), "DISTSYS_COURSE": str(ROOT),
+            "DISTSYS_SOLUTIONS": str(SOLUTIONS)}
+
+
+def in_place() -> bool:
+    return IN_PLACE.exists()
+
+
+def prefix() -> Path:
+    return Path(IN_PLACE.read_text()) if in_place() else VENV
+
+
+def python() -> Path:
+    return prefix() / "bin" / "python"
+
+
+def isolate() -> None:
+    """Jupyter's files stay in the checkout: nothing in the user's home is read or written."""
+    home = STATE / "jupyter"
+    os.environ |= {f"JUPYTER_{kind.upper()}_DIR": str(home / kind) for kind in ("config", "data", "runtime")}
+    os.environ["IPYTHONDIR"] = str(home / "ipython")
+    with contextlib.suppress(OSError):  # IPython warns on stderr if its folder's parent is missing
+        home.mkdir(parents=True, exist_ok=True)
+    for name in ("JUPYTER_PATH", "JUPYTER_CONFIG_PATH"):
+        os.environ.pop(name, None)
+
+
+def install_packages() -> None:
+    packages.install(VENV, REQUIREMENTS, "packages")
+    # Python compiles a module when it is first imported: better now, while the library is being built, than when the learner waits.
+    logged([python(), "-c", "import jupyterlab.labapp, nbformat.sign"], "packages", append=True)
+
+
+def packages_present() -> bool:
+    return (prefix() / "bin" / "jupyter-lab").exists()
+
+
+def steps() -> list[Step]:
+    if in_place():
+        return []  # the container's own tools installed the packages
+    return [
+        Step("venv", "creating a private Python environment in .course/venv", lambda: digest(str(COURSE)),
+             lambda: python().exists(), lambda: packages.create(VENV, "venv", "--without-pip")),
+        Step("packages", "installing JupyterLab and the Java kernel", lambda: digest(str(COURSE), REQUIREMENTS),
+             packages_present, install_packages, 30),
+    ]

@@ -1,0 +1,190 @@
+"""Installs the kernel `distsys`: our own specification, so that no launcher JVM and no environment variable is needed.
+
+The jars go to a folder named by the digest of their contents; kernel.json, written last, points there. The folder of a kernel
+that still runs stays: it also opens its jars by name. An AOT cache, trained in a short session, halves the start-up time; the
+kernel works without it, so a learner need not wait for the training.
+"""
+
+import contextlib
+import json
+import shutil
+import subprocess
+from pathlib import Path
+
+from ..base.failure import Failure
+from ..base.paths import STAMPS, TOOLS, shown
+from ..base.process import logged, without_java_options
+from ..base.say import progress
+from ..base.steps import Step, digest, write_atomically
+from . import environment, jdk, library
+
+NAME = "distsys"
+DISPLAY_NAME = "Java 25 (distsys)"
+TRAINING = TOOLS / "training.java"
+EXTENSION = TOOLS / "labextension"  # of JupyterLab
+FLAGS = (
+    "-XX:+UseSerialGC",  # least memory; cells are single-threaded anyway
+    "-XX:MaxRAMPercentage=40",  # a share, so that 1 GB on Binder and a laptop both do well
+    "-Xss4m",  # learners' recursions
+    "-ea:distsys...", "-ea:REPL...",  # invariants are checked in notebooks, in the library and in cells
+    "-Djava.awt.headless=true",
+    # equal output everywhere, whatever the user's locale and time zone
+    "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
+    "-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC",
+)
+# The first: exceptions call variables by name. The second: lambdas can be sent to another JVM, as a sweep on Spark does.
+COMPILER_OPTIONS = ("-g", "-XDforceSerializable")
+ENVIRONMENT = {"LC_ALL": "C.UTF-8", "TZ": "UTC", "JJAVA_COMPILER_OPTS": " ".join(COMPILER_OPTIONS)}
+NICE = ("nice",) if shutil.which("nice") else ()  # the training may run beside the learner's first cells
+CHART_CELL = 'chart("first").x("x").y("y").line("line", new double[] {1, 2, 3}, new double[] {1, 4, 9})'
+
+
+def homes() -> Path:
+    return environment.prefix() / "share" / "distsys"
+
+
+def specification_file() -> Path:
+    return environment.prefix() / "share" / "jupyter" / "kernels" / NAME / "kernel.json"
+
+
+def jjava() -> Path:
+    return environment.prefix() / "share" / "jupyter" / "kernels" / "java" / "jjava.jar"
+
+
+def jars() -> list[Path]:
+    return [library.JAR, *library.JARS.glob("*.jar")]
+
+
+def inputs() -> str:
+    """All that shapes a start-up cache: the jars, the JDK build and the flags."""
+    java = jdk.find()
+    return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__), EXTENSION.rglob("*.js*"),
+                  "\n".join(f"{jar.name} {jar.stat().st_size}" for jar in sorted(library.JARS.glob("*.jar"))),
+                  library.JAR, library.WILD_JAR, str(jjava().stat().st_size))
+
+
+def write_specification(java: Path, jar: Path, flags: tuple[str, ...]) -> None:
+    specification = {
+        "argv": [str(java), *flags, "-jar", str(jar), "{connection_file}"],
+        "display_name": DISPLAY_NAME,
+        "language": "java",
+        "interrupt_mode": "message",  # JJava does not understand signals
+        "env": ENVIRONMENT | environment.for_kernels(),
+        "metadata": {"debugger": False},
+    }
+    write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
+
+
+def update_environment() -> None:
+    """Gives the installed kernel today's variables; they are no reason to install it and train its cache again."""
+    specification = json.loads(specification_file().read_text(encoding="utf-8")) | {"env": ENVIRONMENT | environment.for_kernels()}
+    write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
+
+
+def configure_jupyter() -> None:
+    """Offers this kernel only, asks nobody on the network for news, and keeps jupytext (which `build` needs) out of the server:
+    there it would write text files beside a learner's notebooks."""
+    etc = environment.prefix() / "etc" / "jupyter"
+    # Jupyter reads from the folder jupyter_server_config.d which extensions are on, and nothing else; the rest must be in the file.
+    extensions = {"ServerApp": {"jpserver_extensions": {"jupyterlab_jupytext": False}}}
+    write_atomically(etc / "jupyter_server_config.d" / "zz-distsys.json", json.dumps(extensions, indent=1) + "\n")
+    server = {"KernelSpecManager": {"allowed_kernelspecs": [NAME], "ensure_native_kernel": False},
+              "MultiKernelManager": {"default_kernel_name": NAME},
+              "LabApp": {"extension_manager": "readonly"}}
+    file = etc / "jupyter_server_config.json"
+    others = json.loads(file.read_text(encoding="utf-8")) if file.exists() else {}  # a container's Python may have its own
+    write_atomically(file, json.dumps(others | server, indent=1) + "\n")
+    page = {"disabledExtensions": {"jupyterlab-jupytext": True}}
+    write_atomically(etc / "labconfig" / "page_config.json", json.dumps(page, indent=1) + "\n")
+    quiet = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False},
+             "@jupyterlab/extensionmanager-extension:plugin": {"enabled": False}}
+    overrides = environment.prefix() / "share" / "jupyter" / "lab" / "settings" / "overrides.json"
+    write_atomically(overrides, json.dumps(quiet, indent=1) + "\n")
+    extension = environment.prefix() / "share" / "jupyter" / "labextensions" / "distsys-course"
+    shutil.copytree(EXTENSION, extension, dirs_exist_ok=True)
+
+
+def copy_jars(home: Path) -> Path:
+    """The kernel's own jars, so that a rebuild of lib/ does not pull them from under a running kernel."""
+    draft = home.with_suffix(".draft")
+    shutil.rmtree(draft, ignore_errors=True)
+    (draft / "lib").mkdir(parents=True)
+    for jar in library.JARS.glob("*.jar"):
+        shutil.copy2(jar, draft / "lib")
+    shutil.copy2(jjava(), draft / "lib" / "jjava.jar")
+    shutil.copy2(library.JAR, draft)
+    shutil.rmtree(home, ignore_errors=True)
+    draft.rename(home)
+    return home / library.JAR.name
+
+
+def train() -> None:
+    """Records a session with tools/training.java, makes the AOT cache from it, and lets kernels start with that from now on."""
+    java, jar = jdk.find().java, installed_jar()
+    recording, cache = jar.with_name("kernel.aotconf"), jar.with_name("kernel.aot")
+    write_specification(java, jar, FLAGS)
+    trained, log = logged([*NICE, environment.python(), TOOLS / "train.py", TRAINING, "-XX:AOTMode=record",
+                           f"-XX:AOTConfiguration={recording}"], "training", environment=without_java_options())
+    for line in log.read_text(errors="replace").splitlines():
+        if line.startswith(TRAINING.name):
+            progress(f"  note: {line}; the start-up cache knows less than it could")
+    made = trained == 0 and recording.exists() and logged(
+        [*NICE, java, *FLAGS, "-XX:AOTMode=create", f"-XX:AOTConfiguration={recording}", f"-XX:AOTCache={cache}", "-cp", jar],
+        "training", environment=without_java_options() | ENVIRONMENT, append=True)[0] == 0
+    recording.unlink(missing_ok=True)
+    if trained != 0:
+        raise Failure(f"the kernel does not start or answer; the reason is at the end of {shown(log)}")
+    if made and cache.exists():
+        write_specification(java, jar, (*FLAGS, f"-XX:AOTCache={cache}"))
+    else:
+        progress(f"  note: no start-up cache (see {shown(log)}); the kernel starts a little slower")
+
+
+def commands() -> str:
+    """The command lines of all processes that can be seen; empty where the system does not tell."""
+    files = list(Path("/proc").glob("[0-9]*/cmdline"))  # minimal Linux images have no `ps`
+    if files:
+        lines = []
+        for file in files:
+            with contextlib.suppress(OSError):  # ended meanwhile
+                lines.append(file.read_bytes().replace(b"\0", b" ").decode(errors="replace"))
+        return "\n".join(lines)
+    with contextlib.suppress(OSError):
+        return subprocess.run(["ps", "-Ao", "args="], capture_output=True, text=True, check=False).stdout
+    return ""
+
+
+def remove_unused(home: Path) -> None:
+    """Removes what earlier versions left, but nothing from under a kernel that runs."""
+    running = commands()
+    for old in homes().iterdir():
+        if old != home and str(old) not in running:
+            with contextlib.suppress(OSError):
+                shutil.rmtree(old)
+
+
+def install() -> None:
+    java = jdk.find().java
+    home = homes() / inputs()
+    jar = copy_jars(home)
+    configure_jupyter()
+    (STAMPS / CACHE.name).unlink(missing_ok=True)
+    write_specification(java, jar, FLAGS)
+    remove_unused(home)
+
+
+def installed_jar() -> Path:
+    """The jar that the installed kernel launches; an OSError or ValueError if there is none."""
+    arguments = json.loads(specification_file().read_text())["argv"]
+    return Path(arguments[arguments.index("-jar") + 1])
+
+
+def present() -> bool:
+    try:
+        return installed_jar().exists()
+    except (OSError, ValueError):
+        return False
+
+
+STEP = Step("kernel", "installing the library into the kernel", inputs, present, install, 1)
+CACHE = Step("cache", "training the kernel's start-up cache", inputs, present, train, 30)

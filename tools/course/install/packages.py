@@ -1,0 +1,93 @@
+"""Python environments with locked packages: the course's own, nbgrader's and the linters'."""
+
+import os
+import platform
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from ..base.failure import Failure
+from ..base.paths import LOCKS, LOGS, STATE, VENV, shown
+from ..base.process import logged, must
+
+# uv installs in seconds what takes pip half a minute. It gets an environment of its own, whose pip is the fallback.
+INSTALLER = STATE / "installer"
+UV = LOCKS / "uv.txt"
+# uv reads none of pip's settings (https://docs.astral.sh/uv/pip/compatibility/, "Configuration files and environment variables"),
+# so with one of these it would look for packages where the user does not want it to.
+OWN_SOURCES = re.compile(r"^\S+\.(?:index-url|extra-index-url|no-index|proxy|client-cert)=", re.M)
+PIP = ("--no-input", "--disable-pip-version-check", "--require-hashes", "--no-deps")
+# pip announces a source archive only if no wheel fits.
+SOURCE_ARCHIVE = re.compile(r"(?:Downloading|Using cached|Processing) (?:\S*/)?([\w.-]+)\.tar\.gz")
+
+
+def base_python() -> str:
+    return str(getattr(sys, "_base_executable", sys.executable)) if sys.prefix == str(VENV) else sys.executable
+
+
+def create(home: Path, log_name: str, *options: str) -> None:
+    """An empty environment; what was in `home` is gone."""
+    try:
+        must([base_python(), "-m", "venv", "--clear", *options, home], log_name, f"a Python environment could not be created in {home}",
+             telling=("ensurepip", "Error"))
+    except Failure as failure:
+        if "ensurepip" in str(failure):
+            raise Failure(f"{base_python()} cannot create an environment because its venv module is incomplete; "
+                          "install it (Debian and WSL: apt install python3-venv) and run this again.") from None
+        raise
+
+
+def pip() -> list[str | Path]:
+    if not (INSTALLER / "bin" / "pip").exists() or not (INSTALLER / "bin" / "python").exists():
+        create(INSTALLER, "installer")
+    return [INSTALLER / "bin" / "python", "-m", "pip"]
+
+
+def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
+    """Whether uv has installed them. It is not tried if pip is set up to use a mirror or a proxy."""
+    if OWN_SOURCES.search(subprocess.run([*pip(), "config", "list"], capture_output=True, text=True).stdout):
+        return False
+    uv = INSTALLER / "bin" / "uv"
+    if not uv.exists() and logged([*pip(), "install", *PIP, "--only-binary", ":all:", "-r", UV], log_name)[0]:
+        return False
+    command: list[str | Path] = [uv, "pip", "install", "--no-config", "--no-cache", "--system-certs", "--python", python,
+                                 "--require-hashes", "--no-deps", "-r", requirements]
+    return logged(command, log_name, environment={name: value for name, value in os.environ.items() if name[:3] != "UV_"})[0] == 0
+
+
+def install(home: Path, requirements: Path, log_name: str, afresh: bool = False) -> None:
+    """Makes `home` an environment with the packages of this lock file, each checked against its hash; `afresh`, with nothing else."""
+    python = home / "bin" / "python"
+    if afresh or not python.exists():
+        create(home, log_name, "--without-pip")
+    if not with_uv(python, requirements, log_name):
+        # --python exists since pip 22.3, which Python 3.11.0 brings: https://pip.pypa.io/en/stable/topics/python-option/
+        try:
+            must([*pip(), "--python", python, "install", *PIP, "-r", requirements], log_name,
+                 f"the Python packages of {shown(requirements)} could not be installed (is the network there?)")
+        except Failure as failure:
+            raise failed_build(LOGS / f"{log_name}.log") or failure from None
+    remove_iri_checker(home)
+
+
+def failed_build(log: Path) -> Failure | None:
+    """What to say if pip's log shows that it could not build a package from source."""
+    text = log.read_text(errors="replace") if log.exists() else ""
+    sources = dict.fromkeys(SOURCE_ARCHIVE.findall(text))
+    if not sources or "subprocess-exited-with-error" not in text:
+        return None
+    return Failure(f"there is no wheel of {', '.join(sources)} for Python {platform.python_version()} on {platform.machine()}, and "
+                   f"building from source failed; use an older Python (3.11 or newer) or install a C compiler (see {shown(log)})")
+
+
+def remove_iri_checker(home: Path) -> None:
+    """Saves over a second in every process that imports nbformat: rfc3987-syntax builds dozens of parsers when jsonschema imports it.
+
+    It is optional, and only checks the formats `iri` and `iri-reference`, which none of Jupyter's schemas use:
+    https://python-jsonschema.readthedocs.io/en/stable/validate/#validating-formats
+    It stays in the lock files because conda installs from them with pip, which insists on a hash for every dependency.
+    """
+    for folder in list(home.glob("lib/python*/site-packages/rfc3987_syntax*")):
+        shutil.rmtree(folder)

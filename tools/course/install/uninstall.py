@@ -1,0 +1,47 @@
+"""./course uninstall: undoes set-up. The desk, runs in store/ and gradebooks are the user's, and stay."""
+
+import shutil
+from pathlib import Path
+
+from ..base.cli_parser import Parser
+from ..base.failure import YES, Failure
+from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, VENV, WILD
+from ..base.say import result
+from . import artifact, kernel
+
+
+def ours() -> list[Path]:
+    """What set-up has made. The installed command has also unpacked the course, and noted the names: tools/installed/unpacking.py."""
+    if not OURS:
+        return [STATE]  # other courses share the rest
+    unpacked = (STATE / "package").read_text(encoding="utf-8").splitlines()[1:] if INSTALLED else []
+    return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), LIBRARY / "target", LIBRARY / "engine" / "target", WILD / "target",
+            *(ROOT / name for name in unpacked), STATE]
+
+
+def remove(places: list[Path]) -> int:
+    """Returns how many bytes are free now."""
+    freed = 0
+    for place in places:
+        freed += sum(file.lstat().st_size for file in (place, *place.rglob("*")) if file.is_file() and not file.is_symlink())
+        if place.is_dir() and not place.is_symlink():
+            shutil.rmtree(place)
+        else:
+            place.unlink(missing_ok=True)
+    return freed
+
+
+def main(arguments: list[str]) -> int:
+    Parser("uninstall", f"remove everything that set-up has installed, including what programs built with {COMMAND} node need; "
+                        "your desk, runs and gradebooks stay").parse_args(arguments)
+    if f"{VENV}/bin/python -m jupyterlab" in kernel.commands():
+        raise Failure("uninstall: JupyterLab is still running; end it with Ctrl-C in its terminal, and run this again.")
+    places = ours()
+    if holder := next((place for place in places if DESK.exists() and DESK.is_relative_to(place)), None):
+        raise Failure(f"uninstall: your desk is inside {holder}, which would be removed; move it elsewhere, and run this again.")
+    freed = remove(places)
+    if INSTALLED and not any(ROOT.iterdir()):
+        ROOT.rmdir()
+    result(f"Removed {freed / 1e6:.0f} MB. " + ("pipx uninstall distsys removes the command itself." if INSTALLED and OURS
+                                                  else f"{COMMAND} setup installs everything again."))
+    return YES

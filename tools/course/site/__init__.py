@@ -1,0 +1,1 @@
+"""The website. `site` writes the pages (docs/site.md), and `tab` the part in which cells run (docs/tab.md)."""

@@ -1,0 +1,180 @@
+"""A built notebook's cells as HTML, for the site. A prediction becomes a multiple-choice question, and its answer is folded."""
+
+import re
+from collections.abc import Iterator, Sequence
+from html import escape
+from typing import Any
+
+from ..content.contents import GRADED
+from ..content.copies import FOLD, WRITTEN, parts
+from ..content.cores import is_divider
+from ..content.notebooks import Cell, text
+from ..content.predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, STRING, answer_span, asked_by, first_wordings
+from ..content.site_text import Prose, listing
+
+ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")  # once its strings are taken out
+COLOURS = re.compile(r"\x1b\[[0-9;]*m")
+LIVE = '<p class="note">This cell uses real time or real processes, so its output differs from run to run and is not shown here.</p>'
+FURTHER = "<!-- going further -->"  # stands for that heading; site_pages.py cuts the lesson there
+# What these cells show is about the reader, so the build's output would be wrong.
+PERSONAL = re.compile(r"(progress|SelfTest\.run)\(\)")
+# An instruction that is only right for a notebook, and the words that replace it: docs/lessons.md.
+ON_THE_PAGE = re.compile(r"<!-- in a notebook -->.*?<!-- on the page:\s*(.*?)\s*-->", re.S)
+
+
+def joined(value: str | list[str]) -> str:
+    return value if isinstance(value, str) else "".join(value)
+
+
+def printed(words: str) -> str:
+    return f'<pre class="printed" tabindex="0">{escape(COLOURS.sub("", words).rstrip())}</pre>'
+
+
+def output(one: dict[str, Any]) -> str:
+    """Every picture has an HTML form (docs/outputs.md). The kinds: https://nbformat.readthedocs.io/en/latest/format_description.html"""
+    if one["output_type"] == "stream":
+        return printed(joined(one["text"]))
+    if one["output_type"] == "error":
+        return printed("\n".join(one["traceback"]))
+    data = one["data"]
+    if "text/html" not in data:
+        return printed(joined(data.get("text/plain", "")))
+    html = joined(data["text/html"]).replace("<script>", '<script type="text/plain">')  # pictures.js starts them
+    html = html.replace("<img ", '<img loading="lazy" ')  # site_pages.py moves them into files
+    return f'<div class="shown">{html}</div>'
+
+
+def kept_as(*words: str) -> str:
+    return f' data-first="{escape(first_wordings()[words])}"' if words in first_wordings() else ""
+
+
+def question(cell: Cell, name: str) -> str | None:
+    """The form for a cell that ends by asking for a guess; None for other cells. Its code is shown only if it does something else too."""
+    asked, before = asked_by(cell), cell["outputs"][:-1]
+    if not asked:
+        return None
+    options = "".join(f'<label><input type="radio" name="{name}" value="{escape(option)}"{kept_as(asked["question"], option)}> '
+                      f"{escape(option)}</label>" for option in asked["options"].split("  ·  "))
+    only_asks = ONLY_ASKS.fullmatch(re.sub(STRING, "", text(cell)))
+    return (f'{"" if only_asks else code(cell | {"outputs": before})}'
+            f'<fieldset class="guess" data-question="{escape(asked["question"])}"{kept_as(asked["question"])}>'
+            f'<legend>{escape(asked["question"])}</legend>{options}'
+            '<p class="note" role="status">Make a guess before you read on. Your first guess counts.</p></fieldset>')
+
+
+def code(cell: Cell, run: str = "") -> str:
+    """As in JupyterLab, a collapsed cell hides its code but not its outputs. `run` is the address at which it can be run."""
+    tags = cell["metadata"].get("tags", [])
+    if "recorded" in tags:  # its source is only the picture, packed
+        return "".join(map(output, cell["outputs"]))
+    html = listing(text(cell), "java") + (f'<p class="controls"><a class="run-cell" href="{escape(run)}">Run</a></p>' if run else "")
+    outputs = "" if run and PERSONAL.fullmatch(text(cell).strip()) else "".join(map(output, cell["outputs"]))
+    outputs = f'<div class="outputs">{outputs}</div>' if run else outputs + LIVE * ("live" in tags and not outputs)
+    if "setup" in tags:
+        return f'<details class="setup"><summary>Imports</summary>{html}{outputs}</details>'
+    summary = escape(text(cell).partition("\n")[0].removeprefix("// "))
+    graded = GRADED.fullmatch(text(cell).strip()) if run else None
+    best = f'<p class="best" data-exercise="{graded[1]}"></p>' if graded else ""
+    return (f'<details class="setup"><summary>{summary}</summary>{html}</details>' if is_collapsed(cell) else html) + best + outputs
+
+
+def for_the_page(markdown: str) -> str:
+    return ON_THE_PAGE.sub(lambda found: found[1], markdown).replace(ANSWER_STARTS, "").replace(ANSWER_ENDS, "")
+
+
+def written_exercise(cell: Cell) -> str:
+    """The id of the written exercise that this cell asks; empty for other cells."""
+    return next((found[1] for tag in cell.get("metadata", {}).get("tags", []) if (found := WRITTEN.fullmatch(tag))), "")
+
+
+def is_repeated(all_cells: Sequence[Cell], number: int) -> bool:
+    """Whether this cell grades an exercise that a cell above it grades too."""
+    graded = GRADED.fullmatch(text(all_cells[number]).strip())
+    return graded is not None and any(text(cell).strip().startswith(f'grade("{graded[1]}"') for cell in all_cells[:number])
+
+
+def openers(all_cells: Sequence[Cell]) -> dict[int, str]:
+    """By a cell's number, the link above it to an exercise's screen: at the learner's class, and at each check that is far from it."""
+    sources = [text(cell).strip() if cell["cell_type"] == "code" else "" for cell in all_cells]
+    found: dict[int, str] = {}
+    for check, graded in enumerate(map(GRADED.fullmatch, sources)):
+        if graded:
+            answer = max((at for at in range(check) if re.search(rf"\b(class|record) {graded[2]}\b", sources[at])), default=check)
+            link = (f'class="opener" lang="en" data-pagefind-ignore><a class="start" href="#exercise-{graded[1]}">Open the exercise</a> '
+                    "The task, your code, its run and hints, on one screen.")
+            if is_repeated(all_cells, check):
+                found[check] = f"<p {link.replace('Open the', 'Continue the')}</p>"
+                continue
+            found[check if answer in found else answer] = f'<p id="exercise-{graded[1]}" {link}</p>'
+            if check > answer + 1:
+                found.setdefault(check, f"<p {link}</p>")
+    return found
+
+
+def with_answer(piece: Cell, identity: str, prose: Prose) -> str:
+    """A written question gets a box between itself and the model answer. It is the cell that copies.without_outputs adds."""
+    exercise = written_exercise(piece)
+    model = FOLD.search(text(piece)) if exercise and identity else None
+    if not model:
+        return prose.html(for_the_page(text(piece)))
+    box = (f'<textarea data-cell="{identity}-answer" id="exercise-{exercise}" rows="5" aria-label="Your answer" disabled '
+           'placeholder="Write your answer here. It is saved as you type."></textarea>')
+    return prose.html(text(piece)[:model.start()]) + box + prose.html(model[0])
+
+
+def is_collapsed(cell: Cell) -> bool:
+    """JupyterLab shows only its first line: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-metadata"""
+    return bool(cell["metadata"].get("jupyter", {}).get("source_hidden"))
+
+
+def pieces_of(cell: Cell) -> Iterator[Cell]:
+    """Prose is cut at its headings, and after the mark that ends an answer."""
+    for part in parts(cell | {"id": ""}):
+        sources = re.split(f"(?<={ANSWER_ENDS})", text(part)) if part["cell_type"] == "markdown" else [text(part)]
+        yield from (part | {"source": source} for source in sources if source)
+
+
+def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterator[str]:
+    """The elements of a page. The answer to a question is folded under that question's words.
+
+    :param notebook: the address at which the cells can be run, if there is one
+    """
+    numbered = [(number, piece) for number, cell in enumerate(all_cells) for piece in pieces_of(cell)]
+    pieces = [piece for _, piece in numbered]
+    names: dict[str, str] = {}  # of questions, by the argument that identifies them
+    words: dict[str, str] = {}  # of questions, by their names
+    fold = range(0)
+    links = openers(all_cells) if notebook else {}
+    for at, (number, piece) in enumerate(numbered):
+        name, source = f"cell-{number}", text(piece) if piece["cell_type"] == "code" else ""
+        predicts = PREDICT.search(source)
+        form = predicts and question(piece, name)
+        answers = [names[argument] for argument in REVEAL.findall(source) if argument in names]
+        if fold and at not in fold:
+            yield "</details>"
+        if at not in fold:
+            fold = answer_span(pieces, at) if words else range(0)
+            if fold:
+                revealed = [names[argument] for one in fold for argument in REVEAL.findall(text(pieces[one])) if argument in names]
+                yield fold_for({one: words[one] for one in revealed or list(words)[-1:]})
+        if predicts and (asked := asked_by(piece)):
+            names[predicts[1]], words[name] = name, asked["question"]
+        identity = all_cells[number].get("id", "")
+        if not source:
+            html = f'<div class="prose">{with_answer(piece, identity, prose)}</div>'
+            yield FURTHER if notebook and is_divider(piece) else html
+            continue
+        if notebook and is_repeated(all_cells, number):  # one report on the empty exercise is enough
+            piece["outputs"] = []
+        guessed = f'<p class="guessed" data-answers="{" ".join(answers)}" hidden></p>' if answers else ""
+        runs = notebook and not form and {"live", "recorded"}.isdisjoint(piece["metadata"].get("tags", []))
+        html, mark = (code(piece, f"{notebook}&run={identity}"), f' data-cell="{identity}"') if runs else (form or code(piece), "")
+        # Search reads only the prose.
+        yield f'{links.get(number, "")}<div class="cell" id="{name}"{mark} data-pagefind-ignore>{guessed}{html}</div>'
+    yield "</details>" * bool(fold)
+
+
+def fold_for(questions: dict[str, str]) -> str:
+    """The start of a fold. `questions` has their words by their names."""
+    return (f'<details class="result" data-answers="{" ".join(questions)}">'
+            f'<summary>Answer to: {escape(" ".join(questions.values()))}</summary>')

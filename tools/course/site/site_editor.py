@@ -1,0 +1,65 @@
+"""Puts CodeMirror, the editor on a lesson's page, into the site. Its packages are ES modules, so neither Node nor a bundler is needed."""
+
+import base64
+import hashlib
+import io
+import json
+import os
+import re
+import shutil
+import tarfile
+import urllib.request
+from concurrent.futures import ThreadPoolExecutor
+from http.client import HTTPException
+
+from ..base.failure import Failure
+from ..base.paths import STATE, WEB
+from ..base.steps import Step, digest
+
+LOCK = WEB / "editor" / "package-lock.json"
+BUILT = STATE / "tab" / "editor"
+REGISTRY = "https://registry.npmjs.org"
+SECONDS, ATTEMPTS = 30, 3
+BARE_IMPORT = re.compile(r"""^((?:import|export) [^'"\n]*from )['"]([^.'"][^'"]*)['"]""", re.M)
+
+
+def file_of(package: str) -> str:
+    return package.removeprefix("@").replace("/", "-")
+
+
+def download(address: str, attempts: int = ATTEMPTS) -> bytes:
+    try:
+        with urllib.request.urlopen(address, timeout=SECONDS) as response:
+            return bytes(response.read())
+    except (OSError, HTTPException) as problem:
+        if attempts > 1:
+            return download(address, attempts - 1)
+        raise Failure(f"the editor could not be downloaded from {address} ({problem}); check your network connection.") from None
+
+
+def add(package: str, version: str, integrity: str) -> None:
+    """The address is `dist.tarball` in https://github.com/npm/registry/blob/main/docs/responses/package-metadata.md"""
+    registry = os.environ.get("npm_config_registry") or os.environ.get("NPM_CONFIG_REGISTRY") or REGISTRY
+    packed = download(f"{registry.rstrip('/')}/{package}/-/{package.rpartition('/')[2]}-{version}.tgz")
+    if f"sha512-{base64.b64encode(hashlib.sha512(packed).digest()).decode()}" != integrity:
+        raise Failure(f"the download of {package} is not the file that {LOCK.name} names; run this again.")
+    with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
+        files = {member.name.removeprefix("package/"): content.read() for member in archive if (content := archive.extractfile(member))}
+    about = json.loads(files["package.json"])
+    module = files[about["exports"].get(".", about["exports"])["import"].removeprefix("./")].decode()
+    (BUILT / f"{file_of(package)}.js").write_text(BARE_IMPORT.sub(lambda found: f"{found[1]}'./{file_of(found[2])}.js'", module),
+                                                 encoding="utf-8")
+    (BUILT / f"{file_of(package)}.LICENSE.txt").write_bytes(files.get("LICENSE", about["license"].encode()))
+
+
+def install() -> None:
+    """https://docs.npmjs.com/cli/configuring-npm/package-lock-json#packages"""
+    shutil.rmtree(BUILT, ignore_errors=True)
+    BUILT.mkdir(parents=True)
+    packages = json.loads(LOCK.read_text(encoding="utf-8"))["packages"]
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda place: add(place.removeprefix("node_modules/"), packages[place]["version"], packages[place]["integrity"]),
+                      filter(None, packages)))
+
+
+STEP = Step("site-editor", "downloading CodeMirror", lambda: digest(LOCK), BUILT.exists, install)

@@ -1,0 +1,1 @@
+"""Commands that need no notebook: build a node, run a workload on it, check a history, or try the library in JShell."""

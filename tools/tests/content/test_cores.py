@@ -1,0 +1,109 @@
+"""A lesson's core: where it ends, how long it takes, its recorded runs, and an exercise that is checked after each stage."""
+
+import base64
+import random
+import tempfile
+import unittest
+import zlib
+from pathlib import Path
+
+from course.authoring import assignments, pattern
+from course.base.failure import Failure
+from course.content import cores, lessons, recordings, times
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_output
+
+LESSON = """// %% [markdown]
+// ## First stage
+
+// %% tags=["recorded"]
+// Recorded: our run
+draw(new Mine())
+
+// %%
+class Mine {
+    // BEGIN SOLUTION
+    int secret;
+    // END SOLUTION
+}
+
+// %%
+grade("90-mine", Mine.class)
+
+// %% [markdown]
+// ## Second stage
+
+// %%
+grade("90-mine", Mine.class)
+"""
+
+
+def picture(html="<img alt='x'>", **metadata):
+    return new_code_cell("// Recorded\ndraw()", metadata=metadata,
+                         outputs=[new_output("display_data", data={"text/html": html, "text/plain": "a run"})])
+
+
+class Times(unittest.TestCase):
+    def test_only_what_a_reader_sees_is_counted(self):
+        prose = new_markdown_cell("## One · [two](a.ipynb) <!-- not this -->\n<details>nor this</details>\n```java\na();\n\nb();\n```")
+        cells = [prose, picture(), picture(jupyter={"source_hidden": True}), new_code_cell("import a;", metadata={"tags": ["setup"]})]
+        self.assertEqual(times.size(cells), (2, 4, 2))
+
+    def test_the_time_is_that_of_the_core_rounded_up(self):
+        cells = [new_markdown_cell("| **Time** | @reading · exercises 2–3 hours |"), new_markdown_cell("word " * 1300),
+                 new_code_cell("f();\n" * 70), new_markdown_cell(cores.DIVIDER), new_markdown_cell("word " * 9000)]
+        times.fill_in(cells)
+        self.assertEqual(times.stated(cells), (25, 120, 180))
+        self.assertIn("(estimates)", cells[0].source)
+
+    def test_every_lesson_has_a_computed_time_and_a_range_for_its_exercise(self):
+        for lesson in lessons.all_lessons():
+            source = lesson.read_text(encoding="utf-8")
+            self.assertIn(times.PLACEHOLDER, source, lesson.stem)
+            self.assertEqual(bool(times.EXERCISE.search(source)), '\ngrade("' in source, lesson.stem)
+
+    def test_a_crash_course_session_fits_into_two_hours(self):
+        for session in range(1, 7):
+            stated = times.of(lessons.notebook_of(lessons.find(f"0{session}")))
+            self.assertTrue(0 < stated.reading + stated.exercise_high <= 120, (session, stated))
+
+
+class Divider(unittest.TestCase):
+    def test_what_jupyterlab_could_not_fold_is_refused(self):
+        core = [new_markdown_cell("## What to remember"), new_code_cell("assert x;", metadata={"tags": ["check"]})]
+        for rest, count in (([cores.DIVIDER, "### Words"], 0), ([cores.DIVIDER, "## Words"], 1), (["Text\n" + cores.DIVIDER], 1)):
+            self.assertEqual(len(list(pattern.complaints([*core, *map(new_markdown_cell, rest)]))), count, rest)
+
+
+class Recordings(unittest.TestCase):
+    def setUp(self):
+        self.lesson = Path(self.enterContext(tempfile.TemporaryDirectory()), "90-mine.java")
+        self.lesson.write_text(LESSON, encoding="utf-8")
+        self.cells = lessons.read(self.lesson).cells
+
+    def test_the_cell_runs_after_the_reference_answer_and_learners_get_neither(self):
+        answer, cell = recordings.to_run(lessons.parsed(self.lesson).cells)
+        self.assertTrue("int secret" in answer.source and "draw(" in cell.source)
+        recordings.show(self.cells, [picture('<distsys-live name="a"><img></distsys-live>', tags=["recorded"])])
+        self.assertEqual(recordings.unpacked(self.cells[1].source), "a run\0<img>")
+        self.assertNotRegex(str(self.cells), r"secret|draw\(|distsys-live")
+
+    def test_a_cell_without_a_picture_is_refused(self):
+        with self.assertRaisesRegex(Failure, "draws 0"):
+            recordings.show(self.cells, self.cells)
+
+    def test_a_large_picture_is_cut_into_constants_that_javac_accepts(self):
+        large = random.Random(1).randbytes(90_000).hex() + "é"
+        self.assertLess(max(map(len, recordings.packed(large).splitlines())), 65_535)
+        self.assertEqual(recordings.unpacked(recordings.packed(large)), large)
+
+    def test_another_compression_of_the_same_picture_is_no_change(self):
+        data = base64.b64encode(zlib.compress(b"a run\0<img>", 0)).decode()
+        old = new_code_cell(f'// Recorded: our run\nrecorded("{data}")', metadata={"tags": ["recorded"]})
+        for html, is_kept in (("<img>", True), ("<img new>", False)):
+            recordings.show(self.cells, [picture(html, tags=["recorded"])], [old])
+            self.assertEqual(self.cells[1].source == old.source, is_kept)
+
+    def test_all_stages_make_one_assignment_without_the_recorded_code(self):
+        (assignment,) = assignments.cut(self.lesson, {"90-mine": 5})
+        self.assertRegex(assignment.text, r"(?s)First stage.*recorded run.*Second stage")
+        self.assertNotIn("draw(", assignment.text)

@@ -1,0 +1,84 @@
+// For test_page.py: a reader who edits and runs the cells of a random program in a random order.
+// The page's code sees each snippet in Java. Its twin in JavaScript is executed, since JShell would take minutes for as many programs.
+import { Ledger } from '../../../web/page/ledger.js';
+import { analyze } from '../../../web/page/needs.js';
+
+const CLICKS = 12, FURTHER_CELLS = 9;
+
+/** Each is Java and its twin, or both at once. A letter with 1 or 2 becomes a random name of that family, and # a random number. */
+const DECLARATIONS = [
+  ['int n1 = #;', 'n1 = #'],
+  ['var L1 = new ArrayList<Integer>();', 'L1 = list()'],
+  ['int[] a1 = {#};', 'a1 = [#]'],
+  ['class C1 { static int count; static ArrayList<Integer> all = new ArrayList<>(); }', 'C1 = { count: 0, all: list() }'],
+  ['void f1(int v) {}', 'f1 = v => {}'],
+  ['Runnable r1 = () -> {};', 'r1 = { run() {} }'],
+];
+const SNIPPETS = [
+  ...DECLARATIONS.filter(([java]) => !java.startsWith('class')),
+  ['n1 += #;'], ['++n1;'], ['L1.add(#);'], ['L1.add(n2);'], ['L1 = L2;'], ['a1 = a2;'], ['a1[0] += #;'], ['C1.count++;'],
+  ['C1.all.add(#);'], ['C1.all = L2;'], ['f1(#);'], ['f1(n2);'], ['r1.run();'], ['if (n1 > 50) { L2.add(#); } else { n2--; }'],
+  ['var L1 = C2.all;', 'L1 = C2.all'],
+  ['var Lx = Ly;', 'Lx = Ly'],
+  ['int[] ax = ay;', 'ax = ay'],
+  ['int[] az = ay;', 'az = ay'],
+  ['int n1 = L2.add(#) ? L2.size() : 0;', 'n1 = L2.add(#) ? L2.size() : 0'],
+  ['Arrays.fill(a1, #);', 'a1.fill(#)'],
+  ['void f1(int v) { L2.add(v); }', 'f1 = v => { L2.add(v); }'],
+  ['void f1(int v) { n2 += v; }', 'f1 = v => { n2 += v; }'],
+  ['void f1(int n2) { a2[0] = n2; }', 'f1 = n2 => { a2[0] = n2; }'],
+  ['void f1(int v) { C2.count += v; }', 'f1 = v => { C2.count += v; }'],
+  ['void fx(int v) { fy(v + 1); }', 'fx = v => { fy(v + 1); }'],
+  ['Runnable r1 = () -> n2++;', 'r1 = { run: () => n2++ }'],
+  ['r1 = () -> f2(#);', 'r1 = { run: () => f2(#) }'],
+  ['{ var own = L2; r1 = () -> own.add(#); }', '{ const own = L2; r1 = { run: () => own.add(#) }; }'],
+];
+const RESULTS = ['n1', 'L1', 'a1[0]', 'C1.count', 'C1.all', 'L1.add(#)', 'n1++'];
+
+/** Returns a function that runs a cell. As in JShell, a method sees the latest declaration of a name. */
+function newKernel() {
+  const names = Object.fromEntries([...'nLaCfr'].flatMap((family) => [...'xyz'].map((letter) => [family + letter, undefined])));
+  names.list = () => Object.assign([], { add(value) { return this.push(value) > 0; }, size() { return this.length; } });
+  return (cell) => JSON.stringify(cell.twin(names));
+}
+
+function cellOf(snippets, result, fill) {
+  const filled = snippets.map(fill), [last] = fill([result]);
+  const twin = new Function('names', `with (names) { ${filled.map((forms) => forms.at(-1)).join(';')}; return ${last}; }`);
+  return { source: [...filled.map(([java]) => java), last].join('\n'), twin };
+}
+
+/** For each click: the `sources` down to its cell, the positions that `ran` first, and the results `onPage` and `fromTop`. */
+export function session(seed) {
+  let state = seed + 1;
+  const below = (bound) => {
+    state = state * 48_271 % 2_147_483_647;
+    return state % bound;
+  };
+  const pick = (all) => all[below(all.length)];
+  const filler = (letters) => (forms) => {
+    const chosen = { 1: pick(letters), 2: pick(letters), '#': below(100) };
+    return forms.map((form) => form.replace(/(?<=\b[nLaCfr])[12]|#/g, (mark) => chosen[mark]));
+  };
+  const randomCell = () => cellOf(Array.from({ length: below(4) }, () => pick(SNIPPETS)), pick(RESULTS), filler('xyz'));
+  const further = Array.from({ length: FURTHER_CELLS }, randomCell);
+  const cells = [...DECLARATIONS.flatMap((one) => [...'xyz'].map((letter) => cellOf([one], '0', filler(letter)))), ...further];
+  const ledger = new Ledger(), page = newKernel();
+  return Array.from({ length: CLICKS }, () => {
+    if (below(3) === 0) Object.assign(pick(further), randomCell());
+    const target = pick(further), analysis = analyze(cells), due = ledger.due(target, analysis);
+    const above = cells.slice(0, cells.indexOf(target) + 1);
+    const onPage = [...due, target].map((cell) => {
+      ledger.begin(cell, analysis)();
+      return page(cell);
+    }).at(-1);
+    const fromTop = above.map(newKernel()).at(-1);
+    return { sources: above.map((cell) => cell.source), ran: due.map((cell) => cells.indexOf(cell)), onPage, fromTop };
+  });
+}
+
+/** The positions of the cells that the last of these sources needs. */
+export function needs(sources) {
+  const cells = sources.map((source) => ({ source }));
+  return analyze(cells).get(cells.at(-1)).plan.slice(0, -1).map((cell) => cells.indexOf(cell));
+}

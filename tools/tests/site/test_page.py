@@ -1,0 +1,106 @@
+"""Which cells a cell on a lesson's page needs, and the script for a link's sandbox. tools/browser/site/ uses both in a browser."""
+
+import random
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from course.base.failure import Failure
+from course.site.linking import linked
+
+from ..depth import QUICK, needs_node
+from .test_tab import in_node
+
+SESSIONS = Path(__file__).with_name("page_sessions.mjs")
+
+
+def plans(*lessons):
+    """For each list of sources, the positions of the cells that its last one needs."""
+    return in_node(SESSIONS, "needs", [[sources] for sources in lessons])
+
+
+@needs_node
+class Needs(unittest.TestCase):
+    def test_declarations_of_every_shape_are_found(self):
+        shapes = ["int a = 1, x = 2;", "  var x = 1;", "Map<String, List<int[]>> x;", "<T extends Node<?>> T x(T t) { return t; }",
+                  "sealed interface x permits y {}", "class A {} record x(int a) {}", 'String s = "}"; char c = \'{\'; double[] x = {1};',
+                  "@SuppressWarnings(\"all\") void x() throws Exception {}", "boolean b = 1 < 2, x = 3 > 2;",
+                  "// Helper: a comment\nint x() {}", "class A {} /* next */ <T> T x() {}", "5 5; int x;",
+                  "int []x = {1};", "int[]x = {1};", "Größe x;", "List<Größe> x;"]
+        self.assertEqual(plans(*([shape, "f(x)"] for shape in shapes)), [[0]] * len(shapes))
+
+    def test_what_only_looks_like_a_declaration_is_not(self):
+        shapes = ["class A { int x; }", "// int x = 1;", '"int x = 1;"', "for (int x = 0; x < 1; x++) {}", "assert x == 1;"]
+        self.assertEqual(plans(*([shape, "f(x)"] for shape in shapes)), [[]] * len(shapes))
+
+    def test_a_local_name_hides_a_variable_only_in_its_scope(self):
+        local = ["class A { int x; A() { x++; } }", "int f(List<A> x, int y) { return x.size(); }", "f(x -> x + 1)"]
+        free = ["class A { void f(int x) {} int g() { return x; } }", "f(x -> 1) + x", "f(a > x)", "f(a -> x)", "f(a >> x)",
+                "int f() { { int x = 1; } return x; }", "void f() { switch (a) { case A a when x: g(); } }",
+                "f(m -> m instanceof x)", "interface A { void f() throws x; }", "f(x -> x, y -> x)"]
+        self.assertEqual(plans(*(["int x = 1;", user] for user in local + free)), [[]] * len(local) + [[0]] * len(free))
+
+    def test_a_cell_that_may_change_an_object_is_needed(self):
+        lessons = [["var xs = list(); void put(int n) { xs.add(n); }", "put(5);", "xs.size()"],
+                   ["var SEEN = list();", "SEEN.add(5);", "SEEN"], ["var xs = list();", "int n = xs.poll();", "xs"],
+                   ["class C { static final List<A> xs = list(); }", "C.xs.add(5);", "C.xs"],
+                   ["interface C { List<A> xs = list(); }", "C.xs.add(5)", "C.xs"], ["enum C { A; int n; }", "C.A.n++", "C.A.n"],
+                   ["int n = 0, xs[] = {1};", "xs[0]++", "xs"], ["int[] xs = {2, 1};", "Arrays.sort(xs);", "xs"],
+                   ["var run = cluster(1, A::new).run();", "run.node(0).n = 1;", "run"], ["int größe;", "größe <<= 1", "größe"],
+                   ["class Run { int n; } Run r = new Run();", "r.n++", "r"], ["int n;", "void f() {} ++n;", "n"],
+                   ["int n;", "void f() {} { n++; }", "n"],
+                   ['void set() { System.setProperty("a", "b"); }', "set();", 'System.getProperty("a")']]
+        self.assertEqual(plans(*lessons), [[0, 1]] * len(lessons))
+
+    def test_a_cell_that_only_uses_what_it_cannot_change_is_not_needed(self):
+        shared = ["int x = 1;", 'var x = "a" + "b";', "double[] x = {1};", "var x = cluster(3, A::new).seed(1).run();", "F x = a -> a;",
+                  "Run<?> f() {} var x = f();", "class x { static final int N = 1; enum Role { A, B } int n = 0; }",
+                  "enum E { A } E x = E.A;", "record x(int a) { static final x NONE = new x(0); }"]
+        self.assertEqual(plans(*([one, "show(x);", "show(x)"] for one in shared)), [[0]] * len(shared))
+
+    def test_any_order_of_runs_and_edits_gives_the_results_of_a_run_from_the_top(self):
+        sessions = in_node(SESSIONS, "session", [[seed] for seed in range(25 if QUICK else 150)])
+        for seed, clicks in enumerate(sessions):
+            for click in clicks:
+                self.assertEqual(click["onPage"], click["fromTop"], f"seed {seed}: {click}")
+        ran, above = (sum(len(click[key]) for clicks in sessions for click in clicks) for key in ("ran", "sources"))
+        self.assertLess(ran, above / 2, "most cells are skipped")
+
+    def test_a_method_sees_what_a_later_cell_does_to_its_variable(self):
+        changes = ["n = 5;", "++n;", "n %= 2", "f(n--);", "for (int i : all) n += i;"]
+        self.assertEqual(plans(*(["int n = 3;", "int f() { return n; }", change, "f()"] for change in changes)), [[0, 1, 2]] * len(changes))
+
+    def test_the_latest_variable_counts_but_every_overload(self):
+        self.assertEqual(plans(["int x = 1;", "int x = 2;", "x"], ["int f() {}", "int f(int a) {}", "f()"]), [[1], [0, 1]])
+
+    def test_the_plan_is_exactly_what_can_be_reached(self):
+        chance, lessons, wanted = random.Random(60), [], []
+        for _ in range(50):
+            uses = [chance.sample(range(at), min(at, chance.randrange(3))) for at in range(20)]
+            shapes = ["F n{0} = a -> f({1});", "class n{0} {{ Object o = f({1}); }}", "List<int[]> n{0}() {{ return f({1}); }}"]
+            lessons.append([chance.choice(shapes).format(at, ", ".join(f"n{one}" for one in used)) for at, used in enumerate(uses)])
+            reached = {19}
+            for at in reversed(range(20)):
+                reached.update(uses[at] if at in reached else [])
+            wanted.append(sorted(reached)[:-1])
+        self.assertEqual(plans(*lessons), wanted)
+
+
+@needs_node
+class Linking(unittest.TestCase):
+    def link(self, **modules):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, code in modules.items():
+            (folder / f"{name}.js").write_text(code)
+        return linked(folder / "main.js")
+
+    def test_modules_run_once_and_in_order_even_in_a_cycle(self):
+        script = self.link(main="import { a } from './a.js';\nimport './b.js';\nconsole.log(a());\n",
+                           a="import {\n  b,\n} from './b.js';\nconsole.log('a');\nexport function a() { return b; }\n",
+                           b="import { a } from './a.js';\nconsole.log('b');\nexport const b = typeof a;\n")
+        self.assertEqual(subprocess.run(["node", "-e", script], capture_output=True, text=True).stdout.split(), ["b", "a", "function"])
+
+    def test_a_name_that_two_modules_declare_is_refused(self):
+        with self.assertRaisesRegex(Failure, "b.js and a.js both declare same"):
+            self.link(main="import './a.js';\nimport './b.js';\n", a="export const same = 1;\n", b="export function same() {}\n")
