@@ -246,6 +246,9 @@ def build(chosen: list[Path], *, check: bool, complete: bool, release: bool = Tr
     worth = {name: exercise["points"] for name, exercise in exercises.items()}
     stages = {name: [{"id": stage["id"], "title": stage["title"]} for stage in exercise["stages"]]
               for name, exercise in exercises.items() if len(exercise["stages"]) > 1}
+    stage_ids = {name: [stage["id"] for stage in exercise["stages"]] for name, exercise in exercises.items()}
+    solutions = worked.by_exercise()
+    worked.require_known(solutions, stage_ids)
     assignments = [assignment for lesson in chosen for assignment in cut(lesson, worth, stages)]
     fresh = released(assignments) if release and assignments else {}
     folders = {lesson.stem: notebook_of(lesson).parent for lesson in chosen}
@@ -253,7 +256,7 @@ def build(chosen: list[Path], *, check: bool, complete: bool, release: bool = Tr
     for assignment in assignments:
         wanted = {assignment.solution: assignment.text}
         if assignment.answer:
-            wanted |= worked.wanted(assignment.id, assignment.answer, exercises[assignment.id]["stages"][-1]["id"])
+            wanted |= worked.wanted(assignment.id, assignment.answer, stage_ids[assignment.id][-1], solutions.get(assignment.id, []))
         if release:
             wanted[assignment.exercise] = fresh[assignment.id]
         stale = [file for file, text in wanted.items() if not file.exists() or file.read_text(encoding="utf-8") != text]

@@ -157,7 +157,7 @@ def jobs(tests: Sequence[JavaTest], after: Sequence[Job], *, full: bool, rewrite
     """
     :param quick: leave out the cases that are tagged "slow"
     :param overlay: folders whose classes take the place of Maven's
-    :param exercises: those that ReferenceAnswersTest grades; without any, it grades all
+    :param exercises: those that ReferenceAnswersTest and StagesTest check; without any, they check all
     """
     def command(module: Path) -> list[str]:
         path = compiled_tests.class_path(module, first=overlay)

@@ -95,9 +95,12 @@ def of_topics(options: argparse.Namespace) -> list[Job]:
             identity in exercises for identity, _ in GRADED.findall(text))
 
     used = list(filter(is_used, lessons.all_lessons()))
-    tests += options.classes + (library_tests.named(["ReferenceAnswersTest"]) if exercises else [])
+    of_answers = library_tests.named(["ReferenceAnswersTest", "StagesTest"]) if exercises else []
+    tests += dict.fromkeys(options.classes + of_answers)
+    # Those two read solutions/, so they would not notice an edit that has not been built.
+    generated = [test_parts.generated_job(release=False)] if exercises else []
     return [*library_tests.jobs(tests, [COMPILED], full=True, exercises=exercises), test_parts.lint_job(only_changed=True),
-            *test_parts.lesson_jobs(used), *test_parts.solution_jobs(used)]
+            *generated, *test_parts.lesson_jobs(used), *test_parts.solution_jobs(used)]
 
 
 def of_classes(options: argparse.Namespace, overlay: Path) -> list[Job]:

@@ -2,38 +2,84 @@
 
 import json
 import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from ..base.failure import Failure
 from ..base.paths import LESSONS, ROOT, SOLUTIONS, shown
 from ..base.steps import write_atomically
 from ..base.text_files import read_text
+from . import stage_marks
 
-STAGES = LESSONS / "stages"  # written by hand: EXERCISE/STAGE.java is the whole class after that stage
+STAGES = LESSONS / "stages"  # written by hand: NAME.jsh has all stages of a class, and EXERCISE/STAGE.java has one
 # In an assignment's folder. nbgrader copies all other files there to the students' version, and beside each submission that it runs.
 # By default it skips this name, so older configurations are safe too: CourseDirectory.ignore in nbgrader/coursedir.py.
 FOLDER = "feedback"
 PLACE = Path("run", "solutions")  # in a site
 
 
-def stage_sources(exercise: str) -> list[Path]:
+@dataclass(frozen=True)
+class Solution:
+    """The whole class after one stage."""
+
+    exercise: str
+    stage: str
+    code: str
+    file: Path
+    marked: stage_marks.Source | None = None  # if the file has other stages too
+
+
+def written(folder: Path) -> Iterator[Solution]:
+    """All that a folder such as STAGES holds."""
+    for file in sorted(folder.glob("[!.]*.jsh")):
+        source = stage_marks.parse(read_text(file), shown(file))
+        for (exercise, stage), code in source.solutions():
+            yield Solution(exercise, stage, code, file, source)
+    for file in sorted(folder.glob("*/[!.]*.java")):
+        yield Solution(file.parent.name, file.stem, read_text(file), file)
+
+
+def by_exercise() -> dict[str, list[Solution]]:
     """An instructor's course gets our stages with the lessons that it borrows, unless it has its own."""
-    folder = STAGES / exercise if (STAGES / exercise).is_dir() else ROOT / "lessons" / "stages" / exercise
-    return sorted(folder.glob("[!.]*.java"))
+    found: dict[str, list[Solution]] = {}
+    for folder in dict.fromkeys([ROOT / "lessons" / "stages", STAGES]):
+        own: dict[str, list[Solution]] = {entry.name: [] for entry in folder.glob("*") if entry.is_dir()}
+        for solution in written(folder):
+            own.setdefault(solution.exercise, []).append(solution)
+        found |= own
+    return found
 
 
-def wanted(exercise: str, answer: str, last_stage: str = "") -> dict[Path, str]:
+def require_known(solutions: dict[str, list[Solution]], stages: dict[str, list[str]]) -> None:
+    """Raises a Failure if a marked file lists a stage that is not among `stages`, the library's ids by exercise."""
+    for solution in (one for of_exercise in solutions.values() for one in of_exercise if one.marked and one.file.parent == STAGES):
+        if solution.exercise not in stages:
+            raise Failure(f"{shown(solution.file)}: there is no exercise {solution.exercise}; correct the id at the top of the file.")
+        if solution.stage not in stages[solution.exercise]:
+            raise Failure(f"{shown(solution.file)}: {solution.exercise} has no stage {solution.stage}; "
+                          f"choose from {', '.join(stages[solution.exercise])}.")
+
+
+def wanted(exercise: str, answer: str, last_stage: str, solutions: Sequence[Solution]) -> dict[Path, str]:
     """The files that the build writes for an exercise whose reference class is `answer`.
 
-    A file for the last stage takes that class's place: the parts of a lab share one class, which would give the later parts away.
+    A solution for the last stage takes that class's place: the parts of a lab share one class, which would give the later parts away.
     """
-    files = {SOLUTIONS / exercise / FOLDER / "answer.java": answer.strip() + "\n"}
-    for source in stage_sources(exercise):
-        if not re.fullmatch(r"[\w-]+", source.stem, re.ASCII):
-            raise Failure(f"rename {shown(source)} after its stage's id, which has only letters, digits and hyphens.")
-        files[SOLUTIONS / exercise / FOLDER / f"stage-{source.name}"] = read_text(source)
-        if source.stem == last_stage:
-            files[SOLUTIONS / exercise / FOLDER / "answer.java"] = read_text(source)
+    folder = SOLUTIONS / exercise / FOLDER
+    files = {folder / "answer.java": answer.strip() + "\n"}
+    for solution in solutions:
+        target = folder / f"stage-{solution.stage}.java"
+        if not re.fullmatch(r"[\w-]+", solution.stage, re.ASCII):
+            raise Failure(f"rename {shown(solution.file)} after its stage's id, which has only letters, digits and hyphens.")
+        if target in files:
+            places = " and ".join(shown(other.file) for other in solutions if other.stage == solution.stage)
+            raise Failure(f"the stage {solution.stage} of {exercise} is in both {places}; keep only one.")
+        if solution.marked and solution.file.parent == STAGES:  # an instructor may have changed a copy of our lesson
+            solution.marked.require_agreement(answer)
+        files[target] = solution.code
+        if solution.stage == last_stage:
+            files[folder / "answer.java"] = solution.code
     return files
 
 

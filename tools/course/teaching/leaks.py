@@ -21,15 +21,15 @@ def squeezed(code: str) -> str:
 
 def inspect(files: Iterable[Path]) -> None:
     """Refuses a marked solution. An unmarked copy only gets a warning, because a check may need the same code."""
-    answers = {answer: lesson for lesson in lessons.all_lessons() for answer in map(squeezed, SOLUTION.findall(read_text(lesson)))
+    answers = {answer: lesson.stem for lesson in lessons.all_lessons() for answer in map(squeezed, SOLUTION.findall(read_text(lesson)))
                if len(answer) >= SHORTEST_ANSWER}
-    answers |= {answer: stage.parent for stage in worked.STAGES.glob("*/[!.]*.java")
-                if len(answer := squeezed(read_text(stage))) >= SHORTEST_ANSWER}
+    answers |= {answer: stage.exercise for stage in worked.written(worked.STAGES)
+                for answer in map(squeezed, (stage.code, read_text(stage.file))) if len(answer) >= SHORTEST_ANSWER}
     for file in files:
         refuse_solutions(file)
         whole = squeezed("".join(texts(file.read_bytes())))
-        for lesson in sorted({lesson for answer, lesson in answers.items() if answer in whole}):
-            progress(f"  warning: students get {shown(file)}, which contains a reference answer of {lesson.stem}")
+        for name in sorted({name for answer, name in answers.items() if answer in whole}):
+            progress(f"  warning: students get {shown(file)}, which contains a reference answer of {name}")
 
 
 def as_written(source: str) -> str:

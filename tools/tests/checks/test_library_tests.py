@@ -59,7 +59,8 @@ class Choice(unittest.TestCase):
     def test_a_topic_brings_its_lessons_and_answers(self):
         chosen = test.of_topics(test.options_of(["snapshot"]))
         self.assertIn("exercise.snapshot.SnapshotGradersTest", names(chosen, "library"))
-        self.assertTrue(all(".snapshot." in name for name in names(chosen, "library")))
+        self.assertEqual({name for name in names(chosen, "library") if ".snapshot." not in name}, {"judge.grade.StagesTest"})
+        self.assertEqual(names(chosen, "assignments"), {"compare the generated files"})
         self.assertIn("judge.submissions.ReferenceAnswersTest", names(chosen, "grading"))
         for part in ("lessons", "solutions"):
             self.assertTrue(any("16-" in name for name in names(chosen, part)), part)

@@ -88,7 +88,7 @@ class StageVerdictsTest {
 
     @Tag("slow")
     @Test void aStubIsCalledByTheNameThatTheLearnerSees() throws Exception {
-        String id = "41-two-phase-commit", source = Files.readString(Path.of("..", "lessons", "stages", id, "timeouts.java"));
+        String id = "41-two-phase-commit", source = Files.readString(StagesTest.workedSolution(id, "timeouts"));
         Class<?> type = Reference.replaced(Path.of("..", "solutions", id, id + ".ipynb"), id, source);
         Attempt attempt = Answer.of(Exercises.named(id), type, Progress.nowhere()).check(2);
         assertEquals("Stage 3: not yet", attempt.label());

@@ -19,13 +19,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The stages of all exercises, and their worked solutions in lessons/stages. */
+/** The stages of all exercises, and the worked solutions that the build has made from lessons/stages. */
 class StagesTest {
 
     private static final Path FROM_THE_CORE = Path.of("src", "test", "resources", "from-the-core");
 
+    /** A topic's exercises, separated by commas; all exercises if it is empty. */
+    private static final String CHOSEN = System.getProperty("distsys.exercises", "");
+
+    static Path workedSolution(String exercise, String stage) {
+        return Path.of("..", "solutions", exercise, "feedback", "stage-" + stage + ".java");
+    }
+
     private static Stream<Exercise> staged() {
-        return Exercises.ids().stream().map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
+        Stream<String> ids = CHOSEN.isEmpty() ? Exercises.ids().stream() : Stream.of(CHOSEN.split(","));
+        return ids.map(Exercises::named).filter(e -> e.getClass().getAnnotationsByType(Stage.class).length > 0);
     }
 
     @Test void stagesAreShortAndHaveChecksWithHints() {
@@ -68,7 +76,7 @@ class StagesTest {
         String id = exercise.id();
         List<Stage> stages = Stages.of(exercise);
         for (int i = 0; i < stages.size(); i++) {
-            Path file = Path.of("..", "lessons", "stages", id, stages.get(i).id() + ".java");
+            Path file = workedSolution(id, stages.get(i).id());
             if (i == stages.size() - 1 && !Files.exists(file)) break;
             hasPicture(i, passes(i + 1, exercise, compiled(id, file)));
             // Such an exercise's last stage asks for more than the reference answer needs for full points.

@@ -1,0 +1,43 @@
+//: stages of 00-lossless: responses duplicates
+
+class Careful extends Node<Reply> {
+    int left;                       // additions still to make
+    Cas attempt;                    // the request that waits for an answer
+
+    Careful(int additions) { left = additions; }
+
+    @Override protected void start() { attempt(0); }    // a guess: the response will correct it
+
+    /** A new attempt, with a new ticket: if the number is still `seen`, add one. */
+    void attempt(int seen) {
+        attempt = new Cas(attempt == null ? 1 : attempt.ticket() + 1, seen, seen + 1);
+        ask();
+    }
+
+    /** Sends the attempt to the store, and starts or restarts the alarm. */
+    void ask() {
+        send(members().getFirst(), attempt);
+        after(ms(100), new Alarm());
+    }
+
+    @Override protected void receive(NodeId from, Reply reply) {
+        switch (reply) {
+            case CasDone(int ticket, boolean set, int value) -> {
+                //: from duplicates before reference
+                // The client is not waiting for this response: it is a copy.
+                if (ticket != attempt.ticket() || left == 0) return;
+                //: before reference
+                if (set) left--;                // a refused request added nothing
+                //: always
+                if (left > 0) attempt(value);
+            }
+            case Alarm() -> {
+                //: before reference
+                // YOUR CODE HERE
+                throw new UnsupportedOperationException("not written yet");
+                //: always
+            }
+            case Value _, Written _ -> {}    // ignore other replies
+        }
+    }
+}

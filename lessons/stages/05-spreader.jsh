@@ -1,0 +1,51 @@
+//: stages of 05-spreader: flood batches
+
+class Spreader extends Node<Talk> {
+    final Set<Integer> seen = new TreeSet<>();
+    List<NodeId> neighbours = List.of();                                // whom this node tells
+    final Map<Integer, NodeId> fresh = new TreeMap<>();                 // stage 2: unsent value → its sender
+
+    @Override protected void receive(NodeId from, Talk msg) {
+        switch (msg) {
+            case Topology(int number, var all) -> { neighbours = choose(all.get(id())); send(from, new TopologyOk(number)); }
+            case Broadcast(int number, int value) -> { spread(value, from); send(from, new BroadcastOk(number)); }
+            case Read(int number) -> send(from, new ReadOk(number, List.copyOf(seen)));
+            case Gossip(List<Integer> values) -> { for (int value : values) spread(value, from); }
+            case Alarm _ -> sendBatches();
+            case GossipOk _, Digest _ -> { }
+        }
+    }
+
+    /** Whom this node tells; {@code told}: its neighbours in the topology that it is told. */
+    List<NodeId> choose(List<NodeId> told) {
+        return told;                                     //: before reference
+    }
+
+    /** Takes in a value from a client or a node, and passes it on. */
+    void spread(int value, NodeId from) {
+        if (!seen.add(value)) return;
+        //: before batches
+        for (NodeId neighbour : neighbours) {
+            if (!neighbour.equals(from)) send(neighbour, new Gossip(List.of(value)));
+        }
+        //: from batches
+        if (fresh.isEmpty()) after(ms(50), new Alarm(0));
+        fresh.put(value, from);
+        //: always
+    }
+
+    /** Stage 2: sends the values that have been collected. */
+    void sendBatches() {
+        //: before batches
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from batches
+        for (NodeId neighbour : neighbours) {
+            var values = new ArrayList<>(fresh.keySet());
+            values.removeIf(value -> fresh.get(value).equals(neighbour));
+            if (!values.isEmpty()) send(neighbour, new Gossip(List.copyOf(values)));
+        }
+        fresh.clear();
+        //: always
+    }
+}

@@ -1,0 +1,23 @@
+//: stages of 13-once: filter forget
+
+class MyStub implements Stub {
+    final Map<String, TreeMap<Integer, Object>> answers = new TreeMap<>();  // by client, by number
+    final Map<String, Integer> forgotten = new TreeMap<>();                 // by client: all up to this number
+
+    @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+        var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
+        mine.headMap(heard, true).clear();      // the client has these responses  //: from forget before reference
+        // containsKey, because a stored response can be null  //: before reference
+        if (!mine.containsKey(number)) mine.put(number, work.get());
+        return mine.get(number);
+    }
+
+    @Override public int remembered() {
+        //: before forget
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from forget
+        return answers.values().stream().mapToInt(all -> all.size()).sum();
+        //: always
+    }
+}

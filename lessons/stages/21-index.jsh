@@ -1,0 +1,30 @@
+//: stages of 21-index: index combine
+
+class Index implements Job<String> {
+    public List<Pair<String>> map(String name, String text) {
+        return Arrays.stream(text.split(" "))
+                .map(word -> new Pair<>(word, name)).toList();
+    }
+
+    public List<String> reduce(String word, List<String> documents) {
+        var each = new TreeSet<>(documents);       // sorted, without duplicates  //: before reference
+        return each.size() > 1 ? List.copyOf(each) : List.of();
+    }
+
+    public List<String> combine(String word, List<String> documents) {
+        //: before combine
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from combine
+        // Unlike reduce, keep a single name: another document may have the word.
+        return List.copyOf(new TreeSet<>(documents));
+        //: always
+    }
+
+    public int partition(String word, int parts) {
+        //: before reference
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: always
+    }
+}

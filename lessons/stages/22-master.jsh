@@ -1,0 +1,113 @@
+//: stages of 22-master: assign crashes files returns
+
+class MyMaster extends Node<Object> {
+    record Silent(NodeId worker) {}                          // a timer, for stage 2
+    record Late(NodeId worker) {}                            // a timer, for stage 5
+
+    NodeId user;
+    int maps, parts, files;                                  // files: for stage 3
+    final TreeSet<NodeId> free = new TreeSet<>();            // workers without a task
+    final Map<NodeId, Task> busy = new TreeMap<>();          // worker → its task
+    final Set<NodeId> late = new TreeSet<>();                // for stage 5
+    final Map<Integer, NodeId> mapped = new TreeMap<>();     // completed map → worker
+    final Set<Integer> reduced = new TreeSet<>();            // completed parts
+
+    @Override protected void receive(NodeId from, Object message) {
+        switch (message) {
+            case Submit job -> {                         //: before reference
+                user = from;
+                //: before reference
+                maps = job.maps();
+                parts = job.parts();
+                //: always
+            }
+            case Started() -> free.add(from);            //: before returns
+            case Started() -> {                          //: from returns
+                lost(from);                                  // it may have restarted  //: from returns before reference
+                //: from returns
+                free.add(from);
+            }
+            case Alive() when !busy.containsKey(from) -> free.add(from);  //: from returns before reference
+            //: from crashes
+            case Silent(NodeId worker) -> lost(worker);
+            case Failed _ -> done(from);                 //: from crashes before reference
+            //: always
+            case Done(MapTask task) -> {
+                done(from);
+                mapped.putIfAbsent(task.number(), from);
+            }
+            case Done(ReduceTask task) -> {
+                done(from);
+                //: before files
+                reduced.add(task.part());
+                if (reduced.size() == parts) send(user, new Finished());
+                //: from files before reference
+                if (reduced.add(task.part())) {              // the first result counts
+                    //: from files
+                    send(user, new Rename(task.file(), "out-" + task.part()));
+                    if (reduced.size() == parts) send(user, new Finished());
+                }
+                //: always
+            }
+            //: from crashes
+            default -> { }
+        }
+        //: from crashes before reference
+        switch (message) {                                   // any worker's message
+            case Started _, Alive _, Done _, Failed _ ->
+                    after(seconds(20), new Silent(from));
+            //: before reference
+            default -> { }
+        }
+        while (reduced.size() < parts && !free.isEmpty()) {
+            Task task = next();
+            if (task == null) break;
+            //: always
+            NodeId worker = free.pollFirst();
+            busy.put(worker, task);
+            send(worker, task);
+        }
+    }
+
+    /** This worker's task has ended, so it is free. */
+    void done(NodeId worker) {
+        busy.remove(worker);
+        free.add(worker);
+    }
+
+    /** Stage 2: forgets a dead worker, and all that was lost with it. */
+    void lost(NodeId worker) {
+        //: before crashes
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from crashes
+        done(worker);
+        free.remove(worker);
+        mapped.values().removeIf(worker::equals);            // that was on its disk  //: from crashes before reference
+        //: always
+    }
+
+    /** A waiting task that can start now, or null if there is none. */
+    Task next() {
+        Set<Integer> mapping = new TreeSet<>(), reducing = new TreeSet<>();  //: before reference
+        busy.forEach((worker, task) -> {
+            //: before reference
+            if (task instanceof MapTask map) mapping.add(map.number());
+            if (task instanceof ReduceTask reduce) reducing.add(reduce.part());
+        //: always
+        });
+        for (int map = 0; map < maps; map++) {
+            //: before reference
+            if (mapped.containsKey(map) || mapping.contains(map)) continue;
+            return new MapTask(map, parts);
+            //: always
+        }
+        if (mapped.size() < maps) return null;               // the barrier  //: before reference
+        for (int part = 0; part < parts; part++) {
+            if (reduced.contains(part) || reducing.contains(part)) continue;  //: before reference
+            return new ReduceTask(part, mapped, "out-" + part);  //: before files
+            return new ReduceTask(part, mapped, "tmp-" + files++);  //: from files before reference
+        }
+        return null;
+    }
+}

@@ -1,0 +1,63 @@
+//: stages of 30-anti-entropy: versions pull
+
+class Gossiper extends Node<Sync> {
+    final TreeMap<String, Item> items = new TreeMap<>();
+
+    @Override protected void start() { after(seconds(1), new Round()); }
+
+    @Override protected void receive(NodeId from, Sync msg) {
+        switch (msg) {
+            case Round() -> { call(); after(seconds(1), new Round()); }
+            case Write(String key, Object value) -> {
+                write(key, value);
+                send(from, new Answer(read(key)));
+            }
+            case Read(String key) -> send(from, new Answer(read(key)));
+            case Digest(var theirs) -> compare(from, theirs);  //: before reference
+            case Items(var theirs, var wanted) -> take(from, theirs, wanted);
+            case Answer _ -> { }
+        }
+    }
+
+    Object read(String key) {
+        return items.containsKey(key) ? items.get(key).value() : null;
+    }
+
+    void call() {
+        throw new UnsupportedOperationException("not written yet");  //: before pull
+        //: from pull
+        var versions = new TreeMap<String, Item.Version>();
+        items.forEach((key, item) -> versions.put(key, item.version()));
+        send(anyPeer(), new Digest(versions));
+        //: always
+    }
+
+    void write(String key, Object value) {
+        Item old = items.get(key);
+        items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
+    }
+
+    void compare(NodeId from, SortedMap<String, Item.Version> theirs) {
+        throw new UnsupportedOperationException("not written yet");  //: before pull
+        //: from pull
+        var newer = new TreeMap<String, Item>();
+        items.forEach((key, item) -> {
+            //: from pull before reference
+            Item.Version other = theirs.get(key);
+            if (other == null || item.version().compareTo(other) > 0) {
+                newer.put(key, item);
+            }
+        //: from pull
+        });
+        if (!newer.isEmpty()) send(from, new Items(newer, List.of()));  //: from pull before reference
+        //: always
+    }
+
+    void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+        //: before reference
+        theirs.forEach((key, item) -> {
+            if (item.isNewerThan(items.get(key))) items.put(key, item);
+        });
+        //: always
+    }
+}

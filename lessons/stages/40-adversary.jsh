@@ -1,0 +1,34 @@
+//: stages of 40-adversary: valence stay-bivalent
+
+class Villain implements Adversary {
+    final Protocol protocol;
+    final int[] waited = new int[3];            // by process, moves since its last
+
+    Villain(Protocol protocol) { this.protocol = protocol; }
+
+    public List<Integer> valence(int configuration) {
+        var values = new TreeSet<Integer>();
+        var seen = new boolean[protocol.configurations().size()];
+        var open = new ArrayDeque<Integer>();
+        open.add(configuration);
+        while (!open.isEmpty() && values.size() < 2) {
+            int c = open.removeLast();
+            if (seen[c]) continue;              // moves can form cycles  //: before reference
+            seen[c] = true;
+            if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
+            for (Protocol.Move m : protocol.at(c).moves()) open.add(m.to());
+        }
+        return List.copyOf(values);
+    }
+
+    public int next(int configuration) {
+        return -1;                              // stage 2  //: before stay-bivalent
+        //: from stay-bivalent
+        List<Protocol.Move> moves = protocol.at(configuration).moves();
+        for (int i = 0; i < moves.size(); i++) {
+            if (valence(moves.get(i).to()).size() == 2) return i;  //: from stay-bivalent before reference
+        }
+        return -1;                              // every move settles the outcome  //: from stay-bivalent before reference
+        //: always
+    }
+}

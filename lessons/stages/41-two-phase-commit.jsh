@@ -1,0 +1,77 @@
+//: stages of 41-two-phase-commit: no-faults timeouts restarts ask-the-others
+
+class MyCommit extends Party {
+    final Set<NodeId> yes = new TreeSet<>();    // a set: a repeated vote counts once  //: before reference
+
+    @Override protected void begin() {
+        tell(new Prepare());
+        patience(ms(100));                               //: from timeouts
+    }
+
+    @Override protected void prepare() {
+        if (finished() == null && !possible()) finish(false);
+        if (finished() == null) patience(ms(50));        //: from timeouts before restarts
+        if (finished() == null) {                        //: from restarts
+            disk().write("prepared", true);     // save the promise before making it  //: from restarts before reference
+            //: from restarts
+            disk().sync();
+            patience(ms(50));
+        }
+        //: always
+        send(coordinator(), new Vote(finished() == null || finished()));
+    }
+
+    @Override protected void vote(NodeId from, boolean vote) {
+        if (finished() != null) return;         // a decision is final  //: before reference
+        if (vote) yes.add(from);
+        if (vote && yes.size() < participants().size()) return;
+        finish(vote);
+        tell(new Decision(vote));
+    }
+
+    @Override protected void decision(boolean commit) {
+        if (finished() == null) finish(commit);
+    }
+
+    @Override protected void question(NodeId from) {
+        //: before timeouts
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from ask-the-others before reference
+        // No node can have committed without this participant's yes.
+        //: from ask-the-others
+        boolean free = !coordinates() && !disk().read("prepared", false);
+        if (finished() == null && free) finish(false);
+        //: from timeouts
+        if (finished() != null) send(from, new Decision(finished()));
+        //: always
+    }
+
+    @Override protected void late() {
+        //: before timeouts
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from timeouts before reference
+        if (coordinates()) {                    // undecided, so still free to abort
+            //: from timeouts
+            finish(false);
+            tell(new Decision(false));
+        } else {                                // it voted yes, so it can only ask  //: from timeouts before reference
+            send(coordinator(), new Question());
+            tell(new Question());                        //: from ask-the-others
+            patience(ms(50));                   // the question or answer may be lost  //: from timeouts before reference
+        }
+        //: always
+    }
+
+    @Override protected void recover() {
+        //: before restarts
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from restarts before reference
+        if (finished() != null) return;
+        // The crash erased the timer, so act as if it had expired.
+        if (coordinates() || disk().read("prepared", false)) late();
+        //: always
+    }
+}

@@ -1,0 +1,52 @@
+//: stages of 58-commit-wait: commit-wait several-groups
+
+class MyLeader extends GroupLeader {
+    // Transactions not yet released here, each with its smallest possible timestamp
+    final Map<String, Long> coming = new TreeMap<>();
+    final Set<String> mine = new TreeSet<>();      // those that this leader coordinates
+    final List<Read> reads = new ArrayList<>();    // stage 3: not answered yet
+
+    @Override protected long prepare(String transaction) {
+        //: before several-groups
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from several-groups before reference
+        return latest();
+        //: always
+    }
+
+    @Override protected void commit(String transaction, List<Long> prepared) {
+        long stamp = latest();
+        for (long promise : prepared) stamp = Math.max(stamp, promise);  //: from several-groups
+        coming.put(transaction, stamp);
+        mine.add(transaction);
+        lookAgain(stamp - earliest());
+    }
+
+    @Override protected void committed(String transaction, long stamp) {
+        //: before several-groups
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: from several-groups
+        release(transaction, stamp);
+        //: always
+    }
+
+    @Override protected void read(Read read) {
+        //: before reference
+        // YOUR CODE HERE
+        throw new UnsupportedOperationException("not written yet");
+        //: always
+    }
+
+    @Override protected void look() {
+        for (String transaction : List.copyOf(mine)) {
+            long stamp = coming.get(transaction);
+            if (earliest() <= stamp) continue;     // the commit wait
+            mine.remove(transaction);
+            coming.remove(transaction);
+            release(transaction, stamp);
+            reply(transaction, stamp);
+        }
+    }
+}
