@@ -113,7 +113,7 @@ test('collapsed cells have no rows until the switch, a link or an outdated resul
 
 test('a link to a section of the README, which was the front page, still leads there', async ({ page }) => {
   await page.goto('index.html#a-semester', { waitUntil: 'commit' });
-  await expect(page.locator('h2#a-semester')).toBeVisible();
+  await expect(page.locator('#a-semester + a')).toBeInViewport();
 });
 
 test.describe('without scripts', () => {

@@ -1,4 +1,4 @@
-"""notebooks/README.md, which has all routes and lessons on one page, and the routes' tables in README.md.
+"""notebooks/README.md, which has all routes and lessons on one page, and the routes' tables in a README.md that has markers for them.
 
 A lesson's head says how long it takes and what it is for. Its graded parts are the cells that assignments are cut from.
 """

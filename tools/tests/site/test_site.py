@@ -14,7 +14,7 @@ from course.content import contents
 from course.content.site_text import Prose
 from course.site import site, site_front, tab
 from course.site.site_cells import cells
-from course.site.site_pages import Site
+from course.site.site_pages import Site, place_of
 
 from ..depth import slow
 
@@ -69,6 +69,10 @@ class WholeSite(unittest.TestCase):
 
     def test_the_picture_for_link_previews_is_published(self):
         self.assertIn(Path("docs/cluster-view.png"), self.files)
+
+    def test_every_page_and_picture_of_the_manual_is_published(self):
+        wanted = {place_of(Path("docs", file.name)) for file in (site.COURSE / "docs").glob("[!.]*")}
+        self.assertEqual(wanted - set(self.files), set())
 
     def test_no_reference_answer_is_published(self):
         self.assertEqual([place for place in self.files if place.parts[0] in ("solutions", "lessons")], [])
