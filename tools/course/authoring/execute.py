@@ -65,7 +65,7 @@ def execute(notebook: NotebookNode, folder: Path, on_cell: Callable[[int, int], 
     _running.add(client)
     LOGS.mkdir(parents=True, exist_ok=True)
     client.create_kernel_manager()
-    client.km.kernel_spec.argv[1:1] = ["-Ddistsys.batch=true", *jvm_options]  # no index for completion: see ShortcutHooks.java
+    client.km.kernel_spec.argv[1:1] = ["-Ddistsys.batch=true", *jvm_options]  # no index for completion: see Shortcut.java
     try:
         with (LOGS / "kernel.log").open("ab") as log:  # the JVM's own remarks; what cells print goes into the notebook
             client.execute(stdout=log, stderr=log, env=environment)

@@ -105,6 +105,12 @@ class KernelCase(unittest.TestCase):
         return output
 
 
+class Shortcuts(KernelCase):
+    @unittest.skipUnless(jdk.find().tested, "the shortcuts are for JDK 25")
+    def test_they_are_on(self) -> None:
+        self.assertEqual(self.cell('System.out.print(System.getProperty("distsys.shortcuts"))').out, "[COMPILE_FIRST, FEWER_IMPORTS]")
+
+
 class Recordings(KernelCase):
     def test_a_large_recording_shows_its_picture(self) -> None:
         html = f"<p>{random.Random(1).randbytes(60_000).hex()}</p>"

@@ -1,27 +1,15 @@
 package distsys.kernel;
 
-import static java.lang.constant.ConstantDescs.CD_Collection;
-import static java.lang.constant.ConstantDescs.CD_List;
-import static java.lang.constant.ConstantDescs.CD_Object;
-import static java.lang.constant.ConstantDescs.CD_Set;
-import static java.lang.constant.ConstantDescs.CD_String;
-import static java.lang.constant.ConstantDescs.CD_boolean;
-
 import distsys.kernel.speed.Shortcuts;
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeTransform;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import jdk.jshell.JShell;
 
 /** Rewrites JShell so that it takes our {@link Shortcuts}. They only save time, so a JDK that they don't fit runs without them. */
@@ -29,12 +17,16 @@ final class ShortcutHooks implements ClassFileTransformer {
 
     /** The release whose JShell the shortcuts were checked against. */
     private static final int JDK = 25;
-    private static final ClassDesc SHORTCUTS = ClassDesc.of(Shortcuts.class.getName());
+    /** The system property that lists the shortcuts that are on. */
+    private static final String ACTIVE = "distsys.shortcuts";
 
-    private final List<Class<?>> hooked;
+    private final Map<Class<?>, Shortcut> wanted = new HashMap<>();
+    private final Set<Shortcut> applied = EnumSet.noneOf(Shortcut.class);
 
-    private ShortcutHooks(List<Class<?>> hooked) {
-        this.hooked = hooked;
+    private ShortcutHooks() throws ClassNotFoundException {
+        for (Shortcut shortcut : Shortcut.values()) {
+            if (shortcut != Shortcut.NO_INDEX || Boolean.getBoolean("distsys.batch")) wanted.put(Shortcuts.type(shortcut.target), shortcut);
+        }
     }
 
     static void install(Instrumentation instrumentation) {
@@ -42,39 +34,29 @@ final class ShortcutHooks implements ClassFileTransformer {
         Set<Module> ours = Set.of(Shortcuts.class.getModule());
         instrumentation.redefineModule(JShell.class.getModule(), ours, Map.of(), Map.of("jdk.jshell", ours), Set.of(), Map.of());
         try {
-            var hooked = new ArrayList<>(List.of(Shortcuts.type("Eval"), Shortcuts.type("OuterWrapMap")));
-            if (Boolean.getBoolean("distsys.batch")) hooked.add(Shortcuts.type("MemoryFileManager"));
-            instrumentation.addTransformer(new ShortcutHooks(hooked), true);
-            instrumentation.retransformClasses(hooked.toArray(Class<?>[]::new)); // all or none, says its Javadoc
+            var hooks = new ShortcutHooks();
+            instrumentation.addTransformer(hooks, true);
+            instrumentation.retransformClasses(hooks.wanted.keySet().toArray(Class<?>[]::new)); // all or none, says its Javadoc
+            System.setProperty(ACTIVE, hooks.applied.toString());
+            hooks.wanted.forEach((type, shortcut) -> {
+                if (!hooks.applied.contains(shortcut)) warn(type.getName() + " has changed");
+            });
         } catch (ClassNotFoundException | UnmodifiableClassException | LinkageError e) {
-            System.err.println("Cells will compile more slowly, because the kernel's shortcuts don't fit this JDK: " + e);
+            warn(e.toString());
         }
     }
 
-    @Override
-    public byte[] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
-        if (!hooked.contains(redefined)) return null;
-        return Rewriting.rewrite(bytes, (_, method) -> switch (method.methodName().stringValue()) {
-            case "compileAndLoad" -> instead("analyze", code -> code.aload(1)
-                    .invokestatic(SHORTCUTS, "analyze", MethodTypeDesc.of(CD_Object, CD_Object, CD_Collection, CD_Object, CD_Set)));
-            case "wrappedInClass" -> KernelHooks.first(code -> code.aload(0).aload(2).aload(3)
-                    .invokestatic(SHORTCUTS, "imports", MethodTypeDesc.of(CD_String, CD_Object, CD_String, CD_List)).astore(2), () -> {});
-            // JShell indexes every class on these paths to complete package names, which nobody asks for in a batch run.
-            case "getLocationAsPaths" -> instead("getLocationAsPaths", code -> code.pop2()
-                    .invokestatic(CD_List, "of", MethodTypeDesc.of(CD_List), true));
-            // This call is in a lambda, whose name is up to the compiler.
-            default -> instead("smashingErrorDiagnostics", code -> code
-                    .invokestatic(SHORTCUTS, "failed", MethodTypeDesc.of(CD_boolean, CD_Object, CD_Object)));
-        });
+    private static void warn(String reason) {
+        System.err.println("Cells will compile more slowly, because a shortcut of the kernel doesn't fit this JDK: " + reason);
     }
 
-    private static CodeTransform instead(String called, Consumer<CodeBuilder> replacement) {
-        return (code, element) -> {
-            if (element instanceof InvokeInstruction call && call.name().equalsString(called)) {
-                replacement.accept(code);
-            } else {
-                code.with(element);
-            }
-        };
+    /** Both null and an exception leave the class as it is: see {@link ClassFileTransformer}. */
+    @Override
+    public byte[] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
+        Shortcut shortcut = wanted.get(redefined);
+        if (shortcut == null) return null;
+        Optional<byte[]> rewritten = shortcut.appliedTo(bytes);
+        if (rewritten.isPresent()) applied.add(shortcut);
+        return rewritten.orElse(null);
     }
 }
