@@ -35,6 +35,7 @@ LISTINGS = {"", *(f".{kind}" for kind in "java jsh py go rs c js mjs sh xml toml
 # Nothing else is published, whatever links to it: not solutions/ or lessons/, which hold the reference answers, nor anyone's desk.
 PUBLIC = ("README.md", "CONTRIBUTING.md", "docs", "notebooks", "exercises", "examples", "lib/src/main", "lib/engine/src/main")
 SHARED = ("docs", "examples", "lib")  # what an instructor's course takes from ours, as far as its pages link to it
+GLOSSARY = Path("docs/glossary.md")  # the build writes one for every course
 SHORTEST_SUMMARY, LONGEST_SUMMARY = 60, 200  # characters
 LINK = re.compile(r'<a href="(?P<address>[^"]*)"[^>]*>(?P<words>.*?)</a>', re.S)
 ANCHOR = re.compile(r'<\w+ id="([^"]+)"')  # a heading, or what stands in for one that has moved
@@ -204,6 +205,8 @@ class Site:
 
     def linked(self, html: str, start: Path, found: set[Path]) -> str:
         """Points links at pages, and adds their files to `found`. A link to what is not published becomes plain text."""
+        in_manual = self.lender and start.parts[0] in SHARED and not (self.root / start).exists()
+
         def address(given: str) -> str | None:
             parts = urlsplit(unescape(given))
             if given.startswith("#") and parts.fragment:
@@ -212,11 +215,13 @@ class Site:
                 return given
             file = Path(os.path.normpath(start.parent / unquote(parts.path)))
             # Our own pages may link to parts of our course that an instructor's lacks.
-            is_ours = self.lender and ((self.lender / file).exists() or start.parts[0] in SHARED and not (self.root / start).exists())
+            is_ours = self.lender and ((self.lender / file).exists() or in_manual)
             if not (self.root / file).exists() and not is_ours:
                 raise Failure(f"site: {start} has a link to {parts.path}, which does not exist.")
             if not self.source(file).is_file() or not any(map(file.is_relative_to, PUBLIC)):
                 return None
+            if in_manual and file.parts[0] in SHARED and (self.root / file).exists() and file != GLOSSARY:
+                return None  # it only shares its name with a page of ours, and may be private
             found.add(file)
             return escape(self.in_lesson(start, file) or relative_address(start, file) + self.anchor(file, parts.fragment))
 

@@ -129,6 +129,7 @@ class Publishing(unittest.TestCase):
         self.assertIn("mine.txt was not written by this command", self.handout())
 
     def test_the_site_has_the_attachments_and_no_secret(self):
+        self.write(dict.fromkeys(["docs/exercises.md", "docs/README.md"], "SECRET, but named like a page of our manual"))
         site = {place.as_posix(): content for place, content in tool("site.site").pages(None)}
         self.assertNotIn(b"SECRET", b"".join(site.values()))
         self.assertEqual([site[name] for name in ("docs/a.zip", "notebooks/8-more/img/Ring.PNG", "notebooks/8-more/my slides.pdf")],
