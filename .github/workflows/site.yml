@@ -34,7 +34,8 @@ jobs:
       # The README's placeholders. The variables: https://docs.github.com/en/actions/reference/workflows-and-actions/variables
       - run: |
           sed -i "s|/gh/OWNER/REPOSITORY/|/gh/$GITHUB_REPOSITORY/|" README.md
-          sed -i -E "s|<(address of )?this repository>|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" README.md
+          sed -i -E "s|<this repository>|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" README.md
+          sed -i "s|https://ADDRESS/OF/THE/REPOSITORY|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" README.md
       # Its output base_url is the site's address: https://github.com/actions/configure-pages/blob/main/action.yml
       - id: pages
         uses: actions/configure-pages@v6

@@ -38,11 +38,11 @@ VERBS = {
     "similar": ("teaching.similar", "show which answers of a class resemble each other: docs/similar.md", False),
     "maelstrom": ("workbench.maelstrom", "run a workload on nodes, in any language or in the simulator", False),
     "node": ("workbench.node", "compile a node into a program that talks Maelstrom's protocol", False),
-    "nbgrader": ("install.nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
+    "nbgrader": ("teaching.nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
     "bench": ("checks.bench", "run a benchmark", True),
     "new-course": ("authoring.new_course", "start a course of your own, with some of our lessons: docs/own-course.md", False),
-    "new-lesson": ("authoring.new_lesson", "start a lesson: ./course new-lesson 16-snapshots", False),
-    "new-exercise": ("authoring.new_exercise", "start a graded exercise: ./course new-exercise 16-snapshot", False),
+    "new-lesson": ("authoring.new_lesson", "start a lesson: ./course new-lesson 16b-mine", False),
+    "new-exercise": ("authoring.new_exercise", "start a graded exercise: ./course new-exercise 16b-greeting --topic greeting", False),
     "doctor": ("doctor", "check this machine and say what to do", False),
     "uninstall": ("install.uninstall", "remove all that set-up has installed; your work stays", False),
     "jshell": ("workbench.jshell", "a plain JShell with the course's library", False),
@@ -112,7 +112,7 @@ def with_jdk(arguments: list[str]) -> int:
     try:
         return dispatch(arguments)
     except jdk.Missing as missing:
-        if not temurin.offered(missing):
+        if not temurin.offered(missing.why):
             raise
     return dispatch(arguments)
 

@@ -14,10 +14,10 @@ from pathlib import Path
 from .base.cli_parser import Parser
 from .base.failure import NO, YES, Failure
 from .base.paths import COMMAND, ELSEWHERE, ROOT, STATE, shown
-from .base.say import result
+from .base.say import counted, result
 from .base.steps import due, stamped
 from .content.lessons import all_lessons, notebook_of
-from .desk.lab import FIRST_PORT, is_free
+from .desk.server import FIRST_PORT, is_free
 from .install import environment, jdk, kernel, library, maven
 
 DISK_GB, MEMORY_GB = 2, 1
@@ -43,6 +43,8 @@ def python() -> Finding:
 def java() -> Finding:
     try:
         found = jdk.find()
+        if not found.tested:
+            return Finding("JDK", True, f"{jdk.untested(found)}; {jdk.remedy_for_untested()}")
         return Finding("JDK", True, f"{found.version} in {found.home}")
     except Failure as failure:
         return Finding("JDK", False, "none that is full and new enough", str(failure))
@@ -124,7 +126,7 @@ def port() -> Finding:
 
 def notebooks() -> Finding:
     missing = [lesson.stem for lesson in all_lessons() if not notebook_of(lesson).exists()]
-    return Finding("lessons", not missing, f"{len(all_lessons())} lessons" + (f", not built: {', '.join(missing)}" if missing else ""),
+    return Finding("lessons", not missing, counted(len(all_lessons()), "lesson") + (f", not built: {', '.join(missing)}" if missing else ""),
                    f"./course build {' '.join(missing)}")
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from ..base.cli_parser import Parser
 from ..base.failure import NO, YES, Failure
 from ..base.paths import COMMAND, COURSE, HANDOUT_LIST, LESSONS, OURS, shown
-from ..base.say import clear, fault, progress, result, transient
+from ..base.say import clear, counted, fault, progress, result, transient
 from ..base.steps import write_atomically
 from ..content import attachments, borrowing, lessons, syllabus
 from ..install import jdk
@@ -136,7 +136,7 @@ def build_all(chosen: list[Path], *, keep_going: bool = True, as_json: bool = Fa
         clear()
         if as_json:
             result(outcome.json())
-        verdict = "; ".join(outcome.problems) or f"{outcome.outputs} outputs, {outcome.seconds:.1f} s"
+        verdict = "; ".join(outcome.problems) or f"{counted(outcome.outputs, 'output')}, {outcome.seconds:.1f} s"
         progress(f"[{len(outcomes)}/{len(chosen)}] {shown(outcome.lesson)}: {verdict}")
         if outcome.kept_pictures:
             progress(f"  {outcome.kept_pictures} PNG files differ only in shading, so the committed ones stay (--redraw replaces them)")
@@ -180,7 +180,7 @@ def main(arguments: list[str]) -> int:
     chosen = [lessons.find(name) for name in options.lessons] or lessons.all_lessons()
     borrowed = borrowing.borrowed()
     if not chosen and not borrowed:
-        raise Failure(f"there are no lessons in {shown(LESSONS)}/; {COMMAND} new-lesson 16-snapshots starts one.")
+        raise Failure(f"there are no lessons in {shown(LESSONS)}/; {COMMAND} new-lesson 90-leases starts one.")
     if options.vary is not None:
         return vary(chosen, options.vary)
     outcomes = build_all(chosen, keep_going=options.keep_going, as_json=options.json,
@@ -203,7 +203,8 @@ def main(arguments: list[str]) -> int:
         verb = "compared" if options.check else "made"
         taken = f"{len(borrowed)} borrowed, " if borrowed else ""
         outputs = sum(outcome.outputs for outcome in outcomes)
-        result(f"{len(outcomes)} lessons, {outputs} outputs {verb}, {taken}{len(parts)} assignments, {failed} failed")
+        result(f"{counted(len(outcomes), 'lesson')}, {counted(outputs, 'output')} {verb}, {taken}"
+               f"{counted(len(parts), 'assignment')}, {failed} failed")
         if options.solutions:
             result("--solutions only runs the reference answers. To update notebooks/, exercises/ and solutions/, build without it.")
     return NO if failed else YES

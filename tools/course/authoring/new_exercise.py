@@ -25,7 +25,7 @@ END = re.compile(r"// %% \[markdown]\n// ## (?:What to remember|Going further|Th
 
 def parser() -> Parser:
     parser = Parser("new-exercise", "start a graded exercise in a lesson that exists")
-    parser.add_argument("name", help="the lesson's number and a name: 16-snapshot")
+    parser.add_argument("name", help="the lesson's number and a name: 16b-greeting")
     parser.add_argument("--topic", help="the package of distsys.algo and distsys.exercise it belongs to; without it, the lesson's own")
     return parser
 
@@ -47,7 +47,7 @@ def topic_of(lesson: Path) -> str:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     if not lessons.NAME.fullmatch(options.name):
-        raise Failure(f"{options.name!r} is no exercise's name; two digits and words in small letters, like 16-snapshot.", WRONG_USE)
+        raise Failure(f"{options.name!r} is no exercise's name; two digits and words in small letters, like 16b-greeting.", WRONG_USE)
     number, _, name = options.name.partition("-")
     lesson = lessons.find(number)
     topic = options.topic or topic_of(lesson)

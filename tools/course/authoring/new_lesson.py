@@ -14,7 +14,7 @@ TEMPLATE = TOOLS / "templates" / "lesson.java"
 
 def parser() -> Parser:
     parser = Parser("new-lesson", "start a lesson from the skeleton")
-    parser.add_argument("name", help="two digits and a topic: 16-snapshots; 16b-… comes between 16 and 17")
+    parser.add_argument("name", help="two digits and a topic; a letter puts it between two lessons: 16b-mine")
     return parser
 
 
@@ -28,7 +28,7 @@ def main(arguments: list[str]) -> int:
     name = parser().parse_args(arguments).name
     if not lessons.NAME.fullmatch(name) or OURS and name[0] == "9":
         numbers = "00 to 89" if OURS else "00 to 99"
-        raise Failure(f"{name!r} is no lesson name; two digits ({numbers}) and a topic in small letters, like 16-snapshots.", WRONG_USE)
+        raise Failure(f"{name!r} is no lesson name; two digits ({numbers}) and a topic in small letters, like 16b-mine.", WRONG_USE)
     lesson = LESSONS / lessons.part_of(name) / f"{name}.java"
     if lesson.exists():
         raise Failure(f"{shown(lesson)} exists already; choose another name.")

@@ -10,7 +10,7 @@ from ..base import host
 from ..base.cli_parser import Parser
 from ..base.failure import NO, YES, Failure
 from ..base.paths import NOTEBOOKS, shown
-from ..base.say import clear, progress, result, transient
+from ..base.say import clear, counted, progress, result, transient
 from ..content.lessons import all_notebooks, find_notebook
 
 if TYPE_CHECKING:
@@ -22,6 +22,11 @@ def parser() -> Parser:
     parser.add_argument("notebooks", nargs="*", metavar="NOTEBOOK", help="a path or a name like 15-time-and-clocks; default: all")
     parser.add_argument("--json", action="store_true", help="print one JSON line a notebook")
     return parser
+
+
+def needs_cache(arguments: list[str]) -> bool:
+    """Training the kernel's start-up cache takes longer than it saves a few notebooks."""
+    return not parser().parse_args(arguments).notebooks
 
 
 @dataclass(frozen=True)
@@ -84,7 +89,8 @@ def main(arguments: list[str]) -> int:
         raise Failure(f"there are no notebooks in {shown(NOTEBOOKS)}/; ./course build makes them from lessons/.")
     from .execute import in_parallel
     if len(files) > 1:
-        progress(f"running {len(files)} notebooks, {min(host.workers(), len(files))} at a time; one takes up to a minute. Ctrl-C stops them.")
+        progress(f"running {len(files)} notebooks, {min(host.workers(), len(files))} at a time; "
+                 "one takes up to a minute. Ctrl-C stops them.")
     outcomes: list[Outcome] = []
     for outcome in in_parallel(run_one, files):
         outcomes.append(outcome)
@@ -92,7 +98,8 @@ def main(arguments: list[str]) -> int:
         if options.json:
             result(outcome.json())
         verdict = f"failed: {outcome.failure}" if outcome.failure else "passed"
-        progress(f"[{len(outcomes)}/{len(files)}] {shown(outcome.notebook)}: {outcome.cells} cells, {outcome.seconds:.1f} s, {verdict}")
+        progress(f"[{len(outcomes)}/{len(files)}] {shown(outcome.notebook)}: {counted(outcome.cells, 'cell')}, "
+                 f"{outcome.seconds:.1f} s, {verdict}")
     failed = sum(outcome.failure is not None for outcome in outcomes)
     if not options.json:
         result(f"{len(outcomes) - failed} passed, {failed} failed")

@@ -8,13 +8,13 @@ import os
 import re
 import subprocess
 import xml.etree.ElementTree as ElementTree
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ..base import deadline
 from ..base.cli_parser import Parser
-from ..base.failure import NO, YES, Failure
+from ..base.failure import NO, WRONG_USE, YES, Failure
 from ..base.paths import LOCKS, MODULES, ROOT, STATE, TOOLS
 from ..base.process import without_java_options
 from ..base.say import fault, progress, result
@@ -174,11 +174,17 @@ def changed(root: Path, files: list[str]) -> list[str]:
     return [file for file in files if file in names or any_python and file.endswith(".py")]
 
 
-def findings(only_changed: bool = False) -> tuple[int, list[str]]:
-    """How many files pass, and a line for each finding."""
-    files = changed(ROOT, new_files(ROOT)) if only_changed else new_files(ROOT)
-    found = check(ROOT, files) + words(ROOT)
-    return len({*files, *wording.files(ROOT)} - {finding.file for finding in found}), list(map(str, found))
+def findings(only_changed: bool = False, within: Sequence[Path] = ()) -> tuple[int, list[str]]:
+    """How many files pass, and a line for each finding. `within` limits them to these files and folders."""
+    def is_chosen(file: str) -> bool:
+        return not within or any((ROOT / file).is_relative_to(path) for path in within)
+
+    files = list(filter(is_chosen, changed(ROOT, new_files(ROOT)) if only_changed else new_files(ROOT)))
+    prose = list(filter(is_chosen, wording.files(ROOT)))
+    found = check(ROOT, files)
+    if prose:
+        found += [finding for finding in words(ROOT) if is_chosen(finding.file)]
+    return len({*files, *prose} - {finding.file for finding in found}), list(map(str, found))
 
 
 def moved_hint() -> str:
@@ -187,11 +193,11 @@ def moved_hint() -> str:
     return f"{gone} exempt files are not where they were; if they moved, ./course lint --moved exempts them there" if gone else ""
 
 
-def run() -> tuple[int, int]:
+def run(within: Sequence[Path] = ()) -> tuple[int, int]:
     """Tells each finding in a line; returns how many files passed and how many findings there are."""
     try:
         ensure(STEPS)
-        passed, lines = findings()
+        passed, lines = findings(within=within)
     except Failure as failure:
         passed, lines = 0, [str(failure)]
     for line in lines:
@@ -203,13 +209,23 @@ def run() -> tuple[int, int]:
 
 def parser() -> Parser:
     parser = Parser("lint", "check the files that are newer than the checks: docs/lint.md")
+    parser.add_argument("paths", nargs="*", type=Path, metavar="PATH", help="only these files or folders")
     parser.add_argument("--moved", action="store_true", help="first let the list of exempt files follow those that git sees moved")
     return parser
 
 
+def needs_cache(arguments: list[str]) -> bool:
+    """It starts no kernel."""
+    return False
+
+
 def main(arguments: list[str]) -> int:
-    if parser().parse_args(arguments).moved:
+    options = parser().parse_args(arguments)
+    for path in options.paths:
+        if not path.exists() or not path.resolve().is_relative_to(ROOT):
+            raise Failure(f"lint: {path} is not a file or folder of this checkout.", WRONG_USE)
+    if options.moved:
         follow_moves(ROOT)
-    passed, findings = run()
+    passed, findings = run([path.resolve() for path in options.paths])
     result(f"lint: {passed} passed, {findings} failed")
     return NO if findings else YES

@@ -16,6 +16,7 @@ from ..install import environment, jdk, kernel, nbgrader
 from . import compiled_tests, lint
 
 LEFT_OUT = "left to --all"  # see tools/tests/depth.py
+USE_MAVEN = ("test_example.py", "test_maven_commands.py")
 SLOW_FILE = re.compile(r"^# slow:", re.M)
 
 
@@ -48,13 +49,14 @@ def tool_jobs(depth: str) -> list[Job]:
 
     :param depth: quick, ci or full
     """
-    needs = {"test_lint.py": [LINTERS], "test_nbgrader.py": [NBGRADER]}
+    needs = {"test_lint.py": [LINTERS], "test_nbgrader.py": [NBGRADER], "test_course_commands.py": [NBGRADER],
+             "test_contributor_commands.py": [LINTERS, COMPILED]}
     files = sorted((TOOLS / "tests").rglob("test_*.py"), key=lambda file: (file.name not in needs, -file.stat().st_size))
     if depth == "quick":
         files = [file for file in files if not SLOW_FILE.search(file.read_text(encoding="utf-8"))]
     trained = [] if depth == "quick" else [KERNEL]
     return [Job("grading" if file.name == "test_nbgrader.py" else "tools", file.name, partial(tool_tests, file, depth),
-                [*trained, *needs.get(file.name, [])], holds="Maven" * (file.name == "test_example.py")) for file in files]
+                [*trained, *needs.get(file.name, [])], holds="Maven" if file.name in USE_MAVEN else "") for file in files]
 
 
 def tool_tests(file: Path, depth: str) -> Result:

@@ -43,6 +43,10 @@ class Jdk:
         return self.major >= NEEDED and self.full
 
     @property
+    def tested(self) -> bool:
+        return self.major == NEEDED
+
+    @property
     def java(self) -> Path:
         return self.home / "bin" / "java"
 
@@ -83,20 +87,32 @@ def homes() -> Iterator[Path]:
 
 
 def find() -> Jdk:
+    """The one that DISTSYS_JAVA_HOME names; otherwise the release that we test; otherwise a newer one."""
     if chosen := os.environ.get("DISTSYS_JAVA_HOME"):
         jdk = read(Path(chosen))
         if jdk and jdk.usable:
             return jdk
         raise Failure(f"DISTSYS_JAVA_HOME is {chosen}, which is not a full JDK {NEEDED} or newer; " + REMEDY)
     seen = [jdk for home in homes() if (jdk := read(home))]
-    for jdk in seen:
-        if jdk.usable:
-            return jdk
+    if usable := [jdk for jdk in seen if jdk.usable]:
+        return next((jdk for jdk in usable if jdk.tested), usable[0])
     if jre := next((jdk for jdk in seen if jdk.major >= NEEDED), None):
         raise Missing(f"the Java {jre.version} in {jre.home} lacks javac or the module jdk.jshell, a full JDK is needed")
     newest = max(seen, key=lambda jdk: jdk.major, default=None)
     found = f"the newest found is {newest.version} in {newest.home}" if newest else "no Java was found"
     raise Missing(f"a JDK {NEEDED} or newer is needed, but {found}")
+
+
+def untested(jdk: Jdk) -> str:
+    """What to tell someone whose JDK is newer than ours."""
+    return (f"JDK {jdk.version} in {jdk.home} is newer than {NEEDED}, the release that the course is tested with: "
+            "cells compile more slowly, and a site built with it may not run")
+
+
+def remedy_for_untested() -> str:
+    if os.environ.get("DISTSYS_JAVA_HOME"):
+        return f"unset DISTSYS_JAVA_HOME, or point it to a JDK {NEEDED}"
+    return f"{COMMAND} setup --fetch-jdk downloads {NEEDED} for the course alone"
 
 
 def batch_options() -> list[str]:

@@ -16,7 +16,7 @@ from ..base.paths import STAMPS, TOOLS, shown
 from ..base.process import logged, without_java_options
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
-from . import environment, jdk, library
+from . import environment, jdk, jupyter_settings, library
 
 NAME = "distsys"
 DISPLAY_NAME = "Java 25 (distsys)"
@@ -47,6 +47,10 @@ def specification_file() -> Path:
     return environment.prefix() / "share" / "jupyter" / "kernels" / NAME / "kernel.json"
 
 
+def installed_extension() -> Path:
+    return environment.prefix() / "share" / "jupyter" / "labextensions" / "distsys-course"
+
+
 def jjava() -> Path:
     return environment.prefix() / "share" / "jupyter" / "kernels" / "java" / "jjava.jar"
 
@@ -60,7 +64,7 @@ def inputs() -> str:
     java = jdk.find()
     return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__), EXTENSION.rglob("*.js*"),
                   "\n".join(f"{jar.name} {jar.stat().st_size}" for jar in sorted(library.JARS.glob("*.jar"))),
-                  library.JAR, library.WILD_JAR, str(jjava().stat().st_size))
+                  library.JAR, library.WILD_JAR, Path(jupyter_settings.__file__), str(jjava().stat().st_size))
 
 
 def write_specification(java: Path, jar: Path, flags: tuple[str, ...]) -> None:
@@ -79,29 +83,6 @@ def update_environment() -> None:
     """Gives the installed kernel today's variables; they are no reason to install it and train its cache again."""
     specification = json.loads(specification_file().read_text(encoding="utf-8")) | {"env": ENVIRONMENT | environment.for_kernels()}
     write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
-
-
-def configure_jupyter() -> None:
-    """Offers this kernel only, asks nobody on the network for news, and keeps jupytext (which `build` needs) out of the server:
-    there it would write text files beside a learner's notebooks."""
-    etc = environment.prefix() / "etc" / "jupyter"
-    # Jupyter reads from the folder jupyter_server_config.d which extensions are on, and nothing else; the rest must be in the file.
-    extensions = {"ServerApp": {"jpserver_extensions": {"jupyterlab_jupytext": False}}}
-    write_atomically(etc / "jupyter_server_config.d" / "zz-distsys.json", json.dumps(extensions, indent=1) + "\n")
-    server = {"KernelSpecManager": {"allowed_kernelspecs": [NAME], "ensure_native_kernel": False},
-              "MultiKernelManager": {"default_kernel_name": NAME},
-              "LabApp": {"extension_manager": "readonly"}}
-    file = etc / "jupyter_server_config.json"
-    others = json.loads(file.read_text(encoding="utf-8")) if file.exists() else {}  # a container's Python may have its own
-    write_atomically(file, json.dumps(others | server, indent=1) + "\n")
-    page = {"disabledExtensions": {"jupyterlab-jupytext": True}}
-    write_atomically(etc / "labconfig" / "page_config.json", json.dumps(page, indent=1) + "\n")
-    quiet = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False},
-             "@jupyterlab/extensionmanager-extension:plugin": {"enabled": False}}
-    overrides = environment.prefix() / "share" / "jupyter" / "lab" / "settings" / "overrides.json"
-    write_atomically(overrides, json.dumps(quiet, indent=1) + "\n")
-    extension = environment.prefix() / "share" / "jupyter" / "labextensions" / "distsys-course"
-    shutil.copytree(EXTENSION, extension, dirs_exist_ok=True)
 
 
 def copy_jars(home: Path) -> Path:
@@ -167,7 +148,8 @@ def install() -> None:
     java = jdk.find().java
     home = homes() / inputs()
     jar = copy_jars(home)
-    configure_jupyter()
+    jupyter_settings.add(NAME)
+    shutil.copytree(EXTENSION, installed_extension(), dirs_exist_ok=True)
     (STAMPS / CACHE.name).unlink(missing_ok=True)
     write_specification(java, jar, FLAGS)
     remove_unused(home)

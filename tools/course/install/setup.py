@@ -10,13 +10,13 @@ from ..base.process import stop_all
 from ..base.say import progress
 from ..base.steps import due, ensure, exclusively
 from ..base.together import ensure_together
-from . import artifact, environment, jdk, kernel, library
+from . import artifact, environment, kernel, library, temurin
 
 
 def everything(with_library: bool = True, with_cache: bool = True) -> None:
     """`with_library=False` leaves an installed kernel as it is, also if the library has changed since. `with_cache=False` leaves the
     kernel's start-up cache to `cache_meanwhile`."""
-    jdk.find()  # before the long steps: without a JDK they are in vain
+    temurin.offer_tested()  # before the long steps: without a JDK they are in vain
     first, last = [], []
     if with_library or not kernel.present():
         first = [library.STEP]
@@ -33,6 +33,7 @@ def everything(with_library: bool = True, with_cache: bool = True) -> None:
 
 def library_only() -> None:
     """For the commands that need no notebook."""
+    temurin.offer_tested()
     if not due(library.STEP):
         return
     with exclusively():

@@ -10,13 +10,14 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ..base.failure import NO, YES, Failure
 from ..base.paths import COMMAND, STATE, TOOLS, shown
 from ..base.say import clear, progress, transient
-from ..base.steps import ensure, exclusively
+from ..base.steps import ensure, exclusively, stamp, stamped
 from . import environment, jdk
 
 API = "https://api.adoptium.net"
@@ -27,16 +28,37 @@ SECONDS = 30  # of silence, then the network is given up
 CHUNK = 1 << 20
 
 
-def offered(missing: jdk.Missing) -> bool:
+def at_terminal() -> bool:
+    return sys.stdin.isatty() and sys.stderr.isatty()
+
+
+def offered(why: str) -> bool:
     """Whether the JDK is there now, because a person at the terminal said yes to having it fetched."""
-    if not (sys.stdin.isatty() and sys.stderr.isatty()):
+    if not at_terminal():
         return False
-    progress(f"{missing.why}.")
+    progress(f"{why}.")
     print(f"Shall I fetch Temurin {jdk.NEEDED} into {shown(jdk.OWN)}, for the course alone? [Y/n] ", end="", file=sys.stderr, flush=True)
     if sys.stdin.readline().lower() not in ("\n", "y\n", "yes\n"):  # Ctrl-D ends the line with nothing
         return False
     fetch()
     return True
+
+
+def offer_tested() -> None:
+    """If the machine has only a newer JDK, says so once and offers ours. Whatever the answer, the command goes on."""
+    found = jdk.find()
+    told = "jdk-offered" if at_terminal() else "jdk-noted"  # a note in a script's log must not use up the offer
+    if found.tested or os.environ.get("DISTSYS_JAVA_HOME") or stamped(told) == found.version:
+        return
+    try:
+        if not at_terminal():
+            progress(f"note: {jdk.untested(found)}; {jdk.remedy_for_untested()}.")
+        elif not offered(jdk.untested(found)):
+            progress(f"Using JDK {found.version}. If you change your mind, {jdk.remedy_for_untested()}.")
+    except Failure as failure:
+        progress(f"note: {failure}\nUsing JDK {found.version} for now; {jdk.remedy_for_untested()}.")
+    with suppress(OSError):  # on a hub, the course's folder may be read-only
+        stamp(told, found.version)
 
 
 def fetch() -> None:

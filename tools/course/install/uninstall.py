@@ -5,9 +5,9 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import YES, Failure
-from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, VENV, WILD
+from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, WILD
 from ..base.say import result
-from . import artifact, kernel
+from . import artifact, environment, jupyter_settings, kernel, nbgrader
 
 
 def ours() -> list[Path]:
@@ -17,6 +17,11 @@ def ours() -> list[Path]:
     unpacked = (STATE / "package").read_text(encoding="utf-8").splitlines()[1:] if INSTALLED else []
     return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), LIBRARY / "target", LIBRARY / "engine" / "target", WILD / "target",
             *(ROOT / name for name in unpacked), STATE]
+
+
+def in_image() -> list[Path]:
+    """What setup --in-place has put into a Python that is not ours."""
+    return [kernel.homes(), kernel.specification_file().parent, kernel.installed_extension()] if environment.in_place() else []
 
 
 def remove(places: list[Path]) -> int:
@@ -31,14 +36,21 @@ def remove(places: list[Path]) -> int:
     return freed
 
 
+def parser() -> Parser:
+    return Parser("uninstall", f"remove everything that set-up has installed, including what programs built with {COMMAND} node need; "
+                               "your desk, runs and gradebooks stay")
+
+
 def main(arguments: list[str]) -> int:
-    Parser("uninstall", f"remove everything that set-up has installed, including what programs built with {COMMAND} node need; "
-                        "your desk, runs and gradebooks stay").parse_args(arguments)
-    if f"{VENV}/bin/python -m jupyterlab" in kernel.commands():
+    parser().parse_args(arguments)
+    running = kernel.commands()
+    if any(f"{python} -m jupyterlab" in running for python in (environment.python(), nbgrader.PYTHON)):
         raise Failure("uninstall: JupyterLab is still running; end it with Ctrl-C in its terminal, and run this again.")
-    places = ours()
+    places = [*in_image(), *ours()]
     if holder := next((place for place in places if DESK.exists() and DESK.is_relative_to(place)), None):
         raise Failure(f"uninstall: your desk is inside {holder}, which would be removed; move it elsewhere, and run this again.")
+    if environment.in_place():
+        jupyter_settings.remove(kernel.NAME)
     freed = remove(places)
     if INSTALLED and not any(ROOT.iterdir()):
         ROOT.rmdir()

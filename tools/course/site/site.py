@@ -18,7 +18,7 @@ from ..base.process import must
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure
 from ..content import contents, worked
-from ..install import kernel, library, own_checks, packages
+from ..install import jdk, kernel, library, own_checks, packages
 from ..teaching import leaks
 from . import site_editor, site_front, tab
 
@@ -142,6 +142,8 @@ def main(arguments: list[str]) -> int:
     if not OURS:
         leaks.require_current_build()
     solved = solved_exercises() if given.with_solutions else []
+    if not (java := jdk.find()).tested:  # its classes are packed for natives that were written for ours
+        progress(f"  warning: {jdk.untested(java)}; {jdk.remedy_for_untested()}.")
     ensure([STEP, *tab.STEPS, site_editor.STEP, *[site_front.STEP] * OURS])
     progress("writing the pages …")
     with tempfile.TemporaryDirectory() as draft:

@@ -23,7 +23,6 @@ HEAP = ("-Xmx2g", "-Xmn32m", "-XX:+UseSerialGC")  # many short collections: a pa
 PATIENCE = 20  # seconds for the bench to end its nodes, once it was told to stop
 WORKLOADS = ("broadcast", "echo", "g-counter", "g-set", "kafka", "lin-kv", "pn-counter", "txn-list-append", "txn-rw-register", "unique-ids")
 DEFAULT_WORKLOAD = "lin-kv"  # as in Maelstrom: src/maelstrom/core.clj, test-opt-spec
-GLOMERS = ("Echoer", "IdMaker", "Flood", "Hub", "BatchingHub", "StoredCounter", "LocalLog", "StoredLog", "OwnedLog", "LocalTransactions", "ReplicatedTransactions")
 # name, value, help; the value's meaning is checked by the library
 PASSED_ON = (
     ("node-count", "N", "how many nodes, called n0, n1, … (5)"),
@@ -132,8 +131,12 @@ def main(arguments: list[str]) -> int:
     if options.json:
         words += ["--json", "yes"]
     if options.verb == "glomers":
-        words += ["--nodes", str(solutions())]
         words += [word for name in ("only", "repeat") if getattr(options, name) for word in (f"--{name}", getattr(options, name))]
+        needed = subprocess.run([jdk.find().java, "-cp", library.JAR, "distsys.workbench.Main", "glomers-nodes", *words[1:]],
+                                stdout=subprocess.PIPE, text=True, env=without_java_options())
+        if needed.returncode:
+            return needed.returncode
+        words += ["--nodes", str(solutions(needed.stdout.split()))]
     else:
         command = program(options, words, class_path)
         words += ["--workload", options.workload, "--typed", typed(options)]
@@ -229,11 +232,11 @@ def program(options: argparse.Namespace, words: list[str], class_path: list[str]
     return [str(built.program)]
 
 
-def solutions() -> Path:
-    """A folder with a program for each of our nodes, named by its class."""
+def solutions(names: list[str]) -> Path:
+    """A folder with a program for each of these nodes of ours, named by its class."""
     folder = STATE / "glomers"
     folder.mkdir(parents=True, exist_ok=True)
-    for name in GLOMERS:
+    for name in names:
         built = node.build(f"distsys.algo.glomers.{name}")
         write_atomically(folder / name, built.program.read_text())
         (folder / name).chmod(0o755)

@@ -1,7 +1,12 @@
-// A prebuilt extension of JupyterLab, as small as its loader allows: https://jupyterlab.readthedocs.io/en/stable/extension/extension_dev.html,
+// A prebuilt extension of JupyterLab, as small as its loader allows:
+// https://jupyterlab.readthedocs.io/en/stable/extension/extension_dev.html,
 // "Prebuilt Extensions". JupyterLab calls init with the packages that it shares, and get for the plugin. So nothing has to be bundled.
 (() => {
   const name = 'distsys-course', here = document.currentScript.src;
+  // After Shift-Enter, JupyterLab scrolls to the next cell. A folded one has no position, so the page would jump to its top.
+  const FOLDED = `.jp-Notebook .jp-Cell.lm-mod-hidden {
+    display: block !important; visibility: hidden; height: 0; min-height: 0; margin: 0; border: 0; padding: 0; overflow: hidden;
+  }`;
   let packages;
 
   async function shared(wanted) {
@@ -9,8 +14,9 @@
     return (await versions.at(-1).get())();
   }
 
-  /** Shift-Enter on a folded heading selects the first cell below it, which is hidden: so its heading opens, and one inside of that, if need be. */
+  /** Shift-Enter on a folded heading selects the hidden cell below it, so this opens the headings above that cell. */
   function openFolds(tracker, actions) {
+    document.head.append(Object.assign(document.createElement('style'), { textContent: FOLDED }));
     tracker.activeCellChanged.connect((_, cell) => {
       const notebook = tracker.currentWidget?.content;
       for (let opened = -1; notebook && cell?.isHidden; ) {

@@ -10,7 +10,7 @@ from threading import Thread
 from unittest import mock
 
 from course.base.paths import ROOT
-from course.desk import lab
+from course.desk import lab, server
 
 TOKEN = "abc"
 
@@ -66,7 +66,7 @@ class Running(unittest.TestCase):
         with (mock.patch.dict(os.environ, http_proxy=f"http://127.0.0.1:{proxy.server_port}", no_proxy=""),
               mock.patch("urllib.request._opener", None)):  # urlopen remembers the proxies of its first call
             self.assertIsNotNone(lab.running(None))
-            lab.wait_until_it_answers(mock.Mock(poll=mock.Mock(side_effect=[None, 1])), self.server.server_port)
+            server.Server(mock.Mock(poll=mock.Mock(side_effect=[None, 1])), self.server.server_port, Path("log")).wait_until_it_answers()
         self.assertEqual(requests, [])
 
     def test_another_port_is_another_server(self) -> None:
@@ -82,9 +82,10 @@ class Running(unittest.TestCase):
 
 class Codespaces(unittest.TestCase):
     def origins(self, **variables: str) -> list[str]:
-        with (tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, variables, JUPYTER_CONFIG_DIR=folder),
-              mock.patch.object(lab, "LOGS", Path(folder)), mock.patch.object(lab, "stop"),
-              mock.patch.object(lab.subprocess, "Popen") as start, lab.server(8890, "/lab", TOKEN)):
+        with (tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, variables),
+              mock.patch.object(server, "LOGS", Path(folder)), mock.patch.object(server, "stop"),
+              mock.patch.object(server.subprocess, "Popen") as start,
+              server.started(server.Address(8890, TOKEN), "/lab", python=Path("python"), top=ROOT, variables={}, log_name="lab")):
             return [word for word in start.call_args.args[0] if "allow_origin" in word]
 
     def test_only_the_forwarded_address_may_talk_to_a_kernel(self) -> None:

@@ -122,7 +122,7 @@ class Offer(unittest.TestCase):
         person, screen = io.StringIO(answer), io.StringIO()
         person.isatty = screen.isatty = lambda: terminal
         with mock.patch("sys.stdin", person), mock.patch("sys.stderr", screen), mock.patch.object(temurin, "fetch") as fetch:
-            return temurin.offered(jdk.Missing("a JDK is needed")), fetch.called
+            return temurin.offered("a JDK is needed"), fetch.called
 
     def test_yes_no_and_a_script(self) -> None:
         for answer, expected in (("\n", True), ("y\n", True), ("n\n", False), ("", False)):

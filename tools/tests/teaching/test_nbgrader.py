@@ -13,6 +13,7 @@ from unittest import mock
 
 from course.base.paths import EXERCISES, ROOT, SOLUTIONS
 from course.install import jdk, kernel, nbgrader
+from course.teaching import nbgrader as command
 
 MISSING = "" if nbgrader.present() and kernel.present() else "nbgrader or the kernel is not installed; ./course nbgrader --version installs both"
 CLOCK, READING = "15-lamport-clock", "15-reading"
@@ -108,12 +109,12 @@ class Assignments(unittest.TestCase):
     def test_those_that_nbgrader_does_not_know_yet_are_made_known(self):
         with tempfile.TemporaryDirectory() as folder:
             book = Path(folder) / "gradebook.db"
-            with mock.patch.object(nbgrader, "GRADEBOOK", book):
-                self.assertEqual(["15-lock"], nbgrader.unknown(["autograde", "15-lock", "--create"]), "a fresh clone has no database")
-                self.assertEqual(["15-lock"], nbgrader.unknown(["autograde", "--assignment=15-lock"]))
-                self.assertEqual([], nbgrader.unknown(["autograde", "no-such-one"]), "nbgrader says what is wrong")
+            with mock.patch.object(command, "GRADEBOOK", book):
+                self.assertEqual(["15-lock"], command.unknown(["autograde", "15-lock", "--create"]), "a fresh clone has no database")
+                self.assertEqual(["15-lock"], command.unknown(["autograde", "--assignment=15-lock"]))
+                self.assertEqual([], command.unknown(["autograde", "no-such-one"]), "nbgrader says what is wrong")
                 with sqlite3.connect(book) as database:
                     database.execute("CREATE TABLE assignment (name TEXT)")
                     database.execute("INSERT INTO assignment VALUES ('15-lock')")
                 database.close()
-                self.assertEqual([], nbgrader.unknown(["autograde", "15-lock"]))
+                self.assertEqual([], command.unknown(["autograde", "15-lock"]))

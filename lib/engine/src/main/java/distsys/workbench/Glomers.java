@@ -193,9 +193,18 @@ final class Glomers {
 
     // ------------------------------------------------------------------ running and telling
 
+    private List<Challenge> chosen() {
+        return all().stream().filter(c -> only.isEmpty() || only.contains(c.number())).toList();
+    }
+
+    /** The simple names of the classes whose programs {@link #run()} needs. */
+    List<String> neededNodes() {
+        return chosen().stream().map(Challenge::node).distinct().toList();
+    }
+
     /** 0 if all is met, 1 if not. */
     int run() throws Exception {
-        for (Challenge c : all()) if (only.isEmpty() || only.contains(c.number())) run(c);
+        for (Challenge c : chosen()) run(c);
         if (json) tellScripts();
         else tell();
         return rows.stream().allMatch(Row::isMet) ? 0 : 1;

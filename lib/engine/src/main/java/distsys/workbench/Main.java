@@ -71,9 +71,18 @@ public final class Main {
         return switch (verb) {
             case "test" -> test();
             case "compare" -> compare();
-            case "glomers" -> new Glomers((o, program) -> onProcesses(o, program, (_, _) -> { }), option("only", ""), number("repeat", 3), options.containsKey("json"), Path.of(option("nodes", ""))).run();
+            case "glomers" -> glomers().run();
+            case "glomers-nodes" -> {                       // ./course builds them first
+                glomers().neededNodes().forEach(System.out::println);
+                yield YES;
+            }
             default -> throw new IllegalArgumentException("there is test, compare, glomers; not \"" + verb + "\"");
         };
+    }
+
+    private Glomers glomers() {
+        return new Glomers((o, program) -> onProcesses(o, program, (_, _) -> { }), option("only", ""), number("repeat", 3),
+                options.containsKey("json"), Path.of(option("nodes", "")));
     }
 
     // ------------------------------------------------------------------ the two engines

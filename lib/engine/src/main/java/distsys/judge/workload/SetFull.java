@@ -167,6 +167,10 @@ final class SetFull {
         if (!duplicate.isEmpty()) return new Findings(Verdict.FAIL, duplicate, fields);
         if (!invented.isEmpty()) return new Findings(Verdict.FAIL, invented, fields);
         if (stable.isEmpty()) return new Findings(Verdict.UNKNOWN, "no value was ever read, so nothing is known about any", fields);
+        if (stable.size() == 1) {
+            return new Findings(Verdict.PASS, "the one value that was read is still there at the end; it was everywhere "
+                    + median(stable) + " ms after it was sent", fields);
+        }
         return new Findings(Verdict.PASS, "all " + stable.size() + " values that were read are there in the end; half were everywhere " + median(stable) + " ms after they were sent, the slowest "
                 + stable.stream().mapToLong(Element::stableLatency).max().orElse(0) + " ms", fields);
     }

@@ -1,0 +1,61 @@
+"""Our entries in Jupyter's settings. A container's Python may have entries of its own in the same files, and those stay."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+from ..base.failure import Failure
+from ..base.steps import write_atomically
+from . import environment
+
+Settings = dict[str, dict[str, Any]]  # by section, then by name
+
+
+def ours(kernel: str) -> dict[Path, Settings]:
+    """They offer only this kernel, fetch no news, and switch off jupytext, which would write text files beside a learner's notebooks."""
+    etc = environment.prefix() / "etc" / "jupyter"
+    return {
+        # From this folder, Jupyter reads only which extensions are on.
+        etc / "jupyter_server_config.d" / "zz-distsys.json": {"ServerApp": {"jpserver_extensions": {"jupyterlab_jupytext": False}}},
+        etc / "jupyter_server_config.json": {
+            "KernelSpecManager": {"allowed_kernelspecs": [kernel], "ensure_native_kernel": False},
+            "MultiKernelManager": {"default_kernel_name": kernel},
+            "LabApp": {"extension_manager": "readonly"}},
+        # JupyterLab would add the second section itself: _maybe_mirror_disabled_in_locked in jupyterlab/commands.py.
+        etc / "labconfig" / "page_config.json": {
+            "disabledExtensions": {"jupyterlab-jupytext": True},
+            "lockedExtensions": {"jupyterlab-jupytext": True}},
+        environment.prefix() / "share" / "jupyter" / "lab" / "settings" / "overrides.json": {
+            "@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False},
+            "@jupyterlab/extensionmanager-extension:plugin": {"enabled": False}},
+    }
+
+
+def read(file: Path) -> Settings:
+    try:
+        return dict(json.loads(file.read_bytes())) if file.exists() else {}
+    except (TypeError, ValueError) as problem:
+        raise Failure(f"{file} is not a JSON object ({problem}); correct it, and run this again.") from None
+
+
+def write(file: Path, settings: Settings) -> None:
+    if settings:
+        write_atomically(file, json.dumps(settings, indent=1) + "\n")
+    else:
+        file.unlink(missing_ok=True)
+
+
+def add(kernel: str) -> None:
+    for file, sections in ours(kernel).items():
+        found = read(file)
+        write(file, found | {section: found.get(section, {}) | entries for section, entries in sections.items()})
+
+
+def remove(kernel: str) -> None:
+    """An entry that has been changed since set-up is no longer ours, so it stays."""
+    for file, sections in ours(kernel).items():
+        found = read(file)
+        for section, entries in sections.items():
+            if others := {name: value for name, value in found.pop(section, {}).items() if (name, value) not in entries.items()}:
+                found[section] = others
+        write(file, found)
