@@ -1,13 +1,11 @@
 """What ./course run makes of files that other programs wrote."""
 
 import json
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
 from course.authoring.run import NotANotebook, read
-from course.base.paths import ROOT
 
 CELL = {"cell_type": "code", "metadata": {}, "source": "1 + 1", "outputs": [], "execution_count": None}
 
@@ -34,8 +32,3 @@ class NotebooksOfOthers(unittest.TestCase):
             with self.subTest(content), self.assertRaises(NotANotebook) as told:
                 read(self.file(content))
             self.assertNotIn("\n", str(told.exception))
-
-    def test_the_command_executes_a_notebook(self) -> None:
-        file = self.file({"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": [CELL]})
-        done = subprocess.run([ROOT / "course", "run", file], capture_output=True, text=True)
-        self.assertEqual((done.returncode, done.stdout), (0, "1 passed, 0 failed\n"), done.stderr)

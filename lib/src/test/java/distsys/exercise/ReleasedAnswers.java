@@ -49,7 +49,7 @@ record ReleasedAnswers(Path folder) {
         for (Path kept : earlier(exercise, current)) {
             if (Files.exists(kept) && kept.equals(notebook(exercise, fingerprint(kept)))) continue;
             return Optional.of("the reference answer to " + exercise + " has changed; keep the released one with git show COMMIT:solutions/"
-                    + exercise + "/" + exercise + ".ipynb > " + kept.toAbsolutePath() + " (see docs/lessons.md)");
+                    + exercise + "/" + exercise + ".ipynb > " + kept.toAbsolutePath() + " (see docs/exercises.md)");
         }
         if (listed(exercise).contains(fingerprint(current))) return Optional.empty();
         return Optional.of("the reference answer to " + exercise + " is not in " + list() + "; ./course test TOPIC --rewrite adds it");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** tools/tests/teaching/test_gradescope.py runs the packed autograder. */
+/** tools/tests/commands/test_gradescope.py runs the packed autograder. */
 @Tag("grading")
 @DisplayName("The result for Gradescope")
 class GradescopeTest {

@@ -2,24 +2,20 @@
 
 import json
 import subprocess
-import tempfile
-import unittest
 import zipfile
-from pathlib import Path
 from typing import Any
-from unittest import mock
 
 from course.install import jdk
 from course.teaching import gradescope
 
 from ..depth import slow
+from .harness import CommandTest, covers
+from .test_learner_commands import ANSWER
 
-ANSWER = "import distsys.algo.counter.*; class MyCount implements MessageCount { public int perAddition() { return 4; } }"
 
-
-class Autograder(unittest.TestCase):
+class Autograder(CommandTest):
     def setUp(self) -> None:
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         self.zip = self.folder / "autograder.zip"
 
     def results(self) -> Any:
@@ -31,10 +27,10 @@ class Autograder(unittest.TestCase):
         return json.loads((self.folder / "results/results.json").read_bytes())
 
     @slow
+    @covers("gradescope")
     def test_a_right_answer_beside_an_empty_file_gets_its_points(self) -> None:
-        with mock.patch.object(gradescope, "result") as printed:
-            gradescope.main(["00-first-cell", "--cohort", "it's $secret", "--out", str(self.zip)])
-        self.assertIn("worth 1 point.", printed.call_args.args[0])
+        done = self.course("gradescope", "00-first-cell", "--cohort", "it's $secret", "--out", self.zip)
+        self.assertIn("worth 1 point.", done.stdout)
         (self.folder / "jdk").symlink_to(jdk.find().home)
         (self.folder / "submission").mkdir()
         (self.folder / "submission/MyCount.java").write_text(ANSWER)

@@ -1,0 +1,32 @@
+"""The commands that may have Maven download something."""
+# slow: they need the network the first time
+
+import json
+
+from course.base.paths import SOLUTIONS
+from course.install import artifact
+
+from .harness import CommandTest, covers
+
+
+class WithMaven(CommandTest):
+    @covers("answer")
+    def test_answer_writes_a_project_and_installs_the_library_for_it(self):
+        repository = self.folder / "repository"  # the user's own, but without our library
+        repository.mkdir()
+        for group in artifact.repository().iterdir():
+            if group.name != artifact.GROUP:
+                (repository / group.name).symlink_to(group)
+        self.variables |= {"MAVEN_ARGS": "", "MAVEN_OPTS": f"-Dmaven.repo.local={repository}"}
+        self.assertIn("15-lamport-clock", self.course("answer").stdout.split())
+        self.course("answer", "15-lamport-clock")
+        self.assertIn("YOUR CODE HERE", self.read("desk/answers/15-lamport-clock/src/main/java/LamportClock.java"))
+        self.assertTrue(list(repository.glob("distsys/distsys/*/distsys-*.jar")))
+
+    @covers("similar")
+    def test_similar_finds_a_copy(self):
+        for student in ("ann", "bob"):
+            self.write(f"class/{student}/15-lock.ipynb", (SOLUTIONS / "15-lock/15-lock.ipynb").read_text(encoding="utf-8"))
+        pairs = list(map(json.loads, self.course("similar", "class", "--json").stdout.splitlines()))
+        self.assertEqual({pair["first"] for pair in pairs if pair["public"] and pair["similarity"] > 0.9}, {"ann", "bob"})
+        self.assertIn("15-lock.html", self.read("class-similar/index.html"))
