@@ -28,8 +28,11 @@ final class Audit {
     final List<String> errors = new ArrayList<>();
     /** By topic: how often something happened, and how often it was shown. */
     final Map<String, Integer> happened = new TreeMap<>(), shown = new TreeMap<>();
+    /** How many evaluations of conditions had to be shown. */
+    int requiredConditions;
 
     private final String text;
+    private final Omissions omissions;
     private final int[] lineAt;
     private final int firstMarkedLine;
     private final Set<Integer> runnable;
@@ -39,10 +42,13 @@ final class Audit {
     private final Map<Integer, Mark> soleStatements = new HashMap<>();
     /** By subject: the index of the fact that it was last matched with. Notes may be missing, but not repeated or out of order. */
     private final Map<Object, Integer> matched = new HashMap<>();
+    /** By the index of a condition's fact: how it is shown. */
+    private final Map<Integer, Decided> decisions = new HashMap<>();
     private List<Fact> facts;
 
     Audit(MarkedSource source, Recording.File file) {
         text = source.plain();
+        omissions = new Omissions(source);
         lineAt = new int[text.length() + 1];
         lineAt[0] = 1;
         for (int i = 0; i < text.length(); i++) lineAt[i + 1] = lineAt[i] + (text.charAt(i) == '\n' ? 1 : 0);
@@ -66,6 +72,7 @@ final class Audit {
     void check(Handler handler, List<Fact> logged) {
         facts = logged;
         matched.clear();
+        decisions.clear();
         var visited = new HashSet<Integer>();
         for (Visit visit : handler.visits()) {
             if (visit.line() < firstMarkedLine) continue;
@@ -75,15 +82,12 @@ final class Audit {
             }
         }
         var ran = new HashSet<Integer>();
-        for (Fact fact : facts) {
+        for (int i = 0; i < facts.size(); i++) {
+            Fact fact = facts.get(i);
             Mark mark = fact.mark();
             int line = lineAt[mark.range().from()];
             if (soleStatements.get(line) == mark) ran.add(line);
-            if (isBoolean(mark) && branches.containsKey(mark.range())) {
-                count(happened, "conditions");
-                if (mark.kind() == 'c') count(happened, "comparisons");
-                if (notTaken(mark.range(), Boolean.parseBoolean(fact.value())) != null) count(happened, "skipped branches");
-            }
+            if (isBoolean(mark) && branches.containsKey(mark.range())) checkIsShown(fact, decisions.get(i));
             if (mark.kind() == '=' || mark.kind() == ':') count(happened, "assignments");
             if (mark.kind() == 'r') count(happened, "returns");
         }
@@ -93,6 +97,24 @@ final class Audit {
         for (int line : ran) {
             if (runnable.contains(line) && !visited.contains(line)) complain(line, "ran but has no visit");
         }
+    }
+
+    /** {@code decided} is null if the recording does not show this evaluation of a condition. */
+    private void checkIsShown(Fact fact, Decided decided) {
+        Range range = fact.mark().range();
+        int line = lineAt[range.from()];
+        String condition = text.substring(range.from(), range.to());
+        boolean isRequired = !omissions.mayOmit(range);
+        count(happened, "conditions");
+        if (isRequired) requiredConditions++;
+        if (decided == null) {
+            if (isRequired) complain(line, "no result for " + condition);
+            return;
+        }
+        if (fact.mark().kind() == 'c' && decided.values().isEmpty() && !omissions.mayOmitValues(fact.mark())) {
+            complain(line, "no values for " + condition);
+        }
+        if (decided.skipped() == null && notTaken(range, decided.truth()) != null) complain(line, "no skipped branch for " + condition);
     }
 
     private boolean isRight(Note note, int line) {
@@ -122,12 +144,8 @@ final class Audit {
         Range condition = bare(decided.text());
         int index = matchTruth("condition", condition, decided.truth());
         if (index < 0) return false;
-        if (branches.containsKey(condition)) {
-            count(shown, "conditions");
-            if (facts.get(index).mark().kind() == 'c' && !decided.values().isEmpty()) count(shown, "comparisons");
-        }
+        decisions.put(index, decided);
         if (decided.skipped() != null) {
-            count(shown, "skipped branches");
             Range branch = notTaken(condition, decided.truth());
             if (branch == null || !contains(branch, decided.skipped())) return false;
         }

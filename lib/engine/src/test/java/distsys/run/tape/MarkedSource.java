@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  * c  a comparison of two v's      +  its branch if true                 :  a variable's initializer            d  a declaration
  * v  an operand                   -  its branch if false                p  a parameter (not in the plain text) r  a returned value
  * b  a use of the Integer that a pattern has bound to the parameter "any"
+ * x  an obstacle to showing conditions: see {@link Omissions}
  * </pre>
+ *
+ * <p>The body of a loop is not marked as a branch, because the debugger must not strike it out when the loop ends.
  */
 final class MarkedSource {
 
@@ -92,7 +95,7 @@ final class MarkedSource {
         marks.add(new Mark(kind, new Range(from, plain.length()), name, children));
         siblings.add(marks.getLast());
         return switch (kind) {
-            case '?', '+', '-' -> code;
+            case '?', '+', '-', 'x' -> code;
             case 'b' -> "(Integer) any";        // a binding's scope ends with the call that logs its test
             case 's' -> "{ note(%d, 0); %s }".formatted(index, code);
             case 'd' -> "note(%d, 0); %s".formatted(index, code);

@@ -55,13 +55,13 @@ final class RandomHandlers {
                     «t($condition)»
                     «t!«t($condition)»»
                     «t!«t($condition)»»
-                    «t$constant»
-                    «c«vflag» $eq «v$constant»»
+                    «x«t$constant»»
+                    «x«c«vflag» $eq «v$constant»»»
                     «c«v«t($condition)»» $eq «vflag»»
                     «t(«t«t($condition)» ^ «tflag»»)»
-                    «t(«t«?$condition» ? «+$operand» : «-$operand»»)»
+                    «x«t(«t«?$condition» ? «+$operand» : «-$operand»»)»»
                     «tBoolean.valueOf($condition)»
-                    «tany instanceof Pair(int _, String _)»
+                    «tany instanceof «xPair(int _, String _)»»
                     «tList.of(0, 2).stream().anyMatch(item# ->~«r«t«c«vitem#» $op «va»» && $operand»»)»
                     """),
             "$constant", new Rule(5, List.of("true", "false", "ON", "OFF", "Elsewhere.QUIET")),
@@ -100,25 +100,25 @@ final class RandomHandlers {
                     «sif («?«t«tany instanceof Integer bound#»~&& «c«v«bbound#»» $op «va»»»») «+$block»»
                     «dboolean held# = «:$condition»;»¶«sif («?«theld#»») «+$simple»»
                     «dchar next# = «:(char) (letter + 1)»;»¶«dlong wide# = «:big - a»;»¶$simple
-                    «sfor (int i# = «:0»; «?«c«vi#» < «vb»»»; «=i#++») «+$block»»
-                    «sfor (int i# = «:0»;~«?«t«c«vi#» < «v2»» && $operand»»;~«=i# += «?$operand» ? «+1» : «-2»») «+$block»»
+                    «sfor (int i# = «:0»; «?«c«vi#» < «vb»»»; «=i#++») $block»
+                    «sfor (int i# = «:0»;~«?«t«c«vi#» < «v2»» && $operand»»;~«=i# += «?$operand» ? «+1» : «-2»») $block»
                     «sfor (int item# : List.of(0, 2)) {¶«sif («?$condition») «+«scontinue;»»»¶$statement¶}»
                     «sfor (int item# : new int[] {0, 2}) {¶$statement¶«sif («?$condition») «+«sbreak;»»»¶}»
-                    «dint i# = «:0»;»¶«swhile («?«t$operand~&& «c«vi#» < «v2»»»») «+{¶«s«=i#++»;»¶$statement¶}»»
-                    «dint i# = «:0»;»¶«swhile («?«ttrue»») {¶«sif («?«c«v(int) «=++i#»» > «vb»»») «+«sbreak;»»»¶$simple¶}»
+                    «dint i# = «:0»;»¶«swhile («?«t$operand~&& «c«vi#» < «v2»»»») {¶«s«=i#++»;»¶$statement¶}»
+                    «dint i# = «:0»;»¶«swhile («ttrue») {¶«sif («?«c«v(int) «=++i#»» > «vb»»») «+«sbreak;»»»¶$simple¶}»
                     «dint i# = «:0»;»¶«sdo {¶«s«=i#++»;»¶$statement¶} while («?«t«c«vi#» < «v3»»~&& $operand»»);»
                     «stry $block catch (ArithmeticException _) $block»
-                    «stry $block finally $block»
-                    «stry {¶«s«=local = 6 / a»;»¶$statement¶} catch (ArithmeticException _) $block finally $block»
+                    «stry $block finally «x$block»»
+                    «stry {¶«s«=local = 6 / a»;»¶$statement¶} catch (ArithmeticException _) $block finally «x$block»»
                     «sswitch (a) {¶case 0 -> $block¶case 1, 2 -> $block¶default -> {}¶}»
-                    «sswitch ("" + letter) {¶case "a" -> $block¶case "b" -> $block¶default -> {}¶}»
-                    «sswitch (any) {¶$case¶$case¶case null, default -> $block¶}»
+                    «sswitch («x"" + letter») {¶case "a" -> $block¶case "b" -> $block¶default -> {}¶}»
+                    «sswitch («xany») {¶$case¶$case¶case null, default -> $block¶}»
                     «sList.of(0, 2).forEach(item# -> {¶«sif («?$condition») «+«sreturn;»»»¶«s«=count = item#»;»¶});»
                     """),
             "$case", new Rule(3, """
                     case Integer bound# when «?«c«vbound#» $op «va»»» -> «+$block»
                     case String bound#~when «?«t«tflag» || $operand»» -> «+$block»
-                    case Pair(int item#, String _) when «?«t$operand~&& «c«vitem#» $op «vb»»»» -> «+$block»
+                    case «xPair(int item#, String _)» when «?«t$operand~&& «c«vitem#» $op «vb»»»» -> «+$block»
                     """));
 
     private static final String HANDLER = """

@@ -16,18 +16,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the debugger shows of generated handlers is right, it shows most of what happened, and it does not change the run. */
+/**
+ * Whatever the debugger shows of generated handlers is right, and it does not change the run. It shows every evaluation of a condition,
+ * with the compared values and the skipped branch, apart from the {@link Omissions}.
+ */
 @Tag("slow")
 class RecordingPropertyTest {
 
     private static final int HANDLERS = Depth.of(40, 100);
 
-    /**
-     * In percent. Without these, a debugger that shows nothing would pass. The grammar is rich in what the debugger leaves out, such as
-     * conditions with constants or in finally blocks, the body of a loop that has ended, and a result that a finally block discards.
-     */
-    private static final Map<String, Integer> MINIMUM_SHOWN =
-            Map.of("conditions", 55, "comparisons", 70, "skipped branches", 45, "assignments", 90, "returns", 95);
+    /** In percent. The debugger leaves out a few of these, such as a result that a finally block discards. */
+    private static final Map<String, Integer> MINIMUM_SHOWN = Map.of("assignments", 90, "returns", 95);
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Depth.of(1, 8));
@@ -61,7 +60,8 @@ class RecordingPropertyTest {
         assertEquals(1 + steps.size(), recording.handlers().size(), "start() and the calls");
         for (int call = 0; call < steps.size(); call++) audit.check(recording.handlers().get(1 + call), facts.get(call));
 
-        assertEquals(List.of(), audit.errors.stream().distinct().limit(5).toList(), "wrongly shown");
+        assertEquals(List.of(), audit.errors.stream().distinct().limit(5).toList(), "wrong or missing");
+        assertTrue(2 * audit.requiredConditions > audit.happened.get("conditions"), "the omissions excuse most conditions");
         MINIMUM_SHOWN.forEach((topic, minimum) -> {
             int percent = 100 * audit.shown.getOrDefault(topic, 0) / audit.happened.get(topic);
             assertTrue(percent >= minimum, "only " + percent + "% of " + topic + " are shown");
