@@ -11,6 +11,7 @@ import distsys.algo.consistency.Story;
 import distsys.judge.check.drawing.Linearization;
 import distsys.judge.check.txn.Model;
 import distsys.judge.check.txn.Transaction;
+import distsys.see.DecodedHtml;
 import distsys.see.Timeline;
 import distsys.trace.History;
 import distsys.trace.Operation;
@@ -135,7 +136,7 @@ class HistoryPictureTest {
 
     @Test @DisplayName("keeps a title as text")
     void hostileTitle() {
-        assertFalse(dependencies(Story.of("a: append x 1")).title("<script>").html().contains("<script>"));
+        DecodedHtml.of(dependencies(Story.of("a: append x 1")).title("<script>").html()).assertNowhere("<script>");
     }
 
     @Test @DisplayName("comes from a story whose operations may stay open, but not overlap within one client")

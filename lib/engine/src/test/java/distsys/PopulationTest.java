@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
+import distsys.see.DecodedHtml;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -81,7 +82,7 @@ class PopulationTest {
         var one = cluster(2, Fruit::new).run().population("{ripe?<evil>:</script><evil>}", seconds(1));
         String html = one.beside(one, "<evil>", "\"><evil>").title("<evil>").html();
         says("&lt;evil", html);
-        assertFalse(html.contains("<evil"));
+        DecodedHtml.of(html).assertPlaysAsText("<evil");
     }
 
     @Test

@@ -3,7 +3,6 @@ package distsys.see;
 import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,7 +93,7 @@ class QueuesTest {
     @Test void largePicturesFitAndTitlesStayText() {
         for (Queues queues : List.of(run(1, 500, true).queues().expires("{due}").retry("{number}"), run(32, 100, true).queues())) {
             String html = queues.title("<img onerror=x>").html();
-            assertFalse(html.contains("<img onerror"));
+            DecodedHtml.of(html).assertNowhere("<img onerror");
             int bytes = html.getBytes(StandardCharsets.UTF_8).length + queues.png().length * 4 / 3;
             assertTrue(bytes < 200_000, bytes + " bytes");
         }

@@ -36,7 +36,7 @@ class AtlasTest {
     void html() {
         String html = Lab.modelMap(history()).html();
         assertFalse(html.contains("<svg"), "an untrusted JupyterLab strips a bare svg");
-        assertFalse(html.contains("<x>"), "a key is text, not markup");
+        DecodedHtml.of(html).assertNowhere("<x>");
         assertEquals(Pattern.compile("<details class=\"ds-evidence\"").matcher(html).results().count(), Pattern.compile("<img alt=\"timeline").matcher(html).results().count());
         assertTrue(html.length() < 80_000, "length " + html.length());
     }

@@ -67,7 +67,7 @@ class BusyTest {
         assertTrue(text.startsWith("After 3 s, 3 machines wait another") && text.contains("The straggler is n2"), text);
         text = slow.crash(0, ms(500)).run().busy().markSlowest().text();
         assertTrue(text.contains("2 machines wait") && text.contains("Crashed so far: 1."), text);
-        assertFalse(two().markSlowest().between(seconds(8), seconds(9)).title("<b>").html().contains("<b>"));
+        DecodedHtml.of(two().markSlowest().between(seconds(8), seconds(9)).title("<b>").html()).assertNowhere("<b>");
     }
 
     @Test @Tag("slow") @DisplayName("as task rows, samples 600 machines and keeps the slowest")

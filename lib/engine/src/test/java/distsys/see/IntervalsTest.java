@@ -93,7 +93,7 @@ class IntervalsTest {
         String markup = "\"><b onclick=x>";
         StateTimeline picture = locks(table(2)).title(markup).bar(markup, ofMillis(0), ofMillis(9), markup);
         assertSays(picture, markup);
-        assertFalse(picture.html().contains("<b onclick"));
+        DecodedHtml.of(picture.html()).assertPlaysAsText("<b onclick");
     }
 
     @Test void aViewOpensAsAPictureUnlessThatIsOnlyASentence() {

@@ -3,7 +3,6 @@ package distsys.see;
 import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 import static distsys.Lab.ms;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,7 +130,7 @@ class LogBlocksTest {
     @Test void markupStaysText() {
         LogBlocks picture = orders(2, List.of("</script><blink>")).logs("lines").asBlocks().roles("<blink>");
         says(picture, "<blink>");
-        assertFalse(picture.html().contains("<blink>"));
+        DecodedHtml.of(picture.html()).assertPlaysAsText("<blink>");
     }
 
     @Test @Tag("slow") void tenTimesTheUsualSizeFitsIntoAnOutput() {

@@ -241,7 +241,7 @@ class SpaceTimeTest {
             String html = diagram.html();
             assertEquals(1, html.split("<script", -1).length - 1, "one script, ours");
             assertEquals(1, html.split("</script", -1).length - 1);
-            assertFalse(html.contains("<b onload"));
+            DecodedHtml.of(html).assertNowhere("<b onload");
             assertFalse(diagram.steps().html().contains("<script"));
         }
 

@@ -23,6 +23,7 @@ import distsys.algo.raft.Raft;
 import distsys.algo.raft.Role;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.see.DecodedHtml;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -244,7 +245,8 @@ class ViewTest {
 
     @Test void hostileTextStaysText() {
         String html = ViewPages.hostile().html();
-        assertFalse(html.contains("<img src=x") || html.contains("<script>window"));
+        DecodedHtml.of(html).assertNowhere("<img src=x");
+        DecodedHtml.of(html).assertNowhere("<script>window");
         assertTrue(html.contains("&lt;img src=x"));
     }
 

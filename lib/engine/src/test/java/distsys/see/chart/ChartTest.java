@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.see.Chart;
 import distsys.see.Contents;
+import distsys.see.DecodedHtml;
 import distsys.see.Style;
 import distsys.see.html.Sizes;
 import distsys.see.text.Numbers;
@@ -145,7 +146,7 @@ class ChartTest {
         String words = "</script><b>&\"'";
         var chart = Chart.of(words).subtitle(words).x(words).y(words).line(words, new double[] {1, 2}, new double[] {1, 2}).mark(1, words).label(1, 1, words);
         parse(chart.svg());
-        assertFalse(chart.html().contains("<b>"));
+        DecodedHtml.of(chart.html()).assertNowhere("<b>");
     }
 
     @Test @DisplayName("leaves out what a logarithmic scale or arithmetic cannot show")

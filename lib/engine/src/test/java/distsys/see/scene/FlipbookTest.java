@@ -4,14 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.see.DecodedHtml;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Sheet;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Random;
-import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.Test;
 
 class FlipbookTest {
@@ -40,14 +36,12 @@ class FlipbookTest {
         assertFalse(new Flipbook(new Noise(1, 0), SHEET, "Title", "").html().contains("<script"));
     }
 
-    @Test void thinningKeepsTheFirstTheKeyAndTheLastFrame() throws IOException {
+    @Test void thinningKeepsTheFirstTheKeyAndTheLastFrame() {
         var frames = new Frames(new Noise(5_000, 1_237), SHEET);
         String word = frames.packed(5_000);
         assertTrue(word.length() <= 5_000);
-        try (var in = new InflaterInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(word.substring(5))))) {
-            String data = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            for (int frame : new int[] {0, 1_237, 4_999}) assertTrue(data.contains("\"step " + frame + "\""), "frame " + frame);
-        }
+        String data = DecodedHtml.unpack(word);
+        for (int frame : new int[] {0, 1_237, 4_999}) assertTrue(data.contains("\"step " + frame + "\""), "frame " + frame);
         assertEquals("", frames.packed(100));
     }
 }
