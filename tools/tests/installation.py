@@ -90,9 +90,12 @@ def use(machine: Machine) -> None:
     course = machine.data / "distsys"
     python = course / ".course" / "venv" / "bin" / "python"
     machine.does("distsys lab, and all cells of its first lesson", python, Path(__file__), "--lesson", folder="learn")
+    machine.does("distsys run", "distsys", "run", "00", folder="learn", expected="1 passed, 0 failed")
     machine.does("distsys answer", "distsys", "answer", "15-lamport-clock", folder="learn")
     notebook = course / "exercises" / "15-lamport-clock" / "15-lamport-clock.ipynb"
     machine.does("distsys grade, on an unanswered exercise", "sh", "-c", 'distsys grade "$0"; test $? = 1', notebook, expected=" 0 of ")
+    answered = course / "solutions" / "15-lamport-clock" / "15-lamport-clock.ipynb"
+    machine.does("distsys grade, on a right answer", "distsys", "grade", answered, expected="10 of 10")
     machine.does("distsys progress", "distsys", "progress", folder="learn", expected="Next: ")
     test = ("distsys", "maelstrom", "test", "-w", "echo", "--time-limit", "5", "--bin")
     machine.does("distsys maelstrom test", *test, "echo.py", expected="✓ valid")
