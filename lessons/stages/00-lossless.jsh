@@ -23,19 +23,16 @@ class Careful extends Node<Reply> {
     @Override protected void receive(NodeId from, Reply reply) {
         switch (reply) {
             case CasDone(int ticket, boolean set, int value) -> {
-                //: from duplicates before reference
+                //: from duplicates
                 // The client is not waiting for this response: it is a copy.
                 if (ticket != attempt.ticket() || left == 0) return;
-                //: before reference
-                if (set) left--;                // a refused request added nothing
                 //: always
+                if (set) left--;                // a refused request added nothing
                 if (left > 0) attempt(value);
             }
             case Alarm() -> {
-                //: before reference
                 // YOUR CODE HERE
-                throw new UnsupportedOperationException("not written yet");
-                //: always
+                throw new UnsupportedOperationException("not written yet");  //: before reference
             }
             case Value _, Written _ -> {}    // ignore other replies
         }

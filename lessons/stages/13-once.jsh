@@ -7,7 +7,7 @@ class MyStub implements Stub {
     @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
         var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
         mine.headMap(heard, true).clear();      // the client has these responses  //: from forget before reference
-        // containsKey, because a stored response can be null  //: before reference
+        // containsKey, because a stored response can be null
         if (!mine.containsKey(number)) mine.put(number, work.get());
         return mine.get(number);
     }

@@ -7,7 +7,7 @@ class Index implements Job<String> {
     }
 
     public List<String> reduce(String word, List<String> documents) {
-        var each = new TreeSet<>(documents);       // sorted, without duplicates  //: before reference
+        var each = new TreeSet<>(documents);       // sorted, without duplicates
         return each.size() > 1 ? List.copyOf(each) : List.of();
     }
 
@@ -22,9 +22,7 @@ class Index implements Job<String> {
     }
 
     public int partition(String word, int parts) {
-        //: before reference
         // YOUR CODE HERE
-        throw new UnsupportedOperationException("not written yet");
-        //: always
+        throw new UnsupportedOperationException("not written yet");  //: before reference
     }
 }

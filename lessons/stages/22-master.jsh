@@ -22,9 +22,9 @@ class MyMaster extends Node<Object> {
                 //: always
             }
             case Started() -> free.add(from);            //: before returns
-            case Started() -> {                          //: from returns
-                lost(from);                                  // it may have restarted  //: from returns before reference
-                //: from returns
+            //: from returns
+            case Started() -> {
+                lost(from);                                  // it may have restarted
                 free.add(from);
             }
             case Alive() when !busy.containsKey(from) -> free.add(from);  //: from returns before reference
@@ -41,9 +41,8 @@ class MyMaster extends Node<Object> {
                 //: before files
                 reduced.add(task.part());
                 if (reduced.size() == parts) send(user, new Finished());
-                //: from files before reference
+                //: from files
                 if (reduced.add(task.part())) {              // the first result counts
-                    //: from files
                     send(user, new Rename(task.file(), "out-" + task.part()));
                     if (reduced.size() == parts) send(user, new Finished());
                 }
@@ -83,7 +82,7 @@ class MyMaster extends Node<Object> {
         //: from crashes
         done(worker);
         free.remove(worker);
-        mapped.values().removeIf(worker::equals);            // that was on its disk  //: from crashes before reference
+        mapped.values().removeIf(worker::equals);            // that was on its disk
         //: always
     }
 
@@ -102,7 +101,7 @@ class MyMaster extends Node<Object> {
             return new MapTask(map, parts);
             //: always
         }
-        if (mapped.size() < maps) return null;               // the barrier  //: before reference
+        if (mapped.size() < maps) return null;               // the barrier
         for (int part = 0; part < parts; part++) {
             if (reduced.contains(part) || reducing.contains(part)) continue;  //: before reference
             return new ReduceTask(part, mapped, "out-" + part);  //: before files

@@ -13,7 +13,7 @@ class Gossiper extends Node<Sync> {
                 send(from, new Answer(read(key)));
             }
             case Read(String key) -> send(from, new Answer(read(key)));
-            case Digest(var theirs) -> compare(from, theirs);  //: before reference
+            case Digest(var theirs) -> compare(from, theirs);
             case Items(var theirs, var wanted) -> take(from, theirs, wanted);
             case Answer _ -> { }
         }

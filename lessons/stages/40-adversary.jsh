@@ -13,7 +13,7 @@ class Villain implements Adversary {
         open.add(configuration);
         while (!open.isEmpty() && values.size() < 2) {
             int c = open.removeLast();
-            if (seen[c]) continue;              // moves can form cycles  //: before reference
+            if (seen[c]) continue;              // moves can form cycles
             seen[c] = true;
             if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
             for (Protocol.Move m : protocol.at(c).moves()) open.add(m.to());

@@ -1,7 +1,7 @@
 //: stages of 41-two-phase-commit: no-faults timeouts restarts ask-the-others
 
 class MyCommit extends Party {
-    final Set<NodeId> yes = new TreeSet<>();    // a set: a repeated vote counts once  //: before reference
+    final Set<NodeId> yes = new TreeSet<>();    // a set: a repeated vote counts once
 
     @Override protected void begin() {
         tell(new Prepare());
@@ -11,9 +11,9 @@ class MyCommit extends Party {
     @Override protected void prepare() {
         if (finished() == null && !possible()) finish(false);
         if (finished() == null) patience(ms(50));        //: from timeouts before restarts
-        if (finished() == null) {                        //: from restarts
-            disk().write("prepared", true);     // save the promise before making it  //: from restarts before reference
-            //: from restarts
+        //: from restarts
+        if (finished() == null) {
+            disk().write("prepared", true);     // save the promise before making it
             disk().sync();
             patience(ms(50));
         }
@@ -22,7 +22,7 @@ class MyCommit extends Party {
     }
 
     @Override protected void vote(NodeId from, boolean vote) {
-        if (finished() != null) return;         // a decision is final  //: before reference
+        if (finished() != null) return;         // a decision is final
         if (vote) yes.add(from);
         if (vote && yes.size() < participants().size()) return;
         finish(vote);
@@ -37,9 +37,8 @@ class MyCommit extends Party {
         //: before timeouts
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
-        //: from ask-the-others before reference
-        // No node can have committed without this participant's yes.
         //: from ask-the-others
+        // No node can have committed without this participant's yes.
         boolean free = !coordinates() && !disk().read("prepared", false);
         if (finished() == null && free) finish(false);
         //: from timeouts
@@ -51,15 +50,14 @@ class MyCommit extends Party {
         //: before timeouts
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
-        //: from timeouts before reference
+        //: from timeouts
         if (coordinates()) {                    // undecided, so still free to abort
-            //: from timeouts
             finish(false);
             tell(new Decision(false));
-        } else {                                // it voted yes, so it can only ask  //: from timeouts before reference
+        } else {                                // it voted yes, so it can only ask
             send(coordinator(), new Question());
             tell(new Question());                        //: from ask-the-others
-            patience(ms(50));                   // the question or answer may be lost  //: from timeouts before reference
+            patience(ms(50));                   // the question or answer may be lost
         }
         //: always
     }
@@ -70,8 +68,9 @@ class MyCommit extends Party {
         throw new UnsupportedOperationException("not written yet");
         //: from restarts before reference
         if (finished() != null) return;
+        //: from restarts
         // The crash erased the timer, so act as if it had expired.
-        if (coordinates() || disk().read("prepared", false)) late();
+        if (coordinates() || disk().read("prepared", false)) late();  //: from restarts before reference
         //: always
     }
 }

@@ -332,16 +332,14 @@ class MyRaft extends Replica<MyRaft.Msg> {
         //: always
     }
 
-    // ---- Part D: a short log                          //: before reference
+    // ---- Part D: a short log
 
     record InstallSnapshot(int term, int index, int lastTerm, Object snapshot)
             implements Rpc {}
 
     void onInstallSnapshot(NodeId from, InstallSnapshot m) {     // stage 3, rule 18
-        //: before reference
         // YOUR CODE HERE
-        throw new UnsupportedOperationException("not written yet");
-        //: always
+        throw new UnsupportedOperationException("not written yet");  //: before reference
     }
     //: from snapshots/compact
 

@@ -30,10 +30,9 @@ class MyShard extends Shard {
                 wound(request.txn());                     // it has lost a lock
             //: before reference
             case Prepare request -> {
-                prepared.put(request.txn(), request);     // Commit needs its writes
-                //: from crashes
-                save();
                 //: always
+                prepared.put(request.txn(), request);     // Commit needs its writes
+                save();                                  //: from crashes
                 send(from, new Prepared(request.txn()));
             }
             case Commit commit -> {
@@ -45,9 +44,9 @@ class MyShard extends Shard {
                 release(commit.txn());
             }
             case Abort(Txn txn) -> release(txn);         //: before late-requests
-            case Abort(Txn txn) -> {                     //: from late-requests
-                aborted.add(txn);                         // a Read may still arrive  //: from late-requests before reference
-                //: from late-requests
+            //: from late-requests
+            case Abort(Txn txn) -> {
+                aborted.add(txn);                         // a Read may still arrive
                 release(txn);
             }
             //: always
@@ -100,9 +99,8 @@ class MyShard extends Shard {
         waiting.remove(txn);
         //: before crashes
         prepared.remove(txn);
-        //: from crashes before reference
+        //: from crashes
         if (prepared.remove(txn) != null) save();         // also syncs new values
-    //: from crashes
     }
 
     void save() {

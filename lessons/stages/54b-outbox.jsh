@@ -41,7 +41,7 @@ class MyStore extends Store {
     }
     protected void acknowledged(long number) {
         // Not needed until the next stage.              //: before relay
-        //: from relay before reference
+        //: from relay
         // No sync: if this is lost, the event is only sent again.
         disk().delete("outbox/" + number);
         //: always

@@ -33,10 +33,8 @@ class MyLeader extends GroupLeader {
     }
 
     @Override protected void read(Read read) {
-        //: before reference
         // YOUR CODE HERE
-        throw new UnsupportedOperationException("not written yet");
-        //: always
+        throw new UnsupportedOperationException("not written yet");  //: before reference
     }
 
     @Override protected void look() {

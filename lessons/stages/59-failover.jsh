@@ -13,10 +13,8 @@ class MyController extends Controller {
 
     @Override protected void look() {
         if (now().minus(heard).compareTo(PATIENCE) <= 0) return;  //: before fence
-        //: from fence before reference
-        if (fencing || now().minus(heard).compareTo(PATIENCE) <= 0) return;
-        fencing = true;
-        //: before reference
+        if (fencing || now().minus(heard).compareTo(PATIENCE) <= 0) return;  //: from fence before reference
+        fencing = true;                                  //: from fence
         epoch++;
         primary = servers().get((servers().indexOf(primary) + 1) % 3);  //: before fence
         //: from fence before reference
@@ -28,14 +26,11 @@ class MyController extends Controller {
 
     @Override protected void fenced(NodeId server, int of, int end) {
         ends.put(server, end);
-        //: from fence before reference
         if (ends.size() < 2) return;   // the other backup may have more
-        primary = Collections.max(ends.keySet(), Comparator.comparing(ends::get));
-        //: from fence
+        primary = Collections.max(ends.keySet(), Comparator.comparing(ends::get));  //: from fence before reference
         fencing = false;
-        //: before reference
-        heard = now();   // the new primary gets a full timeout of its own
         //: always
+        heard = now();   // the new primary gets a full timeout of its own
         promote(primary, epoch);
     }
     //: before fence

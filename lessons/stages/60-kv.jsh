@@ -22,8 +22,9 @@ class MyStore extends RaftReplica {
         if (latest == null || number > latest.number()) {
             latest = new ClientReply(number, execute(what));
             sessions.put(client, latest);
+        //: from once/duplicates
         }
-        if (number == latest.number()) send(client, latest);
+        if (number == latest.number()) send(client, latest);  //: from once/duplicates before reference
         //: always
     }
 

@@ -12,7 +12,6 @@ class Repair implements BrokerSoftware {
     @Override public long syncInterval() {
         return 0;          // sync immediately, because a customer is waiting
     }
-    //: before reference
 
     //: before both
     // That repairs lost orders. If your outage had garbled entries,
@@ -20,6 +19,7 @@ class Repair implements BrokerSoftware {
     //: from both before reference
     @Override public int keeps(int entries, int intact) {
         return intact;     // the leader has a good copy of the rest
+    //: from both
     }
-    //: always
+//: before reference
 }

@@ -14,6 +14,11 @@ REFERENCE = "reference"  # the class in the lesson, which comes after all listed
 Stage = tuple[str, str]  # the ids of an exercise and of one of its stages
 
 
+def bare(line: str) -> str:
+    """Without its comment and spaces, in which a worked solution may differ from the lesson."""
+    return "".join(line.partition("//")[0].split())
+
+
 @dataclass(frozen=True)
 class Line:
     number: int
@@ -34,9 +39,9 @@ class Source:
 
     def require_agreement(self, reference: str) -> None:
         """Raises a Failure if the reference class lacks a line that no mark ends. That catches a fix made in only one of the two."""
-        remaining = (line.strip() for line in reference.splitlines())
+        remaining = map(bare, reference.splitlines())
         for line in self.lines:
-            if len(self.stages) in line.span and line.code.strip() and line.code.strip() not in remaining:
+            if len(self.stages) in line.span and bare(line.code) and bare(line.code) not in remaining:
                 raise Failure(f'{self.name}:{line.number}: the class in the lesson does not have "{line.code.strip()}" at this point; '
                               f'make the same change in both, or mark the line "{MARK} before {REFERENCE}".')
 

@@ -52,13 +52,15 @@ def by_exercise() -> dict[str, list[Solution]]:
 
 
 def require_known(solutions: dict[str, list[Solution]], stages: dict[str, list[str]]) -> None:
-    """Raises a Failure if a marked file lists a stage that is not among `stages`, the library's ids by exercise."""
-    for solution in (one for of_exercise in solutions.values() for one in of_exercise if one.marked and one.file.parent == STAGES):
-        if solution.exercise not in stages:
-            raise Failure(f"{shown(solution.file)}: there is no exercise {solution.exercise}; correct the id at the top of the file.")
-        if solution.stage not in stages[solution.exercise]:
-            raise Failure(f"{shown(solution.file)}: {solution.exercise} has no stage {solution.stage}; "
-                          f"choose from {', '.join(stages[solution.exercise])}.")
+    """Raises a Failure unless this course's marked files list real stages, in their order. `stages` has the library's ids by exercise."""
+    for exercise, of_exercise in solutions.items():
+        for file in {one.file for one in of_exercise if one.marked and one.file.parent == STAGES}:
+            listed = [one.stage for one in of_exercise if one.file == file]
+            if exercise not in stages:
+                raise Failure(f"{shown(file)}: there is no exercise {exercise}; correct the id at the top of the file.")
+            if listed != [stage for stage in stages[exercise] if stage in listed]:
+                raise Failure(f"{shown(file)} lists {' '.join(listed)}, but the stages of {exercise} are, in this order, "
+                              f"{' '.join(stages[exercise])}; correct the top of the file.")
 
 
 def wanted(exercise: str, answer: str, last_stage: str, solutions: Sequence[Solution]) -> dict[Path, str]:

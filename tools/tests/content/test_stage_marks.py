@@ -22,7 +22,7 @@ SOURCE = HEADER + """class A {
     old();  //: from two before reference
 }
 """
-REFERENCE = "class A {\nvote();\nsave();\nmore();\nreply();\n}"
+REFERENCE = "class A {\nvote(); // why\nsave();\nmore();\nreply();\n}"
 
 
 class Marks(unittest.TestCase):
@@ -77,8 +77,9 @@ class Files(unittest.TestCase):
         with self.assertRaisesRegex(Failure, "in both .*90-lab.jsh and .*one.java"):
             self.wanted()
 
-    def test_a_misspelled_id_is_refused(self):
+    def test_a_wrong_id_or_order_is_refused(self):
         for stages, said in (({"90-lab-votes": ["one", "two"]}, "no exercise 90-lab-disk"),
-                             ({"90-lab-votes": ["one"], "90-lab-disk": ["one"]}, "has no stage two")):
+                             ({"90-lab-votes": ["one"], "90-lab-disk": ["one"]}, "lists one two, but"),
+                             ({"90-lab-votes": ["two", "one"], "90-lab-disk": ["one"]}, "in this order, two one")):
             with self.subTest(said), self.assertRaisesRegex(Failure, said):
                 worked.require_known(worked.by_exercise(), stages)
