@@ -127,6 +127,7 @@ test('a link opens "Going further", from the same lesson and from another', asyn
   }
   await lab.showWithoutKernel('further/one.ipynb');
   await expect(page.getByText('2 cells hidden')).toBeVisible();
+  await expect(page.locator('.jp-Cell.lm-mod-hidden').first(), 'Shift-Enter can scroll to a folded cell').toHaveCSS('display', 'block');
   await page.getByRole('link', { name: 'the reading' }).click();
   await expect(page.getByRole('heading', { name: 'Reading: one' })).toBeInViewport();
   await page.getByRole('link', { name: 'elsewhere' }).click();

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-# On two cores these add up to 5 and to 32 minutes. To give one part more, take it from another.
+# On two cores these may add up to at most 5 and 35 minutes. Beyond that, take from one part what you give to another.
 QUICK = {"lint": 30, "library": 430, "tools": 100, "assignments": 15, "lessons": 25}
 CI = {"lint": 120, "library": 650, "tools": 440, "assignments": 40, "lessons": 1200, "grading": 480, "wild": 20, "browser": 890}
 

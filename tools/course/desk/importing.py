@@ -152,11 +152,6 @@ def check_places(files: dict[str, bytes], file: Path) -> None:
             raise refusal(file, f"needs a folder {taken}, which is the name of a file")
 
 
-def needs_cache(arguments: list[str]) -> bool:
-    """It starts no kernel."""
-    return False
-
-
 def main(arguments: list[str]) -> int:
     file = Path(parser().parse_args(arguments).file)
     if not file.is_file():

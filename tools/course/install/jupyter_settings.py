@@ -1,4 +1,4 @@
-"""Our entries in Jupyter's settings. A container's Python may have entries of its own in the same files, and those stay."""
+"""Our entries in Jupyter's settings. A container's Python may have other entries in the same files, and those stay."""
 
 import json
 from pathlib import Path
@@ -45,10 +45,15 @@ def write(file: Path, settings: Settings) -> None:
         file.unlink(missing_ok=True)
 
 
+def entries_in(settings: Settings, section: str) -> dict[str, Any]:
+    return found if isinstance(found := settings.get(section), dict) else {}
+
+
 def add(kernel: str) -> None:
+    """Replaces entries that have the same names as ours."""
     for file, sections in ours(kernel).items():
         found = read(file)
-        write(file, found | {section: found.get(section, {}) | entries for section, entries in sections.items()})
+        write(file, found | {section: entries_in(found, section) | entries for section, entries in sections.items()})
 
 
 def remove(kernel: str) -> None:
@@ -56,6 +61,9 @@ def remove(kernel: str) -> None:
     for file, sections in ours(kernel).items():
         found = read(file)
         for section, entries in sections.items():
-            if others := {name: value for name, value in found.pop(section, {}).items() if (name, value) not in entries.items()}:
-                found[section] = others
+            for name, value in entries.items():
+                if entries_in(found, section).get(name) == value:
+                    del found[section][name]
+            if found.get(section) == {}:
+                del found[section]
         write(file, found)

@@ -85,11 +85,6 @@ def replace(old: list[Path], files: dict[str, bytes], folder: Path) -> None:
         (folder / name).write_bytes(content)
 
 
-def needs_cache(arguments: list[str]) -> bool:
-    """It starts no kernel."""
-    return False
-
-
 def main(arguments: list[str]) -> int:
     folder = Path(parser().parse_args(arguments).folder)
     if OURS:

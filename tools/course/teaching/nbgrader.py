@@ -88,8 +88,9 @@ def release_feedback(arguments: list[str]) -> int:
     folder = Path(missing[1])  # FEEDBACK/STUDENT/ASSIGNMENT
     by_hand = {folder.parent.name} | {other.parent.name for other in folder.parents[1].glob(f"*/{folder.name}")
                                       if not (other / "submission_secret.txt").exists()}
-    raise Failure(f"release_feedback returns only work that was collected through the exchange; send the pages in {shown(folder)} "
-                  f"and the like yourself, and release any others by adding "
+    raise Failure("release_feedback returns only work that was collected through the exchange; "
+                  f"send {', '.join(sorted(by_hand))} their pages from {shown(folder.parents[1])}/ yourself, "
+                  "and release any others by adding "
                   f"--CourseDirectory.student_id_exclude={shlex.quote(','.join(sorted(by_hand)))} to this command.")
 
 

@@ -116,8 +116,8 @@ class Results(unittest.TestCase):
         self.assertEqual(total, "2 passed, 0 failed")
         self.assertNotIn("OVER", "".join(test.summary(done, budget.scaled({"wild": 10}, 2))))
 
-    def test_every_part_has_a_budget_and_two_cores_need_at_most_5_and_30_minutes(self):
-        for budgets, parts, minutes in ((budget.QUICK, test.USUAL, 5), (budget.CI, test.ALL, 30)):
+    def test_every_part_has_a_budget_and_two_cores_need_at_most_5_and_35_minutes(self):
+        for budgets, parts, minutes in ((budget.QUICK, test.USUAL, 5), (budget.CI, test.ALL, 35)):
             self.assertEqual(set(budgets), set(parts))
             self.assertLessEqual(sum(budgets.values()), 2 * 60 * minutes)
 

@@ -2,8 +2,10 @@
 # slow: they need the linters and the compiled tests
 
 import shutil
+from unittest import mock
 
 from course.base.paths import ROOT
+from course.checks import bench
 
 from .harness import CommandTest, covers
 from .test_manual import EXAMPLE, commands
@@ -24,6 +26,10 @@ class Contributor(CommandTest):
         rows = self.json("bench", "raft-faults", "2")
         self.assertEqual({row["bench"] for row in rows}, {"raft"})
         self.assertTrue(any(row["value"] > 0 for row in rows))
+
+    def test_the_benchmark_of_the_kernel_reaches_each_of_its_steps(self):
+        with mock.patch.object(bench, "REPETITIONS", 1):
+            self.assertEqual([row["metric"] for row in bench.of_the_kernel()], ["ready", "first-cell", "first-chart", "stop"])
 
     @covers("new-lesson", "new-exercise")
     def test_the_examples_in_contributing_work_as_typed(self):

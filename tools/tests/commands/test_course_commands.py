@@ -45,7 +45,9 @@ class OwnCourse(CommandTest):
             (image / "share/jupyter" / name).symlink_to(shared / name)
         self.write(SERVER_SETTINGS, HUB_SETTINGS)
         self.write(".course/prefix", str(image))
-        (self.folder / ".course/nbgrader").symlink_to(nbgrader.HOME)
+        (self.folder / ".course/nbgrader").mkdir()  # not a link itself: installing it again would clear the real one
+        for entry in nbgrader.HOME.iterdir():
+            (self.folder / ".course/nbgrader" / entry.name).symlink_to(entry)
         self.write(".course/stamps/nbgrader", digest(str(self.folder), nbgrader.REQUIREMENTS))
         (self.folder / "exchange").mkdir()
         self.write("nbgrader_config.py", self.read("nbgrader_config.py") + 'c.Exchange.root = str(Path("exchange").resolve())\n')
@@ -55,6 +57,7 @@ class OwnCourse(CommandTest):
         self.course("new-exercise", "90-greet")
         self.assertRegex(self.course("build", "90").stdout, r"^1 lesson, \d+ outputs made, 1 borrowed, \d+ assignments, 0 failed")
         self.assertIn("0 of 1", self.read("notebooks/8-more/90-leases.ipynb"))
+        self.assertRegex(self.course("build", "90", "--vary").stdout, r"\n0 of [1-9]\d* changed cells ended in an error")
 
     def hand_out(self):
         self.course("handout", "handout")

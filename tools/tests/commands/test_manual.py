@@ -8,19 +8,20 @@ import unittest
 
 from course import cli
 from course.base.failure import Failure
-from course.base.paths import ROOT
+from course.base.paths import EXERCISES, ROOT
 from course.checks import test
-from course.content import lessons
+from course.content import lessons, syllabus
 
 from .test_every_command import covered, module_of, subcommands
 
 PAGES = [file for pattern in ("*.md", "docs/*.md", "notebooks/*.md", "examples/*/*.md", "lessons/*/*.java", "tools/templates/lesson.java")
          for file in sorted(ROOT.glob(pattern))]
 CODE_SPAN = re.compile(r"(?<!`)`([^`]+)`(?!`)")
-START = re.compile(r"(?:\./course|(?:^|&& |\$ )distsys) (?=\S)")
+START = re.compile(r"(?:\./course|(?:^|&& |\$ |=\S+ )distsys) (?=\S)")
 NOT_COMMANDS = {"trace 1"}  # the first line of a trace file
 EXAMPLE = "16b-mine"  # a contributor who has followed the manual has this lesson
-PLACEHOLDERS = {"VERB": "lab", "COMMAND": "export", "TOPIC": "clock", "N": "1",
+NEW_LESSONS = {EXAMPLE, "88", "90"}  # the manual has its reader write them first
+PLACEHOLDERS = {"VERB": "lab", "COMMAND": "export", "TOPIC": "clock", "NN": "15",
                 "greeting": "clock"}  # the topic that the manual's new exercise creates
 
 
@@ -45,7 +46,22 @@ def parse(words, in_sentence):
     elif verb == "test":
         test.options_of(rest)  # it also knows the topics and classes
     else:
-        module_of(verb).parser().parse_args(rest)
+        check_names(verb, module_of(verb).parser().parse_args(rest))
+
+
+def check_names(verb, options):
+    """What a command creates must be new, and what it names must exist."""
+    if verb == "new-lesson" and options.name != EXAMPLE and any(lesson.stem == options.name for lesson in lessons.all_lessons()):
+        raise Failure("that lesson exists")
+    if verb == "new-exercise" and options.name != "16b-greeting" and (EXERCISES / options.name).exists():
+        raise Failure("that exercise exists")
+    if verb == "build":
+        for name in set(options.lessons) - NEW_LESSONS:
+            lessons.find(name)
+    if verb == "progress" and options.route not in (None, *(route.id for route in syllabus.current().routes)):
+        raise Failure("there is no such route")
+    if verb == "bench" and not re.search(rf"\b{options.name}\b", module_of(verb).parser().format_help()):
+        raise Failure("there is no such benchmark")
 
 
 def refusals(text):
@@ -53,8 +69,6 @@ def refusals(text):
         try:
             with contextlib.redirect_stdout(io.StringIO()), contextlib.suppress(SystemExit):  # --help
                 parse(words, in_sentence)
-            if words[0] == "new-lesson" and {lesson.stem for lesson in lessons.all_lessons()} & set(words[1:]) - {EXAMPLE}:
-                yield f"{shlex.join(words)}: that lesson exists"
         except Failure as refusal:
             yield f"{shlex.join(words)}: {refusal}"
 
@@ -71,6 +85,7 @@ class Manual(unittest.TestCase):
     def test_a_wrong_command_is_found_in_each_form(self):
         for text in ("Type `./course rnu 00`.", "    cd a && distsys lab --prot 1", "// ./course maelstrom test \\\n//   --nope",
                      "```sh\n./course site\n```", "`./course test\nNoSuchTest`", "    ./course build 15 && ./course test nope  # why",
-                     "`distsys nbgrader relase a`", "`./course new-lesson 16-snapshots`"):
+                     "`distsys nbgrader relase a`", "`./course new-lesson 16-snapshots`", "`./course new-exercise 16-snapshot`",
+                     "A=1 distsys nope", "./course build 999", "./course bench nope", "./course progress --route nope"):
             with self.subTest(text):
                 self.assertEqual(len(list(refusals(text))), 1)

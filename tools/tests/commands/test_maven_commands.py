@@ -2,8 +2,10 @@
 # slow: they need the network the first time
 
 import json
+import re
+import shutil
 
-from course.base.paths import SOLUTIONS
+from course.base.paths import EXERCISES, SOLUTIONS
 from course.install import artifact
 
 from .harness import CommandTest, covers
@@ -17,7 +19,11 @@ class WithMaven(CommandTest):
         for group in artifact.repository().iterdir():
             if group.name != artifact.GROUP:
                 (repository / group.name).symlink_to(group)
-        self.variables |= {"MAVEN_ARGS": "", "MAVEN_OPTS": f"-Dmaven.repo.local={repository}"}
+        for name in ("MAVEN_ARGS", "MAVEN_OPTS"):
+            others = re.sub(r"-Dmaven\.repo\.local=\S+", "", self.variables.get(name, ""))
+            self.variables[name] = f"{others} -Dmaven.repo.local={repository}"
+        self.write("course.toml", 'title = "Mine"')  # so that set-up's stamps are not the checkout's
+        shutil.copytree(EXERCISES / "15-lamport-clock", self.folder / "exercises/15-lamport-clock")
         self.assertIn("15-lamport-clock", self.course("answer").stdout.split())
         self.course("answer", "15-lamport-clock")
         self.assertIn("YOUR CODE HERE", self.read("desk/answers/15-lamport-clock/src/main/java/LamportClock.java"))

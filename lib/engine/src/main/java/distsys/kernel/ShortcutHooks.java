@@ -47,7 +47,7 @@ final class ShortcutHooks implements ClassFileTransformer {
     }
 
     private static void warn(String reason) {
-        System.err.println("Cells will compile more slowly, because a shortcut of the kernel doesn't fit this JDK: " + reason);
+        System.err.println("Cells will compile more slowly, because a kernel shortcut doesn't fit this JDK: " + reason);
     }
 
     /** Both null and an exception leave the class as it is: see {@link ClassFileTransformer}. */
