@@ -3,7 +3,6 @@
 See https://hatch.pypa.io/latest/plugins/build-hook/custom/.
 """
 
-import json
 import os
 import sys
 from pathlib import Path
@@ -19,12 +18,11 @@ class Library(BuildHookInterface):  # type: ignore[misc]  # see the import
             return
         sys.path.insert(0, str(Path(self.root, "tools")))
         from course.base.failure import Failure
-        from course.install import artifact, library
+        from course.install import wheel_library
         try:
-            library.build()
-            artifact.COORDINATES.write_text(json.dumps(artifact.dependencies()), encoding="utf-8")
+            files = wheel_library.build()
         except Failure as failure:  # such as no JDK 25 yet: the first command will offer to download one
             self.app.display_warning(f"The package is built without the library, which its first command will build: {failure}")
             return
-        for file in (library.BUILT, library.ENGINE_JAR, library.SOURCES, artifact.COORDINATES, *sorted(library.JARS.glob("*.jar"))):
+        for file in files:
             build_data["force_include"][str(file)] = str(file.relative_to(Path(self.root).resolve()))

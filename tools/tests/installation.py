@@ -72,7 +72,7 @@ def install(machine: Machine, from_git: bool) -> None:
     pipx = machine.home / "tools" / "bin" / "python"
     machine.does("pipx itself", sys.executable, "-c", f"import venv; venv.create({str(pipx.parents[1])!r}, with_pip=True)")
     machine.does("… its package", pipx, "-m", "pip", "install", "-q", "pipx")
-    package = f"distsys @ git+file://{ROOT}"
+    package = f"git+file://{ROOT}"
     if not from_git:
         machine.does("build the package", pipx, "-m", "pip", "wheel", "--no-deps", "-q", "-w", machine.home / "dist", ROOT)
         package = str(next((machine.home / "dist").glob("*.whl")))

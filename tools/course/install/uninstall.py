@@ -7,7 +7,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import YES, Failure
 from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, WILD
 from ..base.say import result
-from . import artifact, environment, jupyter_settings, kernel, nbgrader
+from . import artifact, environment, jupyter_settings, kernel, nbgrader, wheel_library
 
 
 def ours() -> list[Path]:
@@ -16,7 +16,7 @@ def ours() -> list[Path]:
         return [STATE]  # other courses share the rest
     unpacked = (STATE / "package").read_text(encoding="utf-8").splitlines()[1:] if INSTALLED else []
     return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), LIBRARY / "target", LIBRARY / "engine" / "target", WILD / "target",
-            *(ROOT / name for name in unpacked), STATE]
+            *(ROOT / name for name in unpacked), *([wheel_library.cache()] if INSTALLED else []), STATE]
 
 
 def in_image() -> list[Path]:

@@ -94,6 +94,7 @@ class Uninstall(InAFolder):
         places = {"ROOT": "", "STATE": ".course", "LIBRARY": "lib", "WILD": "wild", "DESK": desk}
         with (mock.patch.multiple(uninstall, INSTALLED=installed, **{name: self.folder / place for name, place in places.items()}),
               mock.patch.object(uninstall.environment, "in_place", lambda: False), mock.patch.object(uninstall.kernel, "commands", str),
+              mock.patch.object(uninstall.wheel_library, "cache", lambda: self.folder / "cache"),
               mock.patch.object(uninstall.artifact, "folder", lambda *_: self.folder / "m2"), contextlib.redirect_stdout(io.StringIO())):
             uninstall.main([])
         return sorted(str(file.relative_to(self.folder)) for file in self.folder.rglob("*") if file.is_file())
