@@ -1,6 +1,7 @@
 """./course test: chooses the jobs for a depth, a topic or a class, runs them and sums them up. docs/checks.md says what runs when."""
 
 import argparse
+import importlib
 import re
 import statistics
 import tempfile
@@ -146,6 +147,12 @@ def write_times(done: Sequence[Done]) -> None:
     write_atomically(TIMES, "".join(f"{one.seconds:7.1f} s  {one.job.part:<12}{one.job.name}\n" for one in slowest))
 
 
+def import_notebook_packages() -> None:
+    """jupyter_client has circular imports, which can fail if two jobs begin them at the same time, one through each of these."""
+    for name in ("nbclient", "jupytext"):
+        importlib.import_module(name)
+
+
 def stop() -> None:
     from ..authoring import execute
     process.stop_all()
@@ -183,6 +190,8 @@ def main(arguments: list[str]) -> int:
         if absent := [part for part in options.part or () if not any(job.part == part for job in chosen)]:
             raise Failure(f"test: this run has no part {absent[0]}; --all --fresh has all parts.", WRONG_USE)
         library.remove_stale_resources()
+        if needs_library(arguments):  # Java tests alone read no notebook
+            import_notebook_packages()
         done, slowness = run(chosen, jobs.FULL_DEPTH_SECONDS if options.fresh or options.topics or options.rewrite else jobs.SECONDS)
     budgets = budget.scaled(budgets_of(options), slowness)
     progress(f"the time of each job: {shown(TIMES)}" + f"; budgets are scaled by {slowness:.2f} for this machine" * bool(budgets))
