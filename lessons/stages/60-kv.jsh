@@ -37,6 +37,6 @@ class MyStore extends RaftReplica {
                     data.merge(key, text, String::concat);
         }
         return new Done();
-        //: always
     }
+    //: always
 }

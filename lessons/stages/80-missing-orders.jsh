@@ -19,7 +19,6 @@ class Repair implements BrokerSoftware {
     //: from both before reference
     @Override public int keeps(int entries, int intact) {
         return intact;     // the leader has a good copy of the rest
-    //: from both
     }
-//: before reference
+    //: always
 }

@@ -9,12 +9,10 @@ class Repair implements ChatSoftware {
     @Override public boolean mayQuery(int pending) {
         return pending < 2;     // a few queries finish in time, and refill the caches
     }
-    //: from second-defence
-
     //: from second-defence before reference
+
     @Override public boolean replaces(long silentFor) {
         return silentFor >= 6_000;     // an agent's restart must not cost a warm cache
-    //: from second-defence
     }
-//: before reference
+    //: always
 }

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from ..base.failure import Failure
+from .java_text import TOKEN
 
 MARK = "//:"
 HEADER = re.compile(r"stages of ([\w-]+):((?: [\w-]+)+)", re.ASCII)
@@ -16,7 +17,7 @@ Stage = tuple[str, str]  # the ids of an exercise and of one of its stages
 
 def bare(line: str) -> str:
     """Without its comment and spaces, in which a worked solution may differ from the lesson."""
-    return "".join(line.partition("//")[0].split())
+    return "".join(TOKEN.sub(lambda token: "" if token[0].startswith("/") else token[0], line).split())
 
 
 @dataclass(frozen=True)
@@ -42,8 +43,9 @@ class Source:
         remaining = map(bare, reference.splitlines())
         for line in self.lines:
             if len(self.stages) in line.span and bare(line.code) and bare(line.code) not in remaining:
+                start = f"from {'/'.join(self.stages[line.span.start])} " if line.span.start else ""
                 raise Failure(f'{self.name}:{line.number}: the class in the lesson does not have "{line.code.strip()}" at this point; '
-                              f'make the same change in both, or mark the line "{MARK} before {REFERENCE}".')
+                              f'make the same change in both, or mark the line "{MARK} {start}before {REFERENCE}".')
 
 
 def position_of(name: str, stages: list[Stage]) -> int:
@@ -68,6 +70,14 @@ def span_of(mark: str, stages: list[Stage]) -> range:
     return span
 
 
+def is_misspelled_mark(line: str, stages: list[Stage]) -> bool:
+    """Such as `// : from votes` or `// from votes`, which would otherwise pass for a comment."""
+    try:
+        return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" :;").split()), stages))
+    except ValueError:
+        return False
+
+
 def parse(text: str, name: str) -> Source:
     """Raises a Failure that names the first wrong line."""
     stages: list[Stage] = []
@@ -83,6 +93,8 @@ def parse(text: str, name: str) -> Source:
                 stages += [(header[1], stage) for stage in header[2].split()]
             elif not stages:
                 raise ValueError(f'the file must begin with "{MARK} stages of EXERCISE: STAGE STAGE"')
+            elif not is_marked and is_misspelled_mark(line, stages):
+                raise ValueError(f'this comment looks like a mark; begin it with exactly "{MARK}"')
             elif not is_marked:
                 lines.append(Line(number, line, span_of(region, stages)))
             elif code.strip():

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from ..base.cli_parser import Parser
-from ..base.failure import Failure
+from ..base.failure import WRONG_USE, Failure
 from ..base.paths import COURSE, SOLUTIONS, STATE, shown
 from ..base.say import progress
 from ..base.steps import ensure
@@ -20,6 +20,7 @@ GRADEBOOK = COURSE / "grading" / "gradebook.db"  # as nbgrader_config.py says
 MANUAL_GRADING = "/formgrader/gradebook"  # default_handlers in nbgrader/server_extensions/formgrader/handlers.py
 # Only the exchange writes these two files, and copy_files in nbgrader/exchange/default/release_feedback.py crashes without them.
 NOT_COLLECTED = re.compile(r"""^FileNotFoundError: .*?['"](.+)/(?:timestamp|submission_secret)\.txt['"]$""", re.M)
+NO_EXCHANGE = re.compile(r"Unwritable directory, please contact your instructor: (.+)")  # nbgrader/exchange/default/exchange.py
 
 
 def formgrade_parser() -> Parser:
@@ -32,6 +33,8 @@ class Arguments:
     """nbgrader parses them itself, except for those of formgrade."""
 
     def parse_args(self, arguments: list[str]) -> None:
+        if arguments[:1] == ["formgrader"]:  # nbgrader would print its help, and exit with 0
+            raise Failure("nbgrader: there is no command formgrader; did you mean formgrade?", WRONG_USE)
         if arguments[:1] == ["formgrade"]:
             formgrade_parser().parse_args(arguments[1:])
 
@@ -74,13 +77,16 @@ def formgrade(arguments: list[str]) -> int:
     variables = surroundings() | {"JUPYTER_RUNTIME_DIR": str(STATE / "jupyter" / "formgrader")}
     with server.started(address, MANUAL_GRADING, python=PYTHON, top=COURSE, variables=variables, log_name="formgrader") as formgrader:
         formgrader.wait_until_it_answers()
-        progress("The formgrader is running; Ctrl-C ends it. It lists the assignments that nbgrader autograde has processed.")
+        progress("The formgrader is running; Ctrl-C ends it. Search for your assignment; its submissions appear after autograde.")
         address.show(MANUAL_GRADING, options.json, not options.no_browser)
         return formgrader.wait_for_ctrl_c()
 
 
 def release_feedback(arguments: list[str]) -> int:
     done = subprocess.run([COMMAND, *arguments], cwd=COURSE, env=surroundings(), stderr=subprocess.PIPE, text=True, errors="replace")
+    if exchange := NO_EXCHANGE.search(done.stderr):
+        raise Failure(f"release_feedback needs nbgrader's exchange, but {exchange[1]} is missing or cannot be written; "
+                      "without an exchange, send students their pages from grading/feedback/ yourself.")
     missing = NOT_COLLECTED.search(done.stderr)
     sys.stderr.write(done.stderr.partition("Traceback")[0] if missing else done.stderr)
     if not missing:

@@ -98,6 +98,7 @@ class OwnCourse(CommandTest):
     def return_feedback(self):
         self.course("nbgrader", "generate_feedback", WRITTEN)
         self.write(f"grading/feedback/bob/{WRITTEN}/{WRITTEN}.html", "Bob's page")
+        self.assertIn("without an exchange", self.course("nbgrader", "release_feedback", WRITTEN, "--Exchange.root=none", code=1).stderr)
         refusal = self.course("nbgrader", "release_feedback", WRITTEN, code=1).stderr
         self.assertNotIn("Traceback", refusal)
         [advice] = [word for word in refusal.split() if word.startswith("--")]

@@ -51,10 +51,13 @@ class Marks(unittest.TestCase):
                 parse(f"{HEADER}//: {mark}\nx();", "a")
         with self.assertRaisesRegex(Failure, "a:1: the file must begin"):
             parse("class A {}", "a")
+        for line in ("// : from two", "x();  // before disk/one"):
+            with self.subTest(line), self.assertRaisesRegex(Failure, "a:4: this comment looks like a mark"):
+                parse(HEADER + line, "a")
 
     def test_a_fix_that_is_made_only_in_the_lesson_is_refused(self):
         parse(SOURCE, "a").require_agreement(REFERENCE)
-        with self.assertRaisesRegex(Failure, r'a:8: .*"vote\(\);"'):
+        with self.assertRaisesRegex(Failure, r'a:8: .*"vote\(\);".*"//: from 90-lab-votes/two before reference"'):
             parse(SOURCE, "a").require_agreement(REFERENCE.replace("vote()", "vote(once)"))
 
 
