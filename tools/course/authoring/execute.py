@@ -105,6 +105,7 @@ atexit.register(stop_all)
 
 def in_parallel(work: Callable[[T], R], items: Iterable[T]) -> Iterator[R]:
     """Results in the order of the items. Ctrl-C kills the kernels and gives up the rest."""
+    # This module has already imported jupyter_client, whose circular imports can fail if two threads begin them at the same time.
     pool = ThreadPoolExecutor(host.workers())
     try:
         yield from pool.map(work, items)

@@ -72,8 +72,10 @@ def span_of(mark: str, stages: list[Stage]) -> range:
 
 def is_misspelled_mark(line: str, stages: list[Stage]) -> bool:
     """Such as `// : from votes` or `// from votes`, which would otherwise pass for a comment."""
+    if re.search(r"//\s+:|/\*\s*:", line):
+        return True
     try:
-        return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" :;").split()), stages))
+        return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" ;").split()), stages))
     except ValueError:
         return False
 

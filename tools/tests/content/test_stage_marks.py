@@ -51,7 +51,7 @@ class Marks(unittest.TestCase):
                 parse(f"{HEADER}//: {mark}\nx();", "a")
         with self.assertRaisesRegex(Failure, "a:1: the file must begin"):
             parse("class A {}", "a")
-        for line in ("// : from two", "x();  // before disk/one"):
+        for line in ("// : form two", "/*: from two */", "x();  // before disk/one"):
             with self.subTest(line), self.assertRaisesRegex(Failure, "a:4: this comment looks like a mark"):
                 parse(HEADER + line, "a")
 
