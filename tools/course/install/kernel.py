@@ -55,10 +55,6 @@ def jjava() -> Path:
     return environment.prefix() / "share" / "jupyter" / "kernels" / "java" / "jjava.jar"
 
 
-def jars() -> list[Path]:
-    return [library.JAR, *library.JARS.glob("*.jar")]
-
-
 def inputs() -> str:
     """All that shapes a start-up cache: the jars, the JDK build and the flags."""
     java = jdk.find()
