@@ -8,6 +8,7 @@ from ..base.failure import Failure
 from .java_text import TOKEN
 
 MARK = "//:"
+NEAR_MARK = re.compile(r"(?://\s+|/\*+\s*):\s+\w+ \w")
 HEADER = re.compile(r"stages of ([\w-]+):((?: [\w-]+)+)", re.ASCII)
 SPAN = re.compile(r"always|from (?P<first>\S+)(?: before (?P<end>\S+))?|before (?P<only_end>\S+)")
 REFERENCE = "reference"  # the class in the lesson, which comes after all listed stages
@@ -72,10 +73,10 @@ def span_of(mark: str, stages: list[Stage]) -> range:
 
 def is_misspelled_mark(line: str, stages: list[Stage]) -> bool:
     """Such as `// : from votes` or `// from votes`, which would otherwise pass for a comment."""
-    if re.search(r"//\s+:|/\*\s*:", line):
+    if any(map(NEAR_MARK.match, TOKEN.findall(line))):
         return True
     try:
-        return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" ;").split()), stages))
+        return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" :;").split()), stages))
     except ValueError:
         return False
 

@@ -51,9 +51,14 @@ class Marks(unittest.TestCase):
                 parse(f"{HEADER}//: {mark}\nx();", "a")
         with self.assertRaisesRegex(Failure, "a:1: the file must begin"):
             parse("class A {}", "a")
-        for line in ("// : form two", "/*: from two */", "x();  // before disk/one"):
+        for line in ("// : form two", "/*: from two */", "//;: from two", "x();  // before disk/one"):
             with self.subTest(line), self.assertRaisesRegex(Failure, "a:4: this comment looks like a mark"):
                 parse(HEADER + line, "a")
+
+    def test_other_colons_are_not_taken_for_marks(self):
+        for line in ("// :ok or :fail", "// :)", "// ::apply", "//   : b;", 's = "tcp://*:5555";'):
+            with self.subTest(line):
+                self.assertEqual({code for _, code in parse(HEADER + line, "a").solutions()}, {f"{line}\n"})
 
     def test_a_fix_that_is_made_only_in_the_lesson_is_refused(self):
         parse(SOURCE, "a").require_agreement(REFERENCE)
