@@ -52,6 +52,12 @@ class RosterMatchingTest {
         else assertTrue(roster.description().contains(notice), roster.description());
     }
 
+    @Test void rowsWithTheSameIdAreNamedOnce() {
+        Roster roster = roster("Name,ID,Email/Ana Diaz,7,a@x.edu/Ben Ito,8,-/Cy Orr,,-/Di Wu,,/Ana Dias,7,A@x.edu");
+        assertTrue(roster.description().endsWith("”); rows 2 and 6 have the same ID, but count as two students"), roster.description());
+        assertTrue(roster.isAmbiguous("7"));
+    }
+
     @Test void aPartnerIsNotTheStudent() {
         Roster roster = roster("First name,Last name,Lab partner/Ana,Diaz,Ben Ito/Ben,Ito,Cy Orr");
         assertEquals("Ben Ito", roster.name(roster.row("Ben Ito")));

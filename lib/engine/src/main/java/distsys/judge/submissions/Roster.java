@@ -87,7 +87,25 @@ final class Roster {
         List<Row> students = rows.stream().filter(this::isStudent).toList();
         students.forEach(this::index);
         students.stream().collect(Collectors.groupingBy(row -> folded(plain(fullName(row))))).values().forEach(this::nameAll);
-        description = Plural.of(students.size(), "student") + " in the list; " + table.description();
+        description = Plural.of(students.size(), "student") + " in the list; " + table.description() + sharedIds(students);
+    }
+
+    /** Names the rows that have the same id or address: a typo, or one student who is listed twice. Empty if there are none. */
+    private String sharedIds(List<Row> students) {
+        var clashes = new LinkedHashMap<Row, String>();
+        for (int column = 0; column < columns.size(); column++) {
+            if (columns.get(column) != RosterColumn.IDENTIFIER) continue;
+            var owners = new HashMap<String, Row>();
+            for (Row row : students) {
+                String id = plain(unmarked(row.cell(column)));
+                Row owner = letters(id).isEmpty() ? null : owners.putIfAbsent(id, row);
+                if (owner == null) continue;
+                clashes.putIfAbsent(row, "; rows " + owner.number() + " and " + row.number() + " have the same "
+                        + titles.get(column).strip() + ", but count as two students");
+            }
+        }
+        String more = clashes.size() <= MOST_DOUBTS ? "" : "; and " + Plural.of(clashes.size() - MOST_DOUBTS, "more such row");
+        return clashes.values().stream().limit(MOST_DOUBTS).collect(Collectors.joining()) + more;
     }
 
     /** @throws IllegalArgumentException if it cannot be read, with the reason */
