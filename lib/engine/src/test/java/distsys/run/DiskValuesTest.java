@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -282,6 +283,16 @@ class DiskValuesTest {
         var disk = new NodeDisk(List.of(), () -> { });
         disk.write("state", new Pair(disk, new ArrayList<>()));
         assertSame(disk, disk.<Pair>read("state", null).left());
+    }
+
+    @Test void aRecordThatChangesItsMapInPlaceIsSharedWithAWarning() {
+        record Bumped(Map<String, Integer> versions) {
+            Bumped {
+                versions.merge("a", 1, Integer::sum);
+            }
+        }
+        var saved = new Bumped(new TreeMap<>());
+        assertNotEquals("", Printed.by(() -> assertEquals(Map.of("a", 1), throughDisk(saved).versions())));
     }
 
     @Test void whatACopyWouldAlterIsSharedWithAWarning() {

@@ -151,12 +151,15 @@ public final class DeepCopy {
         return true;
     }
 
-    /** Compares only sizes, and the elements of lists and arrays, since this runs for nearly every record that is copied. */
+    /** Compares only the outermost collection or array, since this runs for nearly every record that is copied. */
     private boolean isIntact(Object original, Object copy) {
         if (original == copy || Immutable.type(original.getClass())) return true;
+        if (JdkValues.isImmutableCollection(original)) return true;
         if (size(original) != size(copy)) return false;
         return switch (original) {
-            case List<?> list -> areSame((List<?>) copy, copiesOf(list));
+            case Collection<?> elements -> areSame((Collection<?>) copy, copiesOf(elements));
+            case Map<?, ?> entries -> areSame(((Map<?, ?>) copy).keySet(), copiesOf(entries.keySet()))
+                    && areSame(((Map<?, ?>) copy).values(), copiesOf(entries.values()));
             case Object[] array -> areSame(Arrays.asList((Object[]) copy), copiesOf(Arrays.asList(array)));
             default -> !original.getClass().isArray() || Objects.deepEquals(original, copy);
         };
