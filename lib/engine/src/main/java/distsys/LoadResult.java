@@ -199,7 +199,11 @@ public final class LoadResult implements Shown {
         for (String more : run.otherTroubles()) {
             list = cannotTell ? list.undecided("and", inCell(more)) : list.check("and", false, inCell(more));
         }
-        if (sweep != null) list = list.check("seeds", isValid() && sweep.repeats(), sweep.summary() + (sweep.needsALook() ? repeat() : ""));
+        if (sweep != null) {
+            String seeds = sweep.summary() + (sweep.needsALook() ? repeat() : "");
+            list = cannotTell && sweep.repeats() ? list.undecided("seeds", seeds)
+                    : list.check("seeds", isValid() && sweep.repeats(), seeds);
+        }
         String warning = inCell(run.warning());
         if (!warning.isEmpty() && (factory == null || sweep != null)) list = list.check("warning", false, warning);
         if (!run.caveat().isEmpty()) list = list.check("note", true, inCell(run.caveat()));

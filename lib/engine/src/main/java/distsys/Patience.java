@@ -44,8 +44,9 @@ final class Patience implements AutoCloseable {
     }
 
     @Override public void close() {
+        if (teller == null) return;
         synchronized (PRINTING) {
-            if (teller != null) teller.interrupt();
+            teller.interrupt();
         }
     }
 }

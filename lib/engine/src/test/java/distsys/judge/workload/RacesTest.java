@@ -110,6 +110,12 @@ class RacesTest {
         assertEquals(ids(Tickets::new).run().digest(), swept.digest());
     }
 
+    @Test @DisplayName("a sweep without a verdict gets no cross")
+    void undecidedSweep() {
+        String text = ids(Tickets::new).requests(1).seeds(1, 2).text();
+        assertTrue(text.contains("?      seeds") && !text.contains("✗"), text);
+    }
+
     @Test @DisplayName("a run in which no requests overlap passes, but says so and what to change")
     void caveat() {
         LoadResult instant = ids(Tickets::new).run();
