@@ -122,9 +122,9 @@ final class Claims {
             Answer told = run.acknowledged().get(c.index());
             boolean isLost = told != null && told.heard() != null && told.heard().seq() < c.at().seq()
                     && text(told).equals(before.command());
-            String detail = "%s committed “%s” at %d%s. At %s %s committed “%s” there.".formatted(before.who(), before.command(),
+            String detail = "%s committed %s at %d%s. At %s %s committed %s there.".formatted(before.who(), before.quoted(),
                     c.index(), isLost ? " and told the client so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()), c.who(),
-                            c.command());
+                            c.quoted());
             throw shown(isLost ? "An acknowledged note is lost." : "Two servers disagree.", detail, run, before.at(), c.at());
         }
         return run;

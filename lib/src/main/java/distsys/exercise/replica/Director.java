@@ -19,8 +19,10 @@ import java.util.function.Predicate;
  */
 final class Director extends Adversary {
 
-    /** Milliseconds: for what is in flight to arrive, for all replies too, for another heartbeat, and for an election timeout. */
-    private static final int IN_FLIGHT = 4, REPLIES = 25, HEARTBEAT = 75, TIMEOUT = 350;
+    /** Milliseconds: for what is in flight to arrive, for all replies too, and for another heartbeat. */
+    private static final int IN_FLIGHT = 4, REPLIES = 25, HEARTBEAT = 75;
+    /** Milliseconds within which an election timeout expires. */
+    static final int TIMEOUT = 350;
     /** Milliseconds within which a crash happens: two round trips. */
     private static final int CRASH = 12;
     private static final int NOBODY = -1;

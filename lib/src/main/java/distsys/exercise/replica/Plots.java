@@ -78,7 +78,7 @@ final class Plots {
             int first = ofX.getFirst();
             run.elect(group(first, all));
             run.lead(List.of(first, x, y), Cue.NEVER);
-            run.leaveAlone(first, 700);
+            run.leaveAlone(first, 2 * Director.TIMEOUT);
         }
         contest();
     }
@@ -93,7 +93,7 @@ final class Plots {
             }
             case 3, 4, 5, 6 -> {
                 // A later term reaches the pivot, which crashes while it saves that.
-                if (ofX.isEmpty()) run.leaveAlone(x, 700);
+                if (ofX.isEmpty()) run.leaveAlone(x, 2 * Director.TIMEOUT);
                 run.crashInside(pivot, EFFECTS_OF_A_SAVE);
                 run.timeOut(group(ofX.isEmpty() ? x : ofX.getFirst(), ofY, pivot), Cue.NEVER);
             }
@@ -126,11 +126,11 @@ final class Plots {
         opening(group(x, all));
         List<Integer> withY = group(y, ofY, pivot);
         // A voter may stay loyal to its leader until its own timeout has expired.
-        if (draws.chance(0.5)) for (int voter : group(pivot, ofY)) run.leaveAlone(voter, 350);
+        if (draws.chance(0.5)) for (int voter : group(pivot, ofY)) run.leaveAlone(voter, Director.TIMEOUT);
         run.stand(withY, 1 + draws.nextInt(2));
         run.notes(x, few());
         run.lead(group(x, ofX, pivot), Cue.NEVER);
-        if (draws.chance(0.5)) run.leaveAlone(pivot, 350);
+        if (draws.chance(0.5)) run.leaveAlone(pivot, Director.TIMEOUT);
         run.deliverLost(withY, Cue.NEVER);
         run.notes(y, 1);
         run.lead(group(y, all), Cue.NEVER);

@@ -27,7 +27,13 @@ final class Seen {
     record Led(NodeId who, int term, Event at) {}
 
     /** A server says that this is committed; {@code life}: how often it has started again before. */
-    record Committed(NodeId who, int life, int index, String command, Event at) {}
+    record Committed(NodeId who, int life, int index, String command, Event at) {
+
+        /** A command of the answer's own, such as a no-op, may be a string, whose text has quotation marks already. */
+        String quoted() {
+            return "“" + command.replaceFirst("^\"(.*)\"$", "$1") + "”";
+        }
+    }
 
     /** A server went on from a snapshot. */
     record Installed(NodeId who, int life, int index, String snapshot, Event at) {}
