@@ -16,7 +16,7 @@ import distsys.wild.*;
 lesson("20-google-file-system", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: clients that append one record and retry, masters that only appoint primaries, and a cluster of these with three servers
+// Helpers: clients that append and retry, simple masters, and a cluster of these
 record Job(String name, Duration at, int blocks, List<Integer> servers) {
     Job size(int n) { return new Job(name, at, n, servers); }
     Job to(Integer... nodes) { return new Job(name, at, blocks, List.of(nodes)); }
