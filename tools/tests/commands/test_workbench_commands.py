@@ -61,6 +61,7 @@ class Workbench(CommandTest):
         self.assertEqual(again["why"], swept["why"])
         self.assertIn("note: No two requests overlapped", self.course(*ids, "--latency", "0").stdout)
         self.assertIn("--latency is a number, not NaN", self.course(*ids, "--latency", "NaN", code=64).stderr)
+        self.assertIn("at most ten years", self.course(*ids, "--latency", "1e30", code=64).stderr)
 
     @covers("maelstrom compare")
     def test_compare_shows_both_engines(self):

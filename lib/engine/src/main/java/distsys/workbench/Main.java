@@ -338,12 +338,18 @@ public final class Main {
         return share;
     }
 
-    private static Duration seconds(double seconds) {
-        return Duration.ofNanos((long) (seconds * 1e9));
+    /** @param unit the option's unit, in nanoseconds */
+    private Duration duration(String name, double otherwise, double unit) {
+        double nanos = decimal(name, otherwise) * unit;
+        // A run adds up many such times, in a long that holds 292 years.
+        if (nanos > Duration.ofDays(3_650).toNanos()) {
+            throw new IllegalArgumentException("--" + name + " must be at most ten years, and " + options.get(name) + " is more");
+        }
+        return Duration.ofNanos((long) nanos);
     }
 
     private Options withLatency(Options o) {
-        if (options.containsKey("latency")) o = o.withLatency(Duration.ofNanos((long) (decimal("latency", 0) * 1e6)), o.latencyDist());
+        if (options.containsKey("latency")) o = o.withLatency(duration("latency", 0, 1e6), o.latencyDist());
         if (options.containsKey("seeds")) o = o.forSweep();
         return o.withLatency(o.latency(), option("latency-dist", o.latencyDist()));
     }
@@ -356,9 +362,9 @@ public final class Main {
         List<String> nemesis = new ArrayList<>();
         for (String name : option("nemesis", "").split("[,\\s]+")) if (!name.isEmpty() && !name.equals("none")) nemesis.add(name);
         double rate = option("rate", "").equals("max") ? Options.AS_FAST_AS_ANSWERS_COME : decimal("rate", o.rate());
-        return withLatency(o).withRate(rate).withTime(seconds(decimal("time-limit", o.time().toSeconds())))
+        return withLatency(o).withRate(rate).withTime(duration("time-limit", o.time().toSeconds(), 1e9))
                 .withConcurrency(clients(o.nodes())).withTopology(option("topology", o.topology()))
-                .withNemesis(nemesis, seconds(decimal("nemesis-interval", o.interval().toSeconds())), Nemesis.Rhythm.RANDOM)
+                .withNemesis(nemesis, duration("nemesis-interval", o.interval().toSeconds(), 1e9), Nemesis.Rhythm.RANDOM)
                 .withAvailability(availability()).withModels(option("consistency-models", o.models()))
                 .withKeys(number("key-count", 0), number("max-txn-length", o.maxTxnLength()), number("max-writes-per-key", 0))
                 .withSeed(seed());
