@@ -94,9 +94,11 @@ public final class LoadResult implements Shown {
         return run.json();
     }
 
-    /** What the clients saw. */
+    /** What the clients saw. An empty history satisfies every model, so a warning is printed if the run ended before any request. */
     public History history() {
-        return run.history();
+        History history = run.history();
+        if (history.size() == 0 && !isValid()) Prints.note("history", why(), "this history is empty, so it proves nothing: " + why());
+        return history;
     }
 
     /** What the requests had occasion to show: how many of each kind, how many were open at once, how many reads overlap a write. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Lab;
 import distsys.LoadResult;
 import distsys.LoadTest;
+import distsys.Printed;
 import distsys.judge.check.Verdict;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -108,6 +109,19 @@ class RacesTest {
         LoadResult swept = ids(Tickets::new).latency(ms(0)).seeds(1, 3);
         assertTrue(swept.isValid() && swept.text().contains("No two requests overlapped"), swept.text());
         assertEquals(ids(Tickets::new).run().digest(), swept.digest());
+    }
+
+    @Test @DisplayName("the empty history of a run that failed at once comes with the reason")
+    void emptyHistory() {
+        class Unready extends Node<Msg> {
+            @Override protected void start() {
+                throw new IllegalStateException("not today");
+            }
+
+            @Override protected void receive(NodeId from, Msg msg) {}
+        }
+        String warning = Printed.by(ids(Unready::new).run()::history);
+        assertTrue(warning.contains("proves nothing") && warning.contains("not today"), warning);
     }
 
     @Test @DisplayName("a sweep without a verdict gets no cross")
