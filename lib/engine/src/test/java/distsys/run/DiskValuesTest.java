@@ -292,7 +292,7 @@ class DiskValuesTest {
             }
         }
         var saved = new Bumped(new TreeMap<>());
-        assertNotEquals("", Printed.by(() -> assertEquals(Map.of("a", 1), throughDisk(saved).versions())));
+        assertTrue(Printed.by(() -> assertEquals(Map.of("a", 1), throughDisk(saved).versions())).contains("its constructor"));
     }
 
     @Test void whatACopyWouldAlterIsSharedWithAWarning() {

@@ -98,7 +98,7 @@ final class Roster {
             var owners = new HashMap<String, Row>();
             for (Row row : students) {
                 String id = plain(unmarked(row.cell(column)));
-                Row owner = letters(id).isEmpty() ? null : owners.putIfAbsent(id, row);
+                Row owner = letters(id).isEmpty() || id.equals("n/a") ? null : owners.putIfAbsent(id, row);
                 if (owner == null) continue;
                 clashes.putIfAbsent(row, "; rows " + owner.number() + " and " + row.number() + " have the same "
                         + titles.get(column).strip() + ", but count as two students");

@@ -23,8 +23,10 @@ public final class DiskValues {
         return DeepCopy.of(value, part -> {
             if (!WARNED.get(value.getClass()).add(part.getName())) return;
             String name = part.isHidden() ? "lambda" : Canon.name(part);
+            String advice = part.isRecord() ? "A record is copied by its constructor, so check that this leaves its arguments unchanged."
+                    : "Save records, numbers, strings and collections of those instead.";
             Prints.note("disk", name, "disk().write(\"" + key + "\", …) cannot copy the " + name + " in its value, so later changes to it"
-                    + " will survive a crash without being written. Save records, numbers, strings and collections of those instead.");
+                    + " will survive a crash without being written. " + advice);
         });
     }
 }
