@@ -1,4 +1,4 @@
-// Starts the site's web server and JupyterLab, each on a free port of this machine.
+// Starts the site's web server and JupyterLab, each on a free port of this machine, and the programs that stand in for a kernel.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -18,6 +18,23 @@ async function start(program, args, options) {
     await exited;
   };
   return { line, stop };
+}
+
+/** A program that answers each line of its input with one line. */
+export class LineServer {
+  constructor([program, ...args], options) {
+    this.child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'], ...options });
+    this.answers = createInterface(this.child.stdout)[Symbol.asyncIterator]();
+  }
+
+  async ask(line) {
+    this.child.stdin.write(`${line}\n`);
+    const { value, done } = await this.answers.next();
+    if (done) throw new Error(`The engine exited instead of answering ${line}`);
+    return value;
+  }
+
+  stop() { this.child.kill(); }
 }
 
 /** Serves a folder below a path, as GitHub Pages does. The URL ends in a slash. */

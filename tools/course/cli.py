@@ -40,6 +40,7 @@ VERBS = {
     "node": ("workbench.node", "compile a node into a program that talks Maelstrom's protocol", False),
     "nbgrader": ("teaching.nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
     "bench": ("checks.bench", "run a benchmark", True),
+    "gallery": ("checks.gallery", "show how the wrong answers of a topic look to a learner: docs/failures.md", True),
     "new-course": ("authoring.new_course", "start a course of your own, with some of our lessons: docs/own-course.md", False),
     "new-lesson": ("authoring.new_lesson", "start a lesson: ./course new-lesson 16b-mine", False),
     "new-exercise": ("authoring.new_exercise", "start a graded exercise: ./course new-exercise 16b-greeting --topic greeting", False),
@@ -49,7 +50,7 @@ VERBS = {
 }
 NOT_WRITABLE = (errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOSPC, errno.EDQUOT, errno.ENOTDIR, errno.EEXIST)
 # They test our course and its library, and need what the installed package leaves out.
-CONTRIBUTORS = {"test", "lint", "bench"}
+CONTRIBUTORS = {"test", "lint", "bench", "gallery"}
 # They write into a course's folder, and the installed one is replaced at each update.
 AUTHORS = {"build", "site", "handout", "nbgrader", "new-lesson", "new-exercise"}
 if INSTALLED or not OURS:

@@ -1,13 +1,14 @@
 package distsys.exercise;
 
-import distsys.judge.submissions.Reference;
 import distsys.judge.grade.Exercise;
+import distsys.judge.submissions.Reference;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -33,7 +34,8 @@ public final class Answers {
         });
     }
 
-    static Path notebook(String exercise) {
+    /** The assignment with the reference answer. */
+    public static Path notebook(String exercise) {
         return SOLUTIONS.resolve(exercise).resolve(exercise + ".ipynb");
     }
 
@@ -67,6 +69,13 @@ public final class Answers {
         return ReflectionSupport.findAllClassesInPackage(place, c -> isFor(exercise, c), _ -> true).stream().findFirst()
                 .orElseThrow(() -> new IllegalStateException(exercise.id() + " is proven by nothing: write " + place + "." + name
                         + " with @Mutants(\"" + exercise.id() + "\") beside the tests"));
+    }
+
+    /** The mutants and the other classes in their file, by simple name. */
+    public static Map<String, Class<?>> beside(Exercise exercise) {
+        var all = new TreeMap<String, Class<?>>();
+        for (Class<?> type : holder(exercise).getDeclaredClasses()) all.put(type.getSimpleName(), type);
+        return all;
     }
 
     private static boolean isFor(Exercise exercise, Class<?> c) {

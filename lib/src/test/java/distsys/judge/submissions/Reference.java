@@ -13,6 +13,12 @@ public final class Reference {
         return String.join("\n", Notebook.read(notebook).cells().stream().filter(cell -> cell.contains("BEGIN SOLUTION")).toList());
     }
 
+    /** The imports of all cells, on one line. */
+    public static String imports(Path notebook) {
+        return String.join(" ", Notebook.read(notebook).cells().stream().flatMap(String::lines).filter(line -> line.startsWith("import "))
+                .map(line -> line.replaceFirst("//.*", "")).toList());
+    }
+
     /** The same as {@link #in}, with this source in place of the cell that defines the class. */
     public static Class<?> replaced(Path notebook, String exercise, String source) {
         Work read = Notebook.read(notebook);

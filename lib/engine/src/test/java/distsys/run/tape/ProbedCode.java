@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 /** Compiles classes in the default package, and loads them as the kernel does: with step counter, probes and source. */
 public final class ProbedCode extends ClassLoader {
 
-    private static final String PRELUDE = "import java.util.*; import java.util.function.*; import java.time.*; import distsys.model.*;\n";
+    private static final String PRELUDE = "import java.util.*; import java.util.function.*; import java.time.*; import distsys.model.*;";
     /** Shared, because a new one indexes every jar on the class path again. */
     private static final JavaFileManager FILES = ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null);
 
@@ -36,7 +36,12 @@ public final class ProbedCode extends ClassLoader {
 
     /** The packages java.util, java.util.function, java.time and distsys.model are imported. */
     public static ProbedCode of(String text) {
-        var code = new ProbedCode(compile(PRELUDE + text), true);
+        return of(PRELUDE, text);
+    }
+
+    /** @param imports on one line */
+    public static ProbedCode of(String imports, String text) {
+        var code = new ProbedCode(compile(imports + "\n" + text), true);
         var source = new Source(code.classes.keySet().iterator().next().split("\\$")[0], text, 1, 1);
         for (String name : code.classes.keySet()) Sources.register(code, name, source);
         return code;
