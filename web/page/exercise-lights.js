@@ -23,13 +23,15 @@ const decorations = StateField.define({
 });
 
 /** The node's last earlier writes of the fields and disk keys that this step's lines mention. Those that a crash erased come first. */
-function earlierWrites({ step, node, lines, fields }, files) {
+function earlierWrites({ step, node, lines, fields, related }, files) {
   const words = new Set(lines.flatMap(line => line.source.text.replace(/\/\/.*/, '').match(/"[^"]*"|[\w$]+/g) ?? []));
   const visits = files.flatMap(file => file.lines).flatMap(line => line.passes)
-    .filter(pass => node && pass.step.node === node && pass.step.index < step).flatMap(pass => pass.visits);
+    .filter(pass => node ? pass.step.node === node && pass.step.index < step : related?.includes(pass.step)).flatMap(pass => pass.visits);
   const latest = new Map(visits.sort((a, b) => a.index - b.index).flatMap(visit =>
     visit.notes.filter(note => note.kind === 'field' || note.kind === 'disk').map(note => [note.name, { ...note, visit }])));
-  return fields.flatMap(({ name, value, before }) => {
+  // Outside a run, the table of calls says which earlier ones changed the same object.
+  const known = node ? fields : [...latest.values()].map(({ name, value }) => ({ name, before: value }));
+  return known.flatMap(({ name, value, before }) => {
     const write = latest.get(name), isLost = value === 'lost in a crash';
     if (!write || !words.has(name.replace(/^disk\[(.*)]$/, '$1')) || lines.some(line => line.source === write.visit.line)) return [];
     // A field with another value has been reset by a restart, or changed by code that is not recorded.

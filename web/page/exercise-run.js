@@ -1,13 +1,14 @@
-// The run behind a verdict. It is the whole debugger, of which exercise.css hides the listing until the learner asks for it.
+// The run behind a verdict. It is the whole debugger, of which exercise-run.css shows a failure's story, the cluster, or all.
 import { connect } from './extensions/distsys-course/static/live.js';
 import { element, show } from './outputs.js';
 
 export class RunPanel {
   title = element('h2', {});
   toggle = element('button', { className: 'ex-quiet', hidden: true, onclick: () => this.expand(!this.isExpanded) }, 'Open the debugger');
+  stepper = element('button', { className: 'ex-quiet', hidden: true, onclick: () => this.tell(!this.isTelling) });
   place = element('div', { className: 'ex-view' });
-  element = element('div', { className: 'ex-run', hidden: true }, element('div', { className: 'ex-bar' }, this.title, this.toggle),
-    this.place);
+  element = element('div', { className: 'ex-run', hidden: true },
+    element('div', { className: 'ex-bar' }, this.title, this.stepper, this.toggle), this.place);
   /** What the debugger has last reported. */
   moment = null;
 
@@ -24,6 +25,18 @@ export class RunPanel {
 
   get isExpanded() { return this.element.classList.contains('ex-expanded'); }
 
+  get isTelling() { return this.element.classList.contains('ex-telling'); }
+
+  /** Shows the story of the failure, or else the cluster and its controls. */
+  tell(isWanted) {
+    this.element.classList.toggle('ex-telling', isWanted);
+    this.stepper.textContent = isWanted ? 'Step through' : 'Back to the story';
+    const { player, changer } = this.place.querySelector('.ds-view') ?? {};
+    player?.play(false);
+    if (isWanted && player?.film !== player?.original) changer.retreat(1);
+    this.place.scrollTop = 0;
+  }
+
   expand(isWanted) {
     this.element.classList.toggle('ex-expanded', isWanted);
     this.toggle.textContent = isWanted ? 'Back to the editor' : 'Open the debugger';
@@ -33,7 +46,8 @@ export class RunPanel {
   clear() {
     if (this.isExpanded) this.expand(false);
     this.wanted = this.moment = null;
-    this.element.hidden = this.toggle.hidden = true;
+    this.element.hidden = this.toggle.hidden = this.stepper.hidden = true;
+    this.element.ariaBusy = null;
     this.place.replaceChildren();
     this.onMoment();
   }
@@ -43,6 +57,7 @@ export class RunPanel {
     this.clear();
     this.wanted = answer;
     this.element.hidden = false;
+    this.element.ariaBusy = 'true';
     this.title.textContent = title;
     this.place.append(element('p', { className: 'note' }, 'Replaying it…'));
     try {
@@ -51,21 +66,27 @@ export class RunPanel {
       this.element.hidden = !html;
       this.place.replaceChildren();
       if (html) show(this.place, 'display', { 'text/html': html });
+      this.stepper.hidden = !this.place.querySelector('.ds-lead-up, .ds-call-table');
+      this.tell(!this.stepper.hidden);
       for (const output of this.place.querySelectorAll('distsys-live')) {
         if (this.wanted === answer) await connect(output, question => this.runner.answer(question), answer);
       }
-      if (this.wanted === answer) this.openCode();
+      if (this.wanted === answer) await this.openCode();
     } catch (problem) {
       if (this.wanted === answer) this.place.replaceChildren(element('p', { className: 'note' }, problem.message));
     }
+    if (this.wanted === answer) this.element.ariaBusy = null;
   }
 
-  /** A run in which none of the learner's lines ran may have a button for the check's own calls instead. */
-  openCode() {
+  /** Lights the lines of the story's last call or step, without moving on from the story. */
+  async openCode() {
     if (this.place.querySelector('.ds-room')) return;  // an outage has no decisive step, so lit lines would blame an arbitrary method
-    const view = this.place.querySelector('.ds-view');
-    if (view && !view.player) view.addEventListener('ds-ready', () => this.openCode(), { once: true });
-    else if (view?.fetchCode) view.player.showCode();
-    else this.place.querySelector('.ds-opener > [aria-expanded=false]')?.click();
+    const view = this.place.querySelector('.ds-view'), calls = this.place.querySelector('distsys-live[name^=calls]');
+    if (view && !view.player) await new Promise(ready => view.addEventListener('ds-ready', ready, { once: true }));
+    if (view?.fetchCode) {
+      const last = [...view.querySelectorAll('[data-yours]')].at(-1);
+      await (last ? view.player.explain(Number(last.dataset.step)) : view.player.showCode());
+    }
+    if (!view?.fetchCode || calls?.querySelector('table')) await calls?.showCall?.();
   }
 }

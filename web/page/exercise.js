@@ -10,8 +10,9 @@ import settings from './settings.js';
 
 const address = path => new URL(path, import.meta.url), json = async path => (await fetch(address(path))).json();
 /** What distsys.judge.grade.Stages prints, and the paths of the site's worked solutions. */
-const [catalog, solutions] = await Promise.all([json('stages.json'), json('solutions/index.json'), new Promise((onload, onerror) =>
-  document.head.append(element('link', { rel: 'stylesheet', href: address('../assets/exercise.css'), onload, onerror })))]);
+const [catalog, solutions] = await Promise.all([json('stages.json'), json('solutions/index.json'),
+  ...['exercise', 'exercise-run'].map(name => new Promise((onload, onerror) =>
+    document.head.append(element('link', { rel: 'stylesheet', href: address(`../assets/${name}.css`), onload, onerror }))))]);
 
 /** As in exercise.css: below this width, the columns are stacked. */
 const NARROW = matchMedia('(max-width: 60rem)');
@@ -319,8 +320,8 @@ export class Screen {
     const { result } = this, about = row && row.key !== result.shown && row.state !== 'passed' ? row : result;
     const points = result.of && !result.label.includes('point') ? ` · ${result.points} of ${counted(result.of, 'point')}` : '';
     this.row = row;
-    this.say(result.passed ? 'passed' : 'failed', result.label + points, about.headline || about.sentence || '', about.detail,
-      result.explanation);
+    this.say(result.passed ? 'passed' : 'failed', result.label + points, about.headline || about.sentence || '',
+      !result.passed && row?.expectation?.replace(/^e/, 'E'), about.detail, result.explanation);
     const ordered = ['failed', 'untested', 'passed'].flatMap(state => result.rows.filter(one => one.state === state));
     refill(this.rows, ordered.map(one => {
       const hasPassed = one.state === 'passed', opens = !hasPassed || result.passed && one.hasRun;
@@ -348,7 +349,7 @@ export class Screen {
     return this.key.replaceChildren(...[...new Set(marks.map(mark => mark.kind))].map(kind => part('span', kind, words[kind])),
       marks.some(mark => mark.skipped?.length) ? element('s', {}, 'skipped') : '',
       marks.length ? '' : 'None of these lines ran in this step.',
-      moment.isWrong ? part('b', 'failed', '✗ This step breaks the rule') : '');
+      moment.isWrong && !marks.some(mark => mark.kind === 'threw') ? 'The failure shows here. Its cause may be earlier.' : '');
   }
 
   /** `more` follows the hints that have been uncovered. */

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The engine of {@code ./course gallery}. It answers each line of JSON with one line. A request with the key {@code gallery} lists an
@@ -66,17 +67,23 @@ final class Gallery {
         var all = new ArrayList<Exhibit>();
         Stages.of(exercise).stream().skip(1).forEach(stage ->
                 all.add(new Exhibit(exercise.id(), UNFINISHED + stage.id(), "has not begun this task: " + stage.task())));
-        for (Class<?> type : Answers.beside(exercise).values()) {
-            Mutant mutant = type.getAnnotation(Mutant.class);
-            if (mutant != null) all.add(new Exhibit(exercise.id(), type.getSimpleName(), mutant.value()));
+        var mistakes = new TreeMap<String, String>();
+        for (Stage stage : Stages.of(exercise)) {
+            for (Rule rule : stage.rules()) mistakes.put(rule.mutant(), "breaks this rule: " + rule.value());
         }
+        Answers.beside(exercise).forEach((name, type) -> {
+            if (type.isAnnotationPresent(Mutant.class)) mistakes.put(name, type.getAnnotation(Mutant.class).value());
+        });
+        mistakes.forEach((name, mistake) -> all.add(new Exhibit(exercise.id(), name, mistake)));
         return all;
     }
 
     private static Answer load(Exercise exercise, String name) throws IOException, ClassNotFoundException {
         Class<?> mutant = Answers.beside(exercise).get(name);
         String source = mutant != null ? ProbedMutants.source(mutant) : Files.readString(file(exercise, name));
-        Class<?> type = mutant != null ? ProbedMutants.copy(mutant, exercise) : compiled(exercise, source);
+        // An incident's mutants use the exercise's own object, which a copy of their package would not recognize.
+        Class<?> type = mutant == null ? compiled(exercise, source)
+                : exercise.decisiveProperty().isEmpty() ? ProbedMutants.copy(mutant, exercise) : mutant;
         return new Answer(exercise, () -> type, source, Progress.nowhere());
     }
 
@@ -100,6 +107,6 @@ final class Gallery {
         String verdict = attempt.label() + ". " + attempt.headline() + " " + attempt.detail() + "\n" + attempt.shown().expectation();
         // An incident's screen opens only after a shift has been played.
         return Map.of("stage", attempt.stage(), "verdict", verdict.strip(), "hasScreen", !answer.hasDecisiveProperty(),
-                "story", "");
+                "story", attempt.isPassed() ? "" : attempt.run(attempt.shown()).story());
     }
 }

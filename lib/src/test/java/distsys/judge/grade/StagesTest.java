@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +67,21 @@ class StagesTest {
             for (int i = 0; i < Depth.of(stages.size() - 1, stages.size()); i++) {     // the last stage runs the whole visible check
                 passes(i + 1, exercise, compiled(exercise.id(), FROM_THE_CORE.resolve(exercise.id(), stages.get(i).id() + ".jsh")));
             }
+        }));
+    }
+
+    @Tag("slow")
+    @TestFactory Stream<DynamicTest> eachRuleOfATaskHasAWrongAnswerThatFailsInThatStage() {
+        return staged().map(exercise -> dynamicTest(exercise.id(), () -> {
+            List<Stage> stages = Stages.of(exercise);
+            Map<String, Class<?>> answers = Answers.beside(exercise);
+            assertAll(stages.stream().flatMap(stage -> Stream.of(stage.rules()).map(rule -> () -> {
+                String name = stage.id() + ": " + rule.mutant();
+                assertTrue(answers.containsKey(rule.mutant()), name + " is not among the mutants");
+                Attempt attempt = Answer.of(exercise, answers.get(rule.mutant()), Progress.nowhere()).check(stages.indexOf(stage));
+                assertEquals(stages.indexOf(stage), attempt.stagesPassed(), name + " got " + attempt.label() + ". " + attempt.headline());
+                assertTrue(attempt.shown().hasRun(), name + " was not judged: " + attempt.headline());
+            })));
         }));
     }
 

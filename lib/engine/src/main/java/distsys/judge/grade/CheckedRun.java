@@ -3,7 +3,6 @@ package distsys.judge.grade;
 import distsys.model.Steps;
 import distsys.run.Fault;
 import distsys.run.Prints;
-import distsys.run.Settings;
 import distsys.run.tape.Recording;
 import distsys.run.tape.Replay;
 import distsys.run.tape.Sources;
@@ -13,18 +12,23 @@ import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
 import distsys.see.touch.OfferedCalls;
 import distsys.see.touch.Touchable;
+import distsys.see.view.CallTable;
 import distsys.see.view.Calls;
 import distsys.see.view.Description;
+import distsys.see.view.Evidence;
 import distsys.see.view.View;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +37,9 @@ import java.util.function.Supplier;
  * {@link Trial#run}, but not for the explorer's runs and workloads.
  */
 final class CheckedRun implements Experiment {
+
+    /** Of a run, and for a table, only this many calls are recorded: the last ones. */
+    private static final int CALLS_IN_RUN = 20_000, CALLS_FOR_TABLE = 300;
 
     private final Answer answer;
     private final Scope scope;
@@ -44,6 +51,9 @@ final class CheckedRun implements Experiment {
     private Called called;
     /** Null unless the run has already been repeated, and gave an illustration. */
     private Supplier<Shown> illustrated;
+    private Clues clues = Clues.NONE;
+    /** The trial, repeated without changes; null until it is needed. */
+    private Tap repeated;
 
     /** When the check calls the answer, relative to the run that is shown. */
     private enum Called { DURING, ALSO_AFTER, ONLY_OUTSIDE }
@@ -60,14 +70,21 @@ final class CheckedRun implements Experiment {
         if (row.hasRun() && f.told() == null && f.trace() == null) {
             return passing(answer, f.key(), row.state() == Row.State.PASSED ? "Your code at work" : "What your code does so far");
         }
+        Clues clues = row.clues();
         if (row.scope().isOfStage() && f.told() != null) {
             // For a quick verdict, a stage has not kept the nodes' fields.
             try (Prints prints = Prints.leftOut()) {
-                Finding again = Sitting.of(answer.exercise, answer.subject(), row.scope().only(f.told()), prints, f.key(), null);
-                if (again.headline().equals(f.headline())) f = again;
+                Judgement again = Sitting.judgement(answer.exercise, answer.subject(), row.scope().only(f.told()), prints, f.key(), null);
+                if (again.finding().headline().equals(f.headline())) {
+                    f = again.finding();
+                    clues = again.clues();
+                }
             }
         }
-        return new CheckedRun(answer, row.scope(), f, "The run that failed");
+        if (f.told() != null && !clues.rest().isEmpty()) f = f.on(f.told(), clues.completing(f.trace()));
+        var run = new CheckedRun(answer, row.scope(), f, "The run that failed");
+        run.clues = clues;
+        return run;
     }
 
     /** The property's run on the first seed: its first simulation, unless it calls {@link Trial#showLast}. */
@@ -102,33 +119,91 @@ final class CheckedRun implements Experiment {
     String picture() {
         if (finding.trace() == null || finding.trace().events().isEmpty()) return illustration();
         if (SpaceTime.of(finding.trace()).isBlank()) return "";
-        List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding) : List.of();
-        Description look = answer.exercise.view();
-        View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
-        Shown chosen = isFailure() ? answer.exercise.picture(finding.trace(), marks) : null;
-        if (chosen != null) view = view.openingAs(chosen.html());
+        View view = view();
         if (finding.told() == null || !hasHandlers(finding)) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);
+    }
+
+    private View view() {
+        List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding, clues.overdue()) : List.of();
+        Description look = answer.exercise.view();
+        View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
+        if (!isFailure()) return view;
+        boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
+        view = view.explaining(new Evidence(answer.type().getSimpleName(), finding.shownHeadline(), isAtEvent, clues.events(),
+                clues.overdue(), callsInRun()));
+        Shown chosen = answer.exercise.picture(finding.trace(), marks);
+        return chosen == null ? view : view.openingAs(chosen.html());
+    }
+
+    /** The steps and the calls that led to the failure, as plain text; empty if there are none. */
+    String story() {
+        boolean hasSteps = isFailure() && finding.trace() != null && !finding.trace().events().isEmpty();
+        return ((hasSteps ? view().storyText() : "") + "\n" + callTable().map(CallTable::text).orElse("")).strip();
+    }
+
+    private List<Evidence.Call> callsInRun() {
+        if (!hasCalls() || !hasHandlers(finding) || finding.trace().isExplored()) return List.of();
+        try {
+            Tap.Span span = repeated().calls.get(finding.trace().digest());
+            return span == null || span.isEmpty() ? List.of() : logged(span.lastOnly(CALLS_IN_RUN)::contains).calls;
+        } catch (RuntimeException | Steps.StepsExhausted e) {       // the story stands without them
+            return List.of();
+        }
+    }
+
+    private Optional<CallTable> callTable() {
+        if (!hasCalls() || called() == Called.DURING) return Optional.empty();
+        try {
+            Tap tap = repeated();
+            if (tap.fault == null) return Optional.empty();
+            Map<Long, String> named = tap.fault instanceof Violation v ? v.clues().calls() : Map.of();
+            long last = named.isEmpty() ? tap.subject.calls() : Collections.max(named.keySet());
+            Tap.Span span = new Tap.Span(called() == Called.ALSO_AFTER ? tap.callsAfter : 0, last).lastOnly(CALLS_FOR_TABLE);
+            CallLog log = logged(call -> span.contains(call) || named.containsKey(call));
+            return log.calls.isEmpty() ? Optional.empty() : Optional.of(new CallTable(log.calls, named, log::later, finding.headline()));
+        } catch (RuntimeException | Steps.StepsExhausted e) {       // the verdict stands without a table
+            return Optional.empty();
+        }
+    }
+
+    /** An unwritten method needs no story, and an incident has its dashboard. */
+    private boolean hasCalls() {
+        return isFailure() && finding.told() != null && answer.exercise.type().isInterface() && !answer.hasDecisiveProperty()
+                && !finding.headline().equals(Finding.NO_ANSWER);
+    }
+
+    private CallLog logged(LongPredicate wanted) {
+        LocalSubject<?> subject = answer.subject();
+        subject.log = new CallLog(wanted);
+        judge(subject, List.of());
+        return subject.log;
+    }
+
+    private Tap repeated() {
+        if (repeated == null) repeated = judge(List.of());
+        return repeated;
     }
 
     /** What the check gave to {@link Trial#illustrate}, as HTML; empty if nothing. */
     private String illustration() {
         if (finding.told() == null || !scope.isOfStage() && !answer.hasDecisiveProperty()) return "";
         try {
-            Supplier<Shown> picture = illustrated != null ? illustrated : judge(List.of()).illustration;
+            Supplier<Shown> picture = illustrated != null ? illustrated : repeated().illustration;
             return picture == null ? "" : picture.get().html();
         } catch (RuntimeException | Steps.StepsExhausted e) {       // the verdict stands without a picture
             return "";
         }
     }
 
-    /** The button for the calls that the check made outside the run; empty if there are none. */
+    /** The table and the button for the calls that the check made outside the run; empty if there are none. */
     String calls() {
         if (!hasSource() || called() == Called.DURING) return "";
         String failure = (finding.shownHeadline() + " " + finding.detail()).strip();
         return OfferedCalls.offer(identity(), called() == Called.ALSO_AFTER ? "Calls after the run" : "Code",
-                new Calls("The calls that the check made", failure, Replay.ofCalls(this::repeat)));
+                new Calls("The calls that the check made", failure, Replay.ofCalls(this::repeat)),
+                callTable().map(CallTable::html).orElse(""));
     }
 
     /** Null unless it is a failure with a trace. */
@@ -198,8 +273,8 @@ final class CheckedRun implements Experiment {
         Trace trace = finding.trace();
         if (!answer.exercise.type().isInterface() || trace.isExplored() || !trace.keptOfKind(Kind.FAIL).isEmpty()) return Called.DURING;
         try {
-            Tap tap = judge(List.of());
-            if (tap.withoutCalls.contains(trace.digest())) return Called.ONLY_OUTSIDE;
+            Tap tap = repeated();
+            if (tap.calls.containsKey(trace.digest()) && tap.calls.get(trace.digest()).isEmpty()) return Called.ONLY_OUTSIDE;
             return !tap.traces.isEmpty() && tap.subject.calls() > tap.callsAfter ? Called.ALSO_AFTER : Called.DURING;
         } catch (RuntimeException | Steps.StepsExhausted e) {       // the report stands without this replay
             return Called.DURING;
@@ -224,9 +299,12 @@ final class CheckedRun implements Experiment {
     }
 
     private Tap judge(List<Fault> changes) {
+        return judge(answer.subject(), changes);
+    }
+
+    private Tap judge(LocalSubject<?> subject, List<Fault> changes) {
         Exercise exercise = answer.exercise;
         Method property = Grader.method(exercise, finding.key());
-        LocalSubject<?> subject = answer.subject();
         var tap = new Tap(subject, place, changes);
         try (Prints prints = Prints.leftOut()) {
             var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope,
@@ -236,51 +314,5 @@ final class CheckedRun implements Experiment {
             // A property may go on to judge its runs together, which means nothing for a single one.
         }
         return tap;
-    }
-
-    /** Sees the simulations of one trial, and adds faults to one of them. */
-    static final class Tap {
-
-        private final int place;
-        private final List<Fault> changes;
-        private final List<Trace> traces = new ArrayList<>();
-        private final LocalSubject<?> subject;
-        /** The digests of the simulations during which the answer was not called. */
-        private final List<Long> withoutCalls = new ArrayList<>();
-        private long callsBefore, callsAfter;
-        /** Null until a run has been judged, whichever engine made it. */
-        private Trace shown;
-        private Supplier<Shown> illustration;
-        private Error fault;
-
-        private Tap(LocalSubject<?> subject, int place, List<Fault> changes) {
-            this.subject = subject;
-            this.place = place;
-            this.changes = changes;
-        }
-
-        Settings before(Settings settings) {
-            callsBefore = subject.calls();
-            return traces.size() == place ? settings.withMore(changes) : settings;
-        }
-
-        void after(Trace trace) {
-            traces.add(trace);
-            callsAfter = subject.calls();
-            if (callsAfter == callsBefore) withoutCalls.add(trace.digest());
-        }
-
-        void illustrate(Supplier<Shown> picture) {
-            illustration = picture;
-        }
-
-        void saw(Trace trace, boolean replacesEarlier) {
-            if (shown == null || replacesEarlier) shown = trace;
-        }
-
-        /** @param found null if the property holds */
-        void judged(Error found) {
-            fault = found;
-        }
     }
 }

@@ -2,6 +2,7 @@ package distsys.judge.grade;
 
 import distsys.model.NodeId;
 import distsys.see.view.Description.Mark;
+import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -17,8 +18,14 @@ final class DecisiveStep {
     /**
      * The events that the check names. If it names none, something usually failed to happen, and the last chance for it was the last step
      * of the node that it blames. A handler's failure needs no mark.
+     *
+     * @param overdue null unless a deadline was missed
      */
-    static List<Mark> marks(Finding f) {
+    static List<Mark> marks(Finding f, Overdue overdue) {
+        if (overdue != null) {
+            return f.trace().events().reversed().stream().filter(e -> e.kind().runsHandler() && e.time() <= overdue.until()).limit(1)
+                    .map(last -> new Mark(last::equals, f.shownHeadline() + " The time is up after this step.", true)).toList();
+        }
         var marks = new ArrayList<Mark>();
         for (long event : f.marked()) {
             boolean isLast = marks.size() == f.marked().size() - 1;

@@ -59,6 +59,10 @@ record Judgement(Method property, Result result, Trials<?> trials) {
         return all.stream().map(j -> j.finding(violated)).toList();
     }
 
+    Clues clues() {
+        return result instanceof Violated(Violation v) ? v.clues() : Clues.NONE;
+    }
+
     Finding finding() {
         return finding(List.of());
     }

@@ -37,6 +37,8 @@ public final class LocalSubject<T> implements Subject<T> {
     /** In this run. Each stands for another JVM: see {@link IterationOrder}. */
     private int objects;
     private long calls;
+    /** Null unless a failure is repeated for its story. */
+    CallLog log;
 
     private LocalSubject(Class<T> type, Constructor<?> constructor) {
         this.type = type;
@@ -109,13 +111,19 @@ public final class LocalSubject<T> implements Subject<T> {
     /** A new object; an interface's comes guarded. */
     @Override public T make(Object... arguments) {
         int jvm = objects++;
-        Object made = guarded(jvm, () -> "new " + constructor.getDeclaringClass().getSimpleName() + "(" + listed(arguments) + ")",
-                () -> constructor.newInstance(arguments));
+        String name = "new " + constructor.getDeclaringClass().getSimpleName();
+        Supplier<Object> making = () -> guarded(jvm, () -> name + "(" + listed(arguments) + ")", () -> constructor.newInstance(arguments));
+        Object made = log == null ? making.get() : log.record(calls + 1, jvm, null, name, arguments, false, making);
         outside.meet(constructor.getDeclaringClass());
         if (!type.isInterface()) return type.cast(made);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, method, args) -> guarded(jvm, () -> call(method, args),
-                        () -> read(() -> call(method, args), called(method, made).invoke(made, args)))));
+                (_, method, args) -> log == null ? invoke(jvm, made, method, args)
+                        : log.record(calls + 1, jvm, made, method.getName(), args, method.getReturnType() != void.class,
+                                () -> invoke(jvm, made, method, args))));
+    }
+
+    private Object invoke(int jvm, Object made, Method method, Object[] args) {
+        return guarded(jvm, () -> call(method, args), () -> read(() -> call(method, args), called(method, made).invoke(made, args)));
     }
 
     /** The learner's method, whether or not the class says {@code implements}. */

@@ -11,7 +11,11 @@ import java.util.Locale;
  * @param untested why it held without being put to the test; usually empty
  * @param hints    all of them, from a nudge to nearly the answer
  */
-record Row(Finding finding, Scope scope, String untested, List<String> hints) {
+record Row(Finding finding, Scope scope, String untested, List<String> hints, Clues clues) {
+
+    Row(Finding finding, Scope scope, String untested, List<String> hints) {
+        this(finding, scope, untested, hints, Clues.NONE);
+    }
 
     /** From the most urgent to the least. */
     enum State {
@@ -39,7 +43,7 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints) {
             String untested = f.verdict() == Verdict.PASS && !isSolved ? judgements.get(rows.size()).trials().untested() : "";
             List<String> hints = f.verdict() == Verdict.FAIL ? Hints.of(exercise, findings, f) : List.of();
             if (!untested.isEmpty()) hints = List.of("This cannot be tested yet, because " + untested + ". Get that working first.");
-            rows.add(new Row(f, scope, untested, hints));
+            rows.add(new Row(f, scope, untested, hints, judgements.isEmpty() ? Clues.NONE : judgements.get(rows.size()).clues()));
         }
         return rows;
     }

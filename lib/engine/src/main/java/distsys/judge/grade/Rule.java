@@ -4,7 +4,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A rule that an exercise's text states. It stands on the {@link Property} that checks it. */
+/** A rule that an exercise's text states. It stands on the {@link Property} or {@link Stage} that checks it. */
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Rule {

@@ -49,7 +49,12 @@ final class Sitting {
      * @param only the one run to make, whose result is in {@link Finding#outcomes()} and not in the verdict; null for all of the scope
      */
     static Finding of(Exercise exercise, Subject<?> subject, Scope scope, Prints prints, String property, Told only) {
-        return new Sitting(exercise, subject, scope, prints, only).judge(Grader.method(exercise, property)).finding();
+        return judgement(exercise, subject, scope, prints, property, only).finding();
+    }
+
+    /** The same before it is flattened. */
+    static Judgement judgement(Exercise exercise, Subject<?> subject, Scope scope, Prints prints, String property, Told only) {
+        return new Sitting(exercise, subject, scope, prints, only).judge(Grader.method(exercise, property));
     }
 
     /** @param shared the runs that earlier stages have made for this answer; this stage's are added */

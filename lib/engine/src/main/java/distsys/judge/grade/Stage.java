@@ -34,6 +34,9 @@ public @interface Stage {
      */
     String[] checks();
 
+    /** What the task asks for. Each rule's wrong answer must pass the earlier stages and fail this one. */
+    Rule[] rules() default {};
+
     /** The title of the run that is shown on passing: what to watch for. It must hold for any answer that passes. */
     String shows() default "Your code at work";
 

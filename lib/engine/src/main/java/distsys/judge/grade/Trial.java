@@ -47,7 +47,7 @@ public final class Trial<T> {
     private boolean acted, tested, showsLast;
     private long digest, events;
     /** Null unless a learner is touching this run. */
-    private CheckedRun.Tap tap;
+    private Tap tap;
     /** In order, including those that another property has made for it. */
     private final List<Simulated> simulations = new ArrayList<>();
     /** The faults to add to each simulation, in the same order. */
@@ -67,7 +67,7 @@ public final class Trial<T> {
         subject.begin();
     }
 
-    Trial<T> through(CheckedRun.Tap changing) {
+    Trial<T> through(Tap changing) {
         tap = changing;
         return this;
     }
@@ -193,6 +193,7 @@ public final class Trial<T> {
         Settings planned = plan.applyTo(settings), changed = tap == null ? planned : tap.before(planned);
         Simulation<N> simulation = nemesis == null ? Simulation.among(members, ids.size(), changed, ids, factories, () -> false)
                 : Steering.simulation(members, changed, ids, factories, nemesis);
+        if (tap != null) tap.during(simulation);
         Outcome<N> outcome = simulation.run();
         Trace readable = subject.readable(outcome.trace());
         if (tap != null) tap.after(readable);
@@ -279,6 +280,11 @@ public final class Trial<T> {
     /** Whether this trial is a repeat for display. An illustration cannot call the answer, so a check prepares it only then. */
     public boolean isIllustrated() {
         return tap != null;
+    }
+
+    /** Identifies the latest call to the answer, for {@link Violation#becauseOfCall}. */
+    public long lastCall() {
+        return tap == null ? 0 : tap.subject.calls();
     }
 
     boolean wasTested() {

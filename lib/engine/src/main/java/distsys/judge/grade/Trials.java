@@ -49,7 +49,7 @@ public final class Trials<T> {
     private String untested = "";
     private boolean acted, tested;
     /** Null unless a learner is touching or debugging the only run. */
-    private CheckedRun.Tap tap;
+    private Tap tap;
 
     /**
      * @param steps  that the learner's code may take in all
@@ -67,7 +67,7 @@ public final class Trials<T> {
         this.scope = scope;
     }
 
-    Trials<T> through(CheckedRun.Tap changing) {
+    Trials<T> through(Tap changing) {
         tap = changing;
         return this;
     }

@@ -1,8 +1,11 @@
 package distsys.judge.grade;
 
+import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -11,14 +14,16 @@ import java.util.stream.Stream;
  */
 public final class Violation extends Error {
     private static final long serialVersionUID = 1;
+    private static final Set<Kind> EFFECTS = Set.of(Kind.SEND, Kind.SET, Kind.CANCEL, Kind.LOG, Kind.SYNC);
 
     private final String headline, detail, expected, got;
     private final transient Trace trace;
     private final transient List<Long> marked;
     private final transient List<String> properties;
+    private final transient Clues clues;
 
     private Violation(String headline, String detail, String expected, String got, Trace trace, List<Long> marked,
-                      List<String> properties) {
+                      List<String> properties, Clues clues) {
         super(headline + " " + detail, null, false, false);         // no stack trace: it would name our code, not theirs
         this.headline = headline;
         this.detail = detail;
@@ -27,16 +32,17 @@ public final class Violation extends Error {
         this.trace = trace;
         this.marked = marked;
         this.properties = properties;
+        this.clues = clues;
     }
 
     /** {@code broken("Mutual exclusion broke.", "n2 entered at 14 ms while n0 was inside since 11 ms.")}. */
     public static Violation broken(String headline, String detail) {
-        return new Violation(headline, detail, "", "", null, List.of(), List.of());
+        return new Violation(headline, detail, "", "", null, List.of(), List.of(), Clues.NONE);
     }
 
     /** What the property asks for, and what came instead. */
     public Violation expected(Object expected, Object got) {
-        return new Violation(headline, detail, String.valueOf(expected), String.valueOf(got), trace, marked, properties);
+        return new Violation(headline, detail, String.valueOf(expected), String.valueOf(got), trace, marked, properties, clues);
     }
 
     /**
@@ -44,7 +50,7 @@ public final class Violation extends Error {
      * their points, but if a named one fails too, the report says that they could not be judged.
      */
     public Violation against(String... properties) {
-        return new Violation(headline, detail, expected, got, trace, marked, List.of(properties));
+        return new Violation(headline, detail, expected, got, trace, marked, List.of(properties), clues);
     }
 
     /** Whether it breaks no rule of {@code property}, but one of another that has failed. */
@@ -54,12 +60,13 @@ public final class Violation extends Error {
 
     /** The same, with one more sentence. */
     Violation adding(String sentence) {
-        return new Violation(headline, detail + " " + sentence, expected, got, trace, marked, properties);
+        return new Violation(headline, detail + " " + sentence, expected, got, trace, marked, properties, clues);
     }
 
     /** The run, and the events the sentence speaks of. */
     public Violation in(Trace trace, Event... marked) {
-        return new Violation(headline, detail, expected, got, trace, Stream.of(marked).map(Event::seq).toList(), properties);
+        return new Violation(headline, detail, expected, got, trace, Stream.of(marked).map(Event::seq).toList(), properties,
+                clues.withRest(List.of()));
     }
 
     /** The run up to the last of these events: for safety nothing that comes later matters. */
@@ -68,12 +75,48 @@ public final class Violation extends Error {
         var events = trace.events().stream().filter(e -> e.seq() <= last).toList();
         var changes = new TreeMap<>(trace.changes());
         changes.tailMap(last, false).clear();
-        return in(new Trace(trace.settings(), trace.nodes(), events, changes, trace.clocks(), trace.digest(), events.size()), marked);
+        List<Event> rest = trace.events().subList(events.size(), trace.events().size()).stream()
+                .takeWhile(e -> EFFECTS.contains(e.kind())).toList();
+        return in(new Trace(trace.settings(), trace.nodes(), events, changes, trace.clocks(), trace.digest(), events.size()), marked)
+                .with(clues.withRest(rest));
     }
 
     /** How the run begins, so many events of it: where a run does not end, more says nothing new. */
     public Violation beginning(Trace trace, int events) {
         return upTo(trace, trace.events().get(Math.min(events, trace.events().size()) - 1));
+    }
+
+    /**
+     * Puts the step with this event into the failure's story.
+     *
+     * @param event  is ignored if null, so a search that has found nothing needs no special case
+     * @param remark a sentence on why it matters, which must be true for any answer; may be empty
+     */
+    public Violation because(Event event, String remark) {
+        return event == null ? this : with(clues.withEvent(event.seq(), remark));
+    }
+
+    /** The same for the table of calls, which ends with the last that is named. {@code call} is from {@link Trial#lastCall}. */
+    public Violation becauseOfCall(long call, String remark) {
+        return with(clues.withCall(call, remark));
+    }
+
+    /**
+     * A deadline was missed. The story shows what the answer did in this stretch, and ends with it.
+     *
+     * @param from    in nanoseconds, as is {@code until}
+     * @param missing completes "From 1 s to 2 s, …", as in {@code no server was promoted}
+     */
+    public Violation overdue(long from, long until, String missing) {
+        return with(clues.withOverdue(new Overdue(from, until, missing)));
+    }
+
+    private Violation with(Clues more) {
+        return new Violation(headline, detail, expected, got, trace, marked, properties, more);
+    }
+
+    Clues clues() {
+        return clues;
     }
 
     /** The name of the breach, a short sentence. */

@@ -766,6 +766,11 @@ public final class Simulation<N extends Node<?>> {
         struck.set(struck.lastIndexOf(cut), new Fault.Cut(cut.at(), Duration.ofNanos(now), cut.from(), cut.to(), cut.oneWay()));
     }
 
+    /** The number of the last event that has been kept so far, or {@link Event#NONE}. */
+    public long latestEvent() {
+        return events().isEmpty() ? Event.NONE : events().getLast().seq();
+    }
+
     /** The events that have been kept so far. The list grows with the run. */
     List<Event> events() {
         return recorder.events();

@@ -23,8 +23,8 @@ public final class Call {
     private final FieldWatch fields;
     private int line, position = -1;
     private Pass pass;
-    /** The operands of a comparison of longs or floating-point numbers, whose result the next jump tests. */
-    private Number left, right;
+    /** The operands of a comparison of longs, floating-point numbers or durations, whose result the next jump tests. */
+    private Object left, right;
     private Throwable lastThrown;
     /** The local variables that hold arrays; null if none has. */
     private Map<String, Object> arrays;
@@ -111,7 +111,7 @@ public final class Call {
         note(new Assigned(isOwn ? Target.FIELD : Target.OTHER_FIELD, name, text(value)));
     }
 
-    void compared(Number first, Number second) {
+    void compared(Object first, Object second) {
         left = first;
         right = second;
     }

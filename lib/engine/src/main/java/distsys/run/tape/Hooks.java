@@ -65,6 +65,11 @@ public final class Hooks {
         if (isRecording(call)) call.jump(id, left == right ? 0 : 1, call.text(left), call.text(right));
     }
 
+    /** The next jump tests the result of comparing these durations. */
+    public static void durations(Object left, Object right, Call call) {
+        if (isRecording(call)) call.compared(call.text(left), call.text(right));
+    }
+
     /** Replaces {@code lcmp}. */
     public static int compare(long left, long right, Call call) {
         if (isRecording(call)) call.compared(left, right);

@@ -168,6 +168,10 @@ final class ProbedCopy {
         } else if (instruction instanceof InvokeInstruction call && call.owner().name().equalsString("distsys/model/Disk")
                 && call.name().equalsString("write")) {
             hook(out.dup2_x1().with(call), "disk", STRING + OBJECT);
+        } else if (comparesDurations(instruction)) {
+            // The operands wait below the result, so that a NullPointerException comes first.
+            out.dup2().with(instruction).dup_x2().pop();
+            hook(out, "durations", OBJECT + OBJECT);
         } else if (isComparison(instruction)) {
             String name = instruction.opcode().name(), operands = name.substring(0, 1).replace('L', 'J').repeat(2);
             if (instruction.opcode() != Opcode.LCMP) {
@@ -186,6 +190,12 @@ final class ProbedCopy {
 
     private static boolean isAssignment(FieldInstruction field) {
         return (field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC) && !field.name().stringValue().contains("$");
+    }
+
+    /** Whether this is the call in {@code a.compareTo(b) > 0}, or in another comparison with zero. Its result means nothing to a reader. */
+    private boolean comparesDurations(Instruction instruction) {
+        return instruction instanceof InvokeInstruction call && call.owner().name().equalsString("java/time/Duration")
+                && call.name().equalsString("compareTo") && opcode(isStep(near(1)) ? 2 : 1).name().matches("IF[A-Z]{2}");
     }
 
     private static boolean isComparison(Instruction instruction) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
  * Writes values as {@link Canon} does, but for any variable: the work is bounded, no accessor or lookup is called, and an engine's
  * objects stay closed.
  */
-final class Values {
+public final class Values {
 
     static final int MAX_LENGTH = 240;
     private static final int MAX_DEPTH = 12, MAX_SORTED = 200, MAX_PARTS = 2_000;
@@ -59,8 +60,25 @@ final class Values {
         return value instanceof Integer || value instanceof Boolean ? value.toString() : new Values().write(value);
     }
 
+    /** The value's text, or only its type if it is a collection of the learner's own that throws when it is read. */
+    public static String textOrType(Object value) {
+        try {
+            return text(value);
+        } catch (RuntimeException | StackOverflowError _) {
+            return opaque(value);
+        }
+    }
+
+    /** The texts of an object's fields, by name; empty for null, and for a class that stays closed. */
+    public static Map<String, String> ofFields(Object owner) {
+        var texts = new LinkedHashMap<String, String>();
+        if (owner != null) for (Field field : fields(owner)) texts.put(field.getName(), textOrType(get(field, owner)));
+        return texts;
+    }
+
     static String opaque(Object value) {
-        return Canon.name(value.getClass()) + "(…)";
+        // A lambda's name has an address in it.
+        return value.getClass().isHidden() ? "lambda(…)" : Canon.name(value.getClass()) + "(…)";
     }
 
     static String shorten(String text) {

@@ -16,11 +16,16 @@ public final class OfferedCalls implements Responders.Responder {
         this.calls = calls;
     }
 
-    /** Makes the calls known, and returns the place for their button. {@code identity} is the same in every build. */
-    public static String offer(String identity, String label, Calls calls) {
+    /**
+     * Makes the calls known, and returns the place for their button.
+     *
+     * @param identity is the same in every build
+     * @param table    the HTML of a {@link distsys.see.view.CallTable}, or an empty string
+     */
+    public static String offer(String identity, String label, Calls calls, String table) {
         String name = Responders.name("calls", identity);
         Responders.register(name, new OfferedCalls(label, calls));
-        return Responders.element(name, "", "");
+        return Responders.element(name, "", table);
     }
 
     @Override public ObjectNode hello() {

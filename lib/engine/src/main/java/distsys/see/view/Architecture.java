@@ -24,14 +24,21 @@ final class Architecture {
     private final Request request;
     private final Map<NodeId, Face> faces = new LinkedHashMap<>();
     private final List<String> sentences;
+    private final String alarm;
 
     Architecture(Playback run) {
+        this(run, List.of());
+    }
+
+    /** @param story the steps of a {@link FailureStory}, which has the sentences for them; empty to show a request */
+    Architecture(Playback run, List<Step> story) {
         this.run = run;
-        request = new Request(run);
+        request = story.isEmpty() ? new Request(run) : new Request(run, story);
+        alarm = story.isEmpty() ? request.alarm() : "";
         Map<NodeId, Face> all = run.facesAfter(request.last);
         Stream.concat(request.involved().stream(), all.size() <= Request.MOST_NODES || request.involved().isEmpty() ? all.keySet().stream()
                 : Stream.empty()).distinct().limit(Request.MOST_NODES).sorted().forEach(node -> faces.put(node, all.get(node)));
-        sentences = request.numbers.stream().map(request::sentence).toList();
+        sentences = story.isEmpty() ? request.numbers.stream().map(request::sentence).toList() : List.of();
     }
 
     private String smallPrint() {
@@ -49,7 +56,7 @@ final class Architecture {
     String words() {
         var parts = new ArrayList<String>();
         for (String sentence : sentences) parts.add(parts.size() + 1 + ". " + sentence);
-        if (!request.alarm().isEmpty()) parts.add(request.alarm());
+        if (!alarm.isEmpty()) parts.add(alarm);
         List<String> states = faces.keySet().stream().filter(node -> !Card.word(run, node, faces.get(node)).isEmpty())
                 .map(node -> node.name() + ": " + Card.word(run, node, faces.get(node))).toList();
         if (!states.isEmpty()) parts.add("Afterward: " + String.join(", ", states) + ".");
@@ -134,7 +141,7 @@ final class Architecture {
         if (card != null) card.draw(canvas, box.x(), box.y() + Boxes.BAND - 1, face);
     }
 
-    /** A fault's number sits on the corner of its node, or of the nodes on the smaller side of a partition. */
+    /** A number without an arrow sits on the corner of its node, or of the nodes on the smaller side of a partition. */
     private void faults(Canvas canvas, Boxes boxes) {
         var counts = new LinkedHashMap<NodeId, Integer>();
         for (int i = 0; i < request.numbers.size(); i++) {
@@ -145,7 +152,8 @@ final class Architecture {
             for (NodeId node : faces.keySet()) {
                 if (!node.equals(step.node()) && !names.contains(node.name())) continue;
                 Box box = boxes.boxes.get(node);
-                Arrows.number(canvas, i + 1, "bad", box.x() + 4 + 21 * (counts.merge(node, 1, Integer::sum) - 1), box.y());
+                String tone = step.isFault() ? "bad" : "";
+                Arrows.number(canvas, i + 1, tone, box.x() + 4 + 21 * (counts.merge(node, 1, Integer::sum) - 1), box.y());
             }
         }
     }
@@ -162,7 +170,7 @@ final class Architecture {
             bottom = Math.max(bottom, y);
         }
         String look = request.last == run.violation() ? "alarm" : "word";
-        return request.alarm().isEmpty() ? bottom : lines(canvas, look, request.alarm(), Canvas.MARGIN + 4, bottom, width - 12) + 4;
+        return alarm.isEmpty() ? bottom : lines(canvas, look, alarm, Canvas.MARGIN + 4, bottom, width - 12) + 4;
     }
 
     private static int lines(Canvas canvas, String look, String text, int x, int top, int width) {

@@ -71,9 +71,12 @@ final class Card {
         int left = width < TIGHT ? 5 : PADDING, inner = width - 2 * left, y = 5;
         CardPlan.Origins fields = run.plans.get(node).origins();
         if (hasHead) {
-            int badge = Math.min(needs.badge(), inner - Math.min(inner / 2, Math.max(needs.word(), 40)) - 4);
+            // A badge ends with its number, so it gets a line of its own rather than being cut.
+            boolean fitsBeside = needs.badge() <= inner - Math.min(inner / 2, Math.max(needs.word(), 40)) - 4;
+            int badge = Math.min(needs.badge(), inner);
             slots.add(new Slot(left, y, fields.word(), face -> new Piece.Word(word(run, node, face), tone(run, face),
-                    inner - (face.badge().isEmpty() ? 0 : Math.min(badge, SHEET.width("value", face.badge())) + 3))));
+                    inner - (face.badge().isEmpty() || !fitsBeside ? 0 : Math.min(badge, SHEET.width("value", face.badge())) + 3))));
+            if (!fitsBeside) y += LINE;
             slots.add(new Slot(left + inner - badge, y, fields.badge(),
                     face -> new Piece.Row(new Face.Line("", face.badge(), "", false), badge)));
             y += LINE + 1;

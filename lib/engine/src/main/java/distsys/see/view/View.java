@@ -52,6 +52,9 @@ public final class View {
     private boolean opensWithCode;
     /** The HTML that replaces the diagram; empty if there is none. */
     private String chosenStill = "";
+    /** Both are null unless it explains a failed check. */
+    private Evidence evidence;
+    private FailureStory story;
     /** What a view that opens with the code carries. */
     private Recording recording;
     private String packedCode = "";
@@ -70,7 +73,26 @@ public final class View {
         var view = new View(trace, description);
         view.replay = lines;
         view.chosenStill = chosenStill;
+        view.evidence = evidence;
         return view;
+    }
+
+    /** The same view, which opens with the steps that led to its failure. */
+    public View explaining(Evidence found) {
+        View view = offering(replay);
+        view.evidence = found;
+        return view;
+    }
+
+    /** Those steps as plain text; empty if there are none. */
+    public String storyText() {
+        if (evidence == null || !refusal().isEmpty()) return "";
+        run();
+        return story.text();
+    }
+
+    private String storyHtml() {
+        return story == null ? "" : story.html();
     }
 
     /** The same view, which opens as the still of this picture. If that is only a sentence, the view keeps its diagram. */
@@ -147,11 +169,13 @@ public final class View {
             run = new Playback(trace, description, begin, end);
             film = Film.json(run);
             packed = Packed.word("dsf1:", film);
+            story = evidence == null ? null : new FailureStory(run, evidence);
             diagram = null;
             still = null;
             // A PNG's bytes differ between machines, so they are estimated from those of the diagram.
             int png = opensWithCode ? Math.min(MOST_PNG_BYTES, still().length() * 9 / 5) : still().length() * 3 / 5;
-            int room = MOST_BYTES - SCRIPT_BYTES - (opensWithCode ? CodePane.SCRIPT_BYTES : 0) - still().length() - png;
+            int room = MOST_BYTES - SCRIPT_BYTES - (opensWithCode ? CodePane.SCRIPT_BYTES : 0) - still().length() - png
+                    - storyHtml().length();
             if (opensWithCode) {
                 carry(record(replay));
                 if (count <= LEAST_EVENTS && dataBytes() > room) carry(Code.shortened(recording));
@@ -168,7 +192,7 @@ public final class View {
     }
 
     private Architecture diagram() {
-        if (diagram == null) diagram = new Architecture(run());
+        if (diagram == null) diagram = evidence == null ? new Architecture(run()) : new Architecture(run(), story.steps);
         return diagram;
     }
 
@@ -206,10 +230,10 @@ public final class View {
     /** The diagram, which a script replaces with the animation. */
     public String html() {
         if (!refusal().isEmpty()) return HtmlCard.sentence(refusal());
-        String id = "dv" + Hash.of(text(), description.focus().still() + packedCode + chosenStill);
-        String options = chosenStill.isEmpty() ? "{\"still\":" + description.focus().still() + "}" : "{\"still\":true,\"chosen\":true}";
+        String id = "dv" + Hash.of(text(), description.focus().still() + packedCode + chosenStill + storyHtml());
+        String options = "{\"still\":" + (description.focus().still() || story != null) + "}";
         return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).title(title()).subtitle(subtitle())
-                .add("<div class=\"ds-still\">" + still() + "</div>").html()
+                .add(storyHtml()).add("<div class=\"ds-still\">" + still() + "</div>").html()
                 + SCRIPT.element(id, packed, options)
                 + (opensWithCode ? CodePane.element(id, packedCode) : "");
     }

@@ -55,6 +55,15 @@ function Pane(root, player) {
       : [`Line ${cursor.line.number}: ${cursor.line.text.trim()}`, ...worded(cursor.notes).map(note => note.text)].join(", ");
   }
 
+  /** Each of a table's `calls` is {method, later}. Goes to the last; the others are earlier calls on the same object. */
+  function goToCall(calls) {
+    const found = calls.map(({method, later}) => tape.steps.filter(one => one.visits[0]?.line.method?.name === method).at(-1 - later));
+    const last = found.pop();
+    if (last) last.related = found.filter(Boolean);
+    go(last);
+    return Boolean(last);
+  }
+
   function byStep(direction) {
     go(tape.steps[step.index + direction]);
   }
@@ -191,7 +200,8 @@ function Pane(root, player) {
     code.cursor = cursor;
     const successor = [...owner?.querySelectorAll("[data-key]") ?? []].find(one => one.dataset.key === focused.dataset.key);
     (successor ?? owner)?.focus({preventScroll: true});
-    root.dispatchEvent(new CustomEvent("ds-lines", {bubbles: true, detail: {step: step.index, node: step.node, lines, fields}}));
+    root.dispatchEvent(new CustomEvent("ds-lines",
+      {bubbles: true, detail: {step: step.index, node: step.node, related: step.related, lines, fields}}));
   }
 
   /** Routine steps pass too quickly to be read while the run plays. */
@@ -271,5 +281,6 @@ function Pane(root, player) {
   root.addEventListener("fullscreenchange", () => { full.textContent = document.fullscreenElement ? "Exit full screen" : "Full screen"; });
   new ResizeObserver(() => reveal(code, code.querySelector(".ds-here"), code.clientHeight / 3)).observe(code);
   root.append(make("style", {}, CSS));
-  return {open, wait, close, follow, choose, focus: () => lineOn.focus({preventScroll: true})};
+  return {open, wait, close, follow, choose, goToCall, goToStep: index => go(tape?.steps[index]),
+    focus: () => lineOn.focus({preventScroll: true})};
 }

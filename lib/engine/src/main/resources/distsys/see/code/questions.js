@@ -46,7 +46,11 @@ function aboutPrints(tape) {
 /** `sentence` says what happened in a step. */
 function aboutCauses(step, title, sentence) {
   const rows = [];
-  for (let place = {step}; place; place = causeOf(place.step)) rows.push({...place, words: sentence(place.step), where: ""});
+  for (let place = {step}; place; place = causeOf(place.step)) {
+    // Of a timer that keeps setting itself, only the last round is listed.
+    const words = sentence(place.step), repeats = place.step.event?.kind === "fire" && rows.at(-1)?.words === words;
+    if (!repeats) rows.push({...place, words, where: ""});
+  }
   return {title, rows: rows.reverse()};
 }
 

@@ -1,7 +1,7 @@
 // Ends the script of an output that opens with the code: id is the class of its copies on the page, and word its packed recording.
 
 function begin(root, json) {
-  if (root.matches(".ds-calls")) return Pane(root).open(json);
+  if (root.matches(".ds-calls")) return (root.codePane = Pane(root)).open(json);
   if (!root.player) return root.addEventListener("ds-ready", () => begin(root, json), {once: true});
   root.codePane ??= Pane(root, root.player);
   root.player.original.code = json;

@@ -1,18 +1,21 @@
 // The player of a cluster view. For one view: id is the class of its copies on the page, word its packed film, and options.still says
-// whether it opens as the diagram, which is a check's own picture if options.chosen is set.
-// Nothing moves until the reader asks.
+// whether it opens as the diagram. Nothing moves until the reader asks.
 
 /** Below this width, in pixels, the narrow stage is used. */
 const NARROW = 660;
 
 function enliven(root, json) {
   const player = root.player = {original: Film(json), load, choose, visit, play, seek, refresh, read: Film, position: 0,
-    showCode, timeInWords, wantsCode: false, isPlaying: () => request !== 0,
+    showCode, explain, timeInWords, wantsCode: false, isPlaying: () => request !== 0,
     hasMoved: () => player.film !== player.original || player.position !== opening};
   const opening = player.original.positionOf(player.original.steps[player.original.data.opening]);
   const still = root.querySelector(".ds-still"), inspector = Inspector(root, player);
-  // The exercise screen keeps the debugger open, and shows this copy in place of the cluster at the step that fails.
-  const overview = options.chosen ? [make("div", {"class": "ds-overview", tabindex: 0}, still.firstChild.cloneNode(true))] : [];
+  const story = root.querySelector(".ds-lead-up"), storySteps = [...story?.querySelectorAll("li") ?? []];
+  for (const row of storySteps) {
+    const one = button("", () => explain(+row.dataset.step), {title: "Go to this step"});
+    one.append(...row.childNodes);
+    row.append(one);
+  }
   const [scene, signs, lanes] = [0, 1, 2].map(() => make("div", {}));
   const [caption, detail] = ["ds-caption", "ds-note"].map(name => make("div", {"class": name})),
     clock = make("span", {"class": "ds-clock"});
@@ -35,6 +38,7 @@ function enliven(root, json) {
   function load(other, position) {
     pane?.wait();
     player.film = other;
+    if (story) story.hidden = other !== player.original;
     player.stage = choice = null;
     slider.max = other.length;
     lanes.replaceChildren(shape("svg", {"class": "ds-cv", viewBox: "0 0 1000 " + other.data.lanes, preserveAspectRatio: "none",
@@ -70,11 +74,20 @@ function enliven(root, json) {
     if (hadFocus && (wasOpen !== Boolean(pane) || !root.contains(document.activeElement))) (pane ?? code).focus();
   }
 
+  /** Goes to a step of a failure's story, and to its code if that is available. */
+  async function explain(index) {
+    if (!pane && root.fetchCode) await showCode();
+    stand(false);
+    if (pane) pane.goToStep(index);
+    else visit(player.film.steps[index]);
+    (root.querySelector(".ds-debugger") ?? film).scrollIntoView({block: "nearest"});
+  }
+
   function fit() {
     const layout = player.film.data.stages[pane || root.clientWidth && root.clientWidth < NARROW ? 1 : 0];
     if (player.stage?.layout === layout) return;
     player.stage = Stage(player.film, layout, chosen => choose(chosen, true));
-    scene.replaceChildren(...overview, player.stage.svg);
+    scene.replaceChildren(player.stage.svg);
     signs.replaceChildren(player.stage.legend);
     seek(player.position);
   }
@@ -83,7 +96,7 @@ function enliven(root, json) {
     const {film, stage} = player, at = player.position = Math.max(0, Math.min(film.length, position));
     const debugged = pane?.follow(), told = debugged?.step ?? film.stepAt(at).told;
     stage.show(at, debugged?.marked ?? choice);
-    overview[0]?.classList.toggle("ds-current", film === player.original && Boolean(told.isWrong));
+    for (const row of storySteps) row.firstChild.ariaCurrent = told.index === +row.dataset.step ? "step" : null;
     if (words.told !== told) {
       words.told = told;
       caption.replaceChildren(pane ? told.sentence : told.caption,

@@ -85,9 +85,9 @@ async function drawStill(still) {
   if (answer && run === tried.at(-1)) still.replaceChildren(...run.still);
 }
 
-/** A check's own picture has nothing to click, so the reader has to leave it first. */
+/** The picture of a failure has nothing to click, so the reader has to leave it first. */
 function invitation() {
-  return (root.querySelector(".ds-overview") ? "While you step through the run, click" : "Click")
+  return (root.querySelector(".ds-lead-up") ? "While you step through the run, click" : "Click")
     + " a node to crash, restart or isolate it, or a message to lose it.";
 }
 

@@ -1,0 +1,82 @@
+package distsys.see.view;
+
+import distsys.see.text.Markup;
+import distsys.trace.Kind;
+import distsys.trace.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The numbered steps that led to a failure. Styles are inline, for untrusted notebooks; live/view.js makes the steps clickable. */
+final class FailureStory {
+
+    static final String MUTED = "color:#5f6673", RED = "color:#b3270f";
+
+    /** @param remark what the check says about the step */
+    private record Entry(Effects effects, String time, String sentence, String detail, String remark) {}
+
+    final List<Step> steps;
+    private final List<Entry> entries = new ArrayList<>();
+    private final String ending;
+
+    FailureStory(Playback run, Evidence evidence) {
+        var leadUp = new LeadUp(run, evidence);
+        List<Effects> chosen = leadUp.chosen();
+        steps = chosen.stream().map(one -> one.step).toList();
+        var words = new StepText(run, steps, leadUp.steps.size());
+        for (Effects one : chosen) {
+            String sentence = words.sentence(one) + (evidence.isAtEvent() ? "" : repetitions(one, leadUp.steps));
+            entries.add(new Entry(one, run.trace.isExplored() ? "" : words.time(one.step.time), sentence, words.detail(one),
+                    one.remark == null ? "" : one.remark));
+        }
+        ending = ending(run, evidence, words);
+    }
+
+    /** A node that is stuck in a loop looks the same as one that has stopped, unless we say so. */
+    private String repetitions(Effects one, List<Effects> all) {
+        List<Effects> later = all.stream().skip(one.step.index + 1).filter(other -> other.shape().equals(one.shape())).toList();
+        if (later.size() < 2 || one.step.isFault() || later.stream().anyMatch(other -> steps.contains(other.step))) return "";
+        return " It took " + Plural.of(later.size(), "more step") + " like this.";
+    }
+
+    private String ending(Playback run, Evidence evidence, StepText words) {
+        Evidence.Overdue overdue = evidence.overdue();
+        Step wrong = run.violation();
+        if (overdue != null) {
+            return "From " + words.time(overdue.from()) + " to " + words.time(overdue.until()) + ", " + overdue.missing() + ".";
+        }
+        if (wrong != null && wrong.kind() == Kind.FAIL) return wrong.node() + " failed: " + ValueText.cut(Narrator.reason(wrong.event));
+        if (evidence.isAtEvent() || run.trace.isExplored()) return evidence.headline();
+        boolean isSilent = wrong != null && steps.contains(wrong);
+        return (isSilent ? wrong.node() + " did nothing after step " + (steps.indexOf(wrong) + 1) + ". " : "")
+                + "The run's last event was at " + words.time(run.trace.end()) + ". " + evidence.headline();
+    }
+
+    String text() {
+        var lines = new ArrayList<String>();
+        for (Entry entry : entries) {
+            String head = lines.size() + 1 + ". " + (entry.time().isEmpty() ? "" : entry.time() + ": ") + entry.sentence();
+            lines.add(String.join("\n     ", Stream.of(head, entry.detail(), entry.remark()).filter(part -> !part.isEmpty()).toList()));
+        }
+        lines.add("✗ " + ending);
+        return String.join("\n", lines);
+    }
+
+    String html() {
+        var out = new StringBuilder("<div class=\"ds-lead-up\"><ol style=\"margin:0;padding-left:22px\">");
+        for (Entry entry : entries) {
+            Step step = entry.effects().step;
+            out.append("<li data-step=\"").append(step.index).append(entry.effects().isOfAnswer ? "\" data-yours>" : "\">")
+                    .append(span("float:right;margin-left:8px;" + MUTED, entry.time()))
+                    .append(span(step.isFault() || step.kind() == Kind.DROP ? RED : "", entry.sentence()))
+                    .append(span("display:block;" + MUTED, entry.detail())).append(span("display:block;font-weight:600", entry.remark()))
+                    .append("</li>");
+        }
+        return out + "</ol>" + span("display:block;margin:4px 0 8px;font-weight:600;" + RED, "✗ " + ending) + "</div>";
+    }
+
+    /** Nothing if the text is empty. */
+    static String span(String style, String text) {
+        return text.isEmpty() ? "" : "<span style=\"" + style + "\">" + Markup.xml(text) + "</span> ";
+    }
+}
