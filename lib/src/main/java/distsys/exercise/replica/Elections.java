@@ -2,6 +2,7 @@ package distsys.exercise.replica;
 
 import distsys.exercise.replica.Seen.Led;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
@@ -139,9 +140,28 @@ final class Elections {
     static void soon(Trial<Node<?>> trial) {
         var play = Play.calm(trial);
         led(FIRST, play, play.leader(), "since the servers started");
+        if (trial.length() < 3) afterShortOutage(trial);
+        else afterLongOutage(trial);
+    }
+
+    private static void afterShortOutage(Trial<Node<?>> trial) {
+        afterOutage(Play.calm(trial).cutAll().pass(700));
+    }
+
+    static void afterLongOutage(Trial<Node<?>> trial) {
         // A server whose clock ticks all the time needs more events for that than others.
-        var alone = trial.length() < 3 ? Play.calm(trial).cutAll().pass(700)
-                : new Play(trial, trial.size(), trial.settings().withEvents(100_000)).cutAll().pass(LONG);
+        Play alone = new Play(trial, trial.size(), trial.settings().withEvents(100_000)).cutAll().pass(LONG);
+        try {
+            afterOutage(alone);
+        } catch (Violation failure) {
+            // If ticks have used up even those, the run says nothing against the answer, which gets a short outage instead.
+            Seen run = alone.seen();
+            if (!run.isEndless() || run.sent(Duration.ZERO).size() > run.trace().events().size() / 20) throw failure;
+            afterShortOutage(trial);
+        }
+    }
+
+    private static void afterOutage(Play alone) {
         alone.heal();
         led("Nobody leads after an outage.", alone, alone.leader(), "since the servers can reach each other again");
     }

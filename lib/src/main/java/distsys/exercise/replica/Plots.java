@@ -83,6 +83,46 @@ final class Plots {
         contest();
     }
 
+    /** X wins a contest with entries from an earlier term, which the pivot lacks. So the pivot refuses its first heartbeat. */
+    void contestAfterNotes() {
+        run.elect(group(x, all));
+        run.notes(x, few());
+        run.timeOut(List.of(y, x), Cue.NEVER);
+        run.stand(group(y, ofY, pivot), 1);
+        run.elect(group(x, ofX, pivot));
+        run.lead(List.of(x, pivot), Cue.replies(1, List.of(x, pivot)));
+        run.deliverLost(group(y, ofY, pivot), Cue.NEVER);
+    }
+
+    /** The pivot crashes while it votes for Y. Then X, which had its last vote but has fallen behind since, asks in the same term. */
+    void tornVote() {
+        run.elect(group(x, ofX, pivot));
+        run.elect(group(pivot, ofY, y));
+        run.notes(pivot, few());
+        run.lead(group(pivot, ofY, y), Cue.NEVER);
+        run.timeOut(List.of(x, y), Cue.NEVER);
+        for (int rival : List.of(x, y)) run.stand(group(rival, all), 1);
+        run.crashInside(pivot, EFFECTS_OF_A_SAVE + 1);
+        run.deliverLost(List.of(y, pivot), Cue.NEVER);
+        run.deliverLost(group(x, ofX, pivot), Cue.WIN);
+        run.notes(x, 1);
+        run.lead(group(x, all), Cue.NEVER);
+    }
+
+    /** X leads twice, and Y in between. Y refuses duplicates from X's first term, and X hears that only when it has new entries. */
+    void staleRequests() {
+        run.elect(group(x, ofX, pivot));
+        run.elect(group(y, ofY, pivot));
+        run.notes(y, some());
+        run.timeOut(List.of(x, pivot), Cue.NEVER);
+        run.elect(group(x, ofX, pivot));
+        run.replay(List.of(y, x));
+        run.notes(x, few());
+        run.hearLate(List.of(x, y));
+        run.lead(group(x, ofX), Cue.NEVER);
+        ending(x, y);
+    }
+
     private void distract() {
         switch (draws.nextInt(restarts ? 9 : 3)) {
             case 0 -> run.lead(List.of(x, pivot), Cue.replies(1, List.of(x, pivot)));
@@ -216,6 +256,22 @@ final class Plots {
         run.notes(x, 1 + few());
         if (holder != x) run.leadUnanswered(List.of(x, holder));
         if (isCommittedLate) run.hearLate(holders);
+        interruptRepairOf(holder);
+        takeOver(group(pivot, ofY, holder));
+    }
+
+    /** The same, if X sends small batches: it commits several of them with Y, unknown to the holder, which then wins itself. */
+    void interruptedLongRepair() {
+        int holder = group(x, ofX).getLast();
+        run.elect(group(x, all));
+        run.notes(x, 8 + few());
+        run.lead(group(x, ofX), Cue.NEVER);
+        run.lead(List.of(x, y), new Cue(5, Cue.commit(x).counts()));
+        interruptRepairOf(holder);
+        takeOver(group(holder, ofY, pivot));
+    }
+
+    private void interruptRepairOf(int holder) {
         maybeRestart(holder);
         run.elect(group(y, ofY, pivot));
         if (holder != x) {
@@ -231,7 +287,6 @@ final class Plots {
         if (restarts && draws.chance(0.6)) run.crashInside(holder, EFFECTS_OF_A_REPAIR);
         run.lead(pair, Cue.replies(1 + draws.nextInt(3), pair));
         maybeRestart(holder);
-        takeOver(group(pivot, ofY, holder));
     }
 
     /** X leads twice. In between Y overwrites its log, so what X has heard from its side is no longer true. */
@@ -340,6 +395,7 @@ final class Plots {
         run.lead(group(x, ofX), Cue.NEVER);
         if (restarts) run.restart(x);
         run.elect(group(x, ofY, pivot));
+        run.notes(x, draws.nextInt(2));
         run.lead(List.of(x, y), Cue.NEVER);
         run.elect(group(y, ofY, pivot));
         run.lead(List.of(y, pivot), Cue.snapshot(pivot));

@@ -29,14 +29,16 @@ enum Storms {
     /** Part B. */
     NOTES(true, false, 7, List.of(new Share(Plots::repair, 12), new Share(Plots::interruptedRepair, 10),
             new Share(Plots::secondTerm, 4), new Share(Plots::comeback, 4), new Share(Plots::echoes, 2),
-            new Share(Plots::lateCampaign, 3), new Share(Plots::shortReign, 1), new Share(Plots::lateCampaignInAHighTerm, 2))),
+            new Share(Plots::lateCampaign, 3), new Share(Plots::shortReign, 1), new Share(Plots::lateCampaignInAHighTerm, 2),
+            new Share(Plots::contestAfterNotes, 1), new Share(Plots::staleRequests, 2), new Share(Plots::interruptedLongRepair, 4))),
     /** Part C. */
     CRASHES(true, true, 4, List.of(new Share(Plots::contest, 72), new Share(Plots::repair, 4),
-            new Share(Plots::interruptedRepair, 12), new Share(Plots::comeback, 4), new Share(Plots::echoes, 2))),
+            new Share(Plots::interruptedRepair, 12), new Share(Plots::comeback, 4), new Share(Plots::echoes, 2),
+            new Share(Plots::tornVote, 3))),
     /** Part D. */
     SNAPSHOTS(true, true, 6, List.of(new Share(Plots::repair, 3), new Share(Plots::comeback, 18), new Share(Plots::echoes, 6),
             new Share(Plots::lateSnapshot, 8), new Share(Plots::missedSnapshots, 10), new Share(Plots::emptyLog, 3),
-            new Share(Plots::repairBySnapshot, 10), new Share(Plots::relayedSnapshot, 2)));
+            new Share(Plots::repairBySnapshot, 10), new Share(Plots::relayedSnapshot, 3)));
 
     /** How many runs of each seed follow this plot. */
     private record Share(Consumer<Plots> plot, int runs) {}

@@ -135,6 +135,43 @@ class PlotsTest {
         assertFinds(Storms.NOTES, appendsAfterSteppingDown.load(), 3, Plots::shortReign);
     }
 
+    @Tag("slow")
+    @Test void contestAfterNotes() throws IOException {
+        AnswerSource forgetsItsVote = answer("batches").replace("if (m.prev() > last()) {", "if (m.prev() > last()) { vote = null;");
+        assertFinds(Storms.NOTES, forgetsItsVote.load(), 3, Plots::contestAfterNotes);
+    }
+
+    @Tag("slow")
+    @Test void tornVote() throws IOException {
+        AnswerSource savesTheTermFirst = answer("batches").replace("NodeId vote;", "NodeId vote, lastCandidate;")
+                .replace("vote = from;", "if (vote == null) { vote = lastCandidate; save(); } vote = lastCandidate = from;")
+                .replace("|| isBehind ||", "|| isBehind && vote == null ||");
+        assertFinds(Storms.CRASHES, savesTheTermFirst.load(), 3, Plots::tornVote);
+    }
+
+    @Tag("slow")
+    @Test void staleRequests() throws IOException {
+        AnswerSource confirmsItsLog = answer("batches").replace("new Refused(term, 0, 0)", "new Accepted(term, Math.min(1, last()), 0)")
+                .replace("int index = m.prev() + m.count();", "int index = Math.min(last(), m.prev() + m.count());");
+        assertFinds(Storms.NOTES, confirmsItsLog.load(), 3, Plots::staleRequests);
+    }
+
+    @Tag("slow")
+    @Test void interruptedLongRepair() throws IOException {
+        AnswerSource cutsAnOlderTail = answer("batches").replace("if (termAt(index) == m.conflictTerm()) guess = index + 1;", "")
+                .replace("if (changed) save();", "if (at >= commitIndex && termAt(last()) < term) log.subList(at + 1 - base, log.size())"
+                        + ".clear(); save();");
+        assertFinds(Storms.NOTES, cutsAnOlderTail.load(), 5, Plots::interruptedLongRepair);
+    }
+
+    @Tag("slow")
+    @Test void ticksThatUseUpTheEventsOfALongOutageAreNoFailure() throws IOException {
+        Class<?> ticks = answer("batches").replace("record Beat()", "record Tick() implements Msg {} record Beat()")
+                .replace("case Beat _ ->", "case Tick _ -> after(ms(1), new Tick()); case Beat _ ->")
+                .replace("term = saved.term();", "term = saved.term(); after(ms(1), new Tick());").load();
+        HarshRuns.assertPasses(ticks, 1, new int[] {5}, Elections::afterLongOutage);
+    }
+
     @Test void emptyLogCommitsExactlyUpToASnapshotBeforeTheLastElection() {
         var lastIndexes = new TreeSet<Integer>();
         HarshRuns.assertPasses(Right.class, 4, new int[] {3, 5}, trial -> {
