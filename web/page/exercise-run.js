@@ -66,8 +66,8 @@ export class RunPanel {
       this.element.hidden = !html;
       this.place.replaceChildren();
       if (html) show(this.place, 'display', { 'text/html': html });
-      this.stepper.hidden = !this.place.querySelector('.ds-lead-up, .ds-call-table');
-      this.tell(!this.stepper.hidden);
+      this.stepper.hidden = !this.place.querySelector('.ds-view .ds-lead-up, .ds-call-table');
+      this.tell(Boolean(this.place.querySelector('.ds-lead-up, .ds-call-table')));
       for (const output of this.place.querySelectorAll('distsys-live')) {
         if (this.wanted === answer) await connect(output, question => this.runner.answer(question), answer);
       }

@@ -128,8 +128,12 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(verdictOf(page)).toContainText('Stage 1: not yet');
     await expect(screen.locator('.ex-hints')).toContainText('Hint 1 of');
     await expect(lit.filter({ hasText: 'void receive' })).toContainText('from = ');
-    await expect(screen.getByRole('button', { name: 'Previous step' })).toBeInViewport({ ratio: 1 });
+    await expect(screen.locator('.ds-lead-up li').first(), 'the story stays when the lines are lit').toBeInViewport({ ratio: 1 });
     await expectAccessible(screen);
+    await screen.locator('.ds-lead-up button').first().click();
+    await expect(lit.filter({ hasText: 'void start' })).toHaveCount(1);
+    await press(screen, 'Step through');
+    await expect(screen.getByRole('button', { name: 'Previous step' })).toBeInViewport({ ratio: 1 });
     await press(screen, 'Open the debugger');
     await expect(litLines(screen).first()).toBeVisible();
     await page.keyboard.press('Escape');

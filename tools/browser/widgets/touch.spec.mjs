@@ -54,8 +54,10 @@ test('one reordering fixes a counterexample of the explorer', async ({ page }) =
 
 test('a failing grade opens as a run to touch', async ({ page }) => {
   const view = await show(page, 'grade'), card = page.locator('distsys-live[name^=touch]');
+  await press(view, 'Step through');
   await crashFirstNode(view);
   await expect(view.locator('.ds-changes')).toContainText('You crashed');
+  await expect(view.locator('.ds-lead-up'), 'the story is that of the original run').toBeHidden();
   await page.getByText('The same run along a time axis').click();
   await press(card, 'Change this run');
   await says(card, '✗ Violated');
@@ -94,7 +96,7 @@ test('a report leads through stages, hints and a solution', async ({ page }) => 
   await test.step('another failed check has its own run and code', async () => {
     const row = report.locator('[data-run]').nth(1);
     await row.locator('summary').first().click();
-    await press(row, 'Code');
+    await row.locator('.ds-lead-up [data-yours] button').last().click();
     await expect(litLines(row).first()).toBeVisible();
   });
 

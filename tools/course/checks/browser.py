@@ -132,7 +132,7 @@ def project_jobs(files: Mapping[str, Sequence[Path]], compiled: Job, kernel: Job
     packages = Job("browser", "install the browser tests", partial(ensure, [STEP]))
     pages = Job("browser", "write the pages", write_pages, [compiled])
     site = Job("browser", "write the site", write_site, [kernel, GRAMMAR], holds="Maven")
-    needs = {"lint": [], "widgets": [pages], "lab": [kernel, GRAMMAR], "site": [site], "tab": [site], "firefox": [site]}
+    needs = {"lint": [], "widgets": [pages], "lab": [kernel, GRAMMAR], "site": [site, pages], "tab": [site], "firefox": [site]}
 
     def job(project: str) -> Job:
         if project == "firefox" and not firefox():

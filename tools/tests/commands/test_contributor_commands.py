@@ -21,6 +21,13 @@ class Contributor(CommandTest):
         self.assertEqual(self.course("lint", __file__).stdout, "lint: 1 passed, 0 failed\n")
         self.assertIn("nowhere.py", self.course("lint", "nowhere.py", code=64).stderr)
 
+    @covers("gallery")
+    def test_the_gallery_tells_the_story_of_a_mutant_and_of_an_unfinished_stage(self):
+        told = self.course("gallery", "failover", "--text", "--only", "NoFence", "--only", "before-fence").stdout
+        self.assertEqual(told.count("Stage 2: not yet"), 2, told)
+        self.assertRegex(told, r"\n\d\. .*sent Promote\(epoch=2\)")
+        self.assertIn("not a topic", self.course("gallery", "nothing", code=64).stderr)
+
     @covers("bench")
     def test_a_benchmark_gives_figures(self):
         rows = self.json("bench", "raft-faults", "2")

@@ -120,7 +120,7 @@ final class CheckedRun implements Experiment {
         if (finding.trace() == null || finding.trace().events().isEmpty()) return illustration();
         if (SpaceTime.of(finding.trace()).isBlank()) return "";
         View view = view();
-        if (finding.told() == null || !hasHandlers(finding)) return view.html();
+        if (finding.told() == null || !hasHandlers(finding) || !view.refusal().isEmpty()) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);
     }

@@ -86,9 +86,15 @@ public final class View {
 
     /** Those steps as plain text; empty if there are none. */
     public String storyText() {
-        if (evidence == null || !refusal().isEmpty()) return "";
-        run();
-        return story.text();
+        return story() == null ? "" : story.text();
+    }
+
+    /** A run with too many nodes to draw still has a story. */
+    private FailureStory story() {
+        if (evidence == null || from == to || story != null) return story;
+        if (refusal().isEmpty()) run();
+        else story = new FailureStory(new Playback(trace, description, from, to), evidence);
+        return story;
     }
 
     private String storyHtml() {
@@ -229,7 +235,9 @@ public final class View {
 
     /** The diagram, which a script replaces with the animation. */
     public String html() {
-        if (!refusal().isEmpty()) return HtmlCard.sentence(refusal());
+        if (!refusal().isEmpty()) {
+            return story() == null ? HtmlCard.sentence(refusal()) : new HtmlCard("").title(title()).add(storyHtml()).html();
+        }
         String id = "dv" + Hash.of(text(), description.focus().still() + packedCode + chosenStill + storyHtml());
         String options = "{\"still\":" + (description.focus().still() || story != null) + "}";
         return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).title(title()).subtitle(subtitle())

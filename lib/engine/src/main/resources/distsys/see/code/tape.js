@@ -55,6 +55,8 @@ function Tape(json) {
         step.gap = {omitted, before: visits.length};
       }
       if (!line || !notes.length && line.text.trim() === "}") return;
+      // The test that ends a for-each loop assigns nothing, and would count as one more pass.
+      if (!notes.length && /^\s*for\s*\([^;]*:/.test(line.text) && line.passes.at(-1)?.step === step) return;
       const isSameLine = open[depth]?.line === line, last = visits.at(-1);
       // The update of a for loop and the test after it are one pass.
       const joins = isSameLine && last.pass === open[depth] && /^\s*for\b.*;.*;/.test(line.text) && decides(notes) && !decides(last.notes);

@@ -81,6 +81,18 @@ class RecordedCallsTest {
         assertTrue(notes.contains(new Assigned(Target.LOCAL, "counts", "[0, 7]")));
     }
 
+    @Test void showsComparedDurationsRatherThanTheResultOfCompareTo() {
+        var code = ProbedCode.of("""
+                class Late implements Runnable {
+                    public void run() {
+                        if (Duration.ofMillis(40).compareTo(Duration.ofMillis(300)) > 0) return;
+                        if (Duration.ofSeconds(2).compareTo(Duration.ofSeconds(1)) == 1) return;
+                    }
+                }""");
+        assertEquals(List.of("40 ms > 300 ms false", "1 == 1 true"), notes(record(code.create("Late")), "if (").stream()
+                .filter(Decided.class::isInstance).map(Decided.class::cast).map(note -> note.values() + " " + note.truth()).toList());
+    }
+
     @Test void readsHostileValuesWithoutRunningTheirCode() {
         Runnable hostile = CODE.create("Hostile");
         var counted = new ArrayList<Long>();
