@@ -87,6 +87,6 @@ export class RunPanel {
       const last = [...view.querySelectorAll('[data-yours]')].at(-1);
       await (last ? view.player.explain(Number(last.dataset.step)) : view.player.showCode());
     }
-    if (!view?.fetchCode || calls?.querySelector('table')) await calls?.showCall?.();
+    if (calls?.isConnected && (!view?.fetchCode || calls.querySelector('table'))) await calls.showCall?.();
   }
 }

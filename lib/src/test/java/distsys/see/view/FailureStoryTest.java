@@ -69,6 +69,13 @@ class FailureStoryTest {
         assertTrue(failing(trace, trace.ofKind(Kind.DELIVER).getLast(), Map.of(), null).html().contains("n1 crashed"));
     }
 
+    @Test void aCauseFromBeforeTheFilmIsToldButLeadsNowhere() {
+        Trace trace = cluster(2, Pair::new).crash(1, ms(40), ms(80)).run(ms(16_000)).trace();
+        Map<Long, String> crash = Map.of(trace.ofKind(Kind.CRASH).getFirst().seq(), "Long ago.");
+        String html = failing(trace, trace.ofKind(Kind.DELIVER).getLast(), crash, null).html();
+        assertTrue(html.contains("Long ago.") && html.contains("<li>") && html.contains("<li data-step"));
+    }
+
     @Test void aMissedDeadlineEndsWithItsStretch() {
         Trace trace = withCrash(2);
         var overdue = new Overdue(ms(40).toNanos(), ms(70).toNanos(), "nothing was counted");
@@ -98,6 +105,7 @@ class FailureStoryTest {
 
     @Test void timesAreShortenedButStringsAreNot() {
         assertEquals("Beat(at=4.709 s, note=\"1.23456 s\")", ValueText.of("Beat(at=4.709509069 s, note=\"1.23456 s\")"));
+        assertEquals(List.of("d: 1.00001 s → 1.00002 s"), ValueText.changes("d", "1.00001 s", "1.00002 s"));
     }
 
     @Test void aTableHasTheCallsThatChangedTheObjectOrSuppliedItsArguments() {

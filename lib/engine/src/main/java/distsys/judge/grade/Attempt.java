@@ -112,7 +112,9 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     /** The whole check has harder runs than a stage, so it may find a mistake that has nothing to do with the last stage's task. */
     private String earlierRule() {
         List<Stage> checking = answer.stages.stream().filter(one -> List.of(one.checks()).contains(shown.finding().key())).toList();
-        if (!showsStages() || checking.isEmpty() || checking.contains(answer.stages.get(stage))) return "";
+        boolean isViolation = shown.state() == Row.State.FAILED
+                && !List.of(Finding.CODE_FAILED, Finding.NO_ANSWER).contains(shown.finding().headline());
+        if (!isViolation || !showsStages() || checking.isEmpty() || checking.contains(answer.stages.get(stage))) return "";
         return "\nThis is a harder test of a rule from stage " + (answer.stages.indexOf(checking.getLast()) + 1) + ": “"
                 + shown.finding().sentence() + "”.";
     }

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 final class CheckedRun implements Experiment {
 
     /** Of a run, and for a table, only this many calls are recorded: the last ones. */
-    private static final int CALLS_IN_RUN = 20_000, CALLS_FOR_TABLE = 300;
+    private static final int CALLS_IN_RUN = 3_000, CALLS_FOR_TABLE = 300;
 
     private final Answer answer;
     private final Scope scope;
@@ -120,6 +120,11 @@ final class CheckedRun implements Experiment {
         if (finding.trace() == null || finding.trace().events().isEmpty()) return illustration();
         if (SpaceTime.of(finding.trace()).isBlank()) return "";
         View view = view();
+        try {
+            view.storyText();
+        } catch (RuntimeException e) {                              // the run stands without a story; the gallery reports the exception
+            view = view.explaining(null);
+        }
         if (finding.told() == null || !hasHandlers(finding) || !view.refusal().isEmpty()) return view.html();
         new ChangeableView(hasLines() ? view.offering(this::record) : view, mayChange(finding) ? this : null, null).register(identity());
         return ChangeableView.element(identity(), view);

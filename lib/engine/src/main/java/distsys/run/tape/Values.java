@@ -33,6 +33,8 @@ public final class Values {
 
     static final int MAX_LENGTH = 240;
     private static final int MAX_DEPTH = 12, MAX_SORTED = 200, MAX_PARTS = 2_000;
+    /** Of a text that is compared with an earlier one, to find what has changed. */
+    private static final int MAX_COMPARED = 4_000;
 
     /** Empty for a class that stays closed. */
     private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
@@ -52,18 +54,22 @@ public final class Values {
     };
 
     private final List<Object> enclosing = new ArrayList<>();
+    /** In characters. */
+    private final int limit;
     private int parts;
 
-    private Values() {}
+    private Values(int limit) {
+        this.limit = limit;
+    }
 
     static String text(Object value) {
-        return value instanceof Integer || value instanceof Boolean ? value.toString() : new Values().write(value);
+        return value instanceof Integer || value instanceof Boolean ? value.toString() : new Values(MAX_LENGTH).write(value);
     }
 
     /** The value's text, or only its type if it is a collection of the learner's own that throws when it is read. */
     public static String textOrType(Object value) {
         try {
-            return text(value);
+            return new Values(MAX_COMPARED).write(value);
         } catch (RuntimeException | StackOverflowError _) {
             return opaque(value);
         }
@@ -136,17 +142,17 @@ public final class Values {
         if (value == null) return "null";
         if (parts > MAX_PARTS || enclosing.size() > MAX_DEPTH) return "…";
         if (value instanceof CharSequence text && isJdk(value.getClass())) {
-            return shorten(readable(text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString()));
+            return shorten(readable(text.subSequence(0, Math.min(text.length(), limit)).toString()), limit);
         }
         if (value instanceof BigInteger n && n.bitLength() > MAX_PARTS || value instanceof BitSet b && b.cardinality() > MAX_PARTS) {
             return opaque(value);
         }
-        if (isSimple(value)) return shorten(readable(value));
+        if (isSimple(value)) return shorten(readable(value), limit);
         for (Object outer : enclosing) if (outer == value) return "^";
         enclosing.add(value);
         String text = composite(value);
         enclosing.removeLast();
-        return shorten(text);
+        return shorten(text, limit);
     }
 
     /** Only a trace file needs a bar to be escaped. Escaped backslashes are matched too, so that the text after one is left alone. */
@@ -169,7 +175,7 @@ public final class Values {
         if (elements != null) return collection(value, elements);
         if (value instanceof Node || FIELDS.get(value.getClass()).isEmpty()) return opaque(value);
         var text = new StringJoiner(", ", "(", ")").setEmptyValue("");
-        for (Field field : fields(value)) if (text.length() <= MAX_LENGTH) text.add(field.getName() + "=" + write(get(field, value)));
+        for (Field field : fields(value)) if (text.length() <= limit) text.add(field.getName() + "=" + write(get(field, value)));
         return Canon.name(value.getClass()) + text;
     }
 
@@ -179,7 +185,7 @@ public final class Values {
         boolean unordered = braces && !(value instanceof SortedSet || value instanceof SortedMap) || value instanceof PriorityQueue;
         if (unordered && elements.size() > MAX_SORTED) return text.add("… " + elements.size() + " in all").toString();
         for (Object element : unordered ? sorted(elements, value instanceof Map) : elements) {
-            if (text.length() > MAX_LENGTH) break;
+            if (text.length() > limit) break;
             text.add(write(element));
         }
         return text.toString();

@@ -38,7 +38,8 @@ public final class CallTable {
         this.headline = headline;
         choose(calls);
         objects = rows.stream().map(Call::object).distinct().sorted().toList();
-        isComplete = calls.stream().allMatch(call -> rows.contains(call) || call.isConstructor());
+        isComplete = calls.getLast().number() == calls.stream().filter(call -> rows.contains(call) || call.isConstructor())
+                .mapToInt(call -> 1 + repeats.getOrDefault(call.number(), 0)).sum();
     }
 
     /** Goes backward, and takes the calls that changed an object in the table, or whose result is an argument in it. */

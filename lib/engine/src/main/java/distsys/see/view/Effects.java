@@ -24,6 +24,8 @@ final class Effects {
     final List<Event> events = new ArrayList<>();
     /** What the check says about it; null unless the check names it as a cause. */
     String remark;
+    /** The texts of its messages to the node itself, which have no flights. */
+    final List<String> toItself = new ArrayList<>();
     /** Whether the learner's code ran. */
     boolean isOfAnswer;
     /** Whether a call changed the answer, or gave another result than the last call of that method did. */
@@ -68,6 +70,7 @@ final class Effects {
 
     private void add(Event e, Map<String, String> changed, Map<String, Map<String, String>> fields) {
         if (e.kind() == Kind.LOG || e.kind() == Kind.SYNC || e.kind() == Kind.SET || e.kind() == Kind.CANCEL) events.add(e);
+        if (e.kind() == Kind.SEND && e.node().equals(e.to())) toItself.add(e.payload());
         for (String field : changed.keySet()) {
             writes.merge(field, new Write(fields.put(field, changed), changed), (first, last) -> new Write(first.before(), last.after()));
         }
@@ -90,7 +93,7 @@ final class Effects {
         if (shape == null) {
             shape = List.of(String.valueOf(step.node()), step.kind(), step.isFault() || step.event == null ? "" : step.event.type(),
                     step.sent.stream().map(flight -> flight.send.type()).distinct().toList(), writes.keySet(), hasNews,
-                    step.quote.isEmpty());
+                    step.quote.isEmpty(), step.sent.stream().anyMatch(flight -> flight.loss != null));
         }
         return shape;
     }

@@ -15,11 +15,13 @@ final class FailureStory {
     /** @param remark what the check says about the step */
     private record Entry(Effects effects, String time, String sentence, String detail, String remark) {}
 
+    final Playback run;
     final List<Step> steps;
     private final List<Entry> entries = new ArrayList<>();
     private final String ending;
 
     FailureStory(Playback run, Evidence evidence) {
+        this.run = run;
         var leadUp = new LeadUp(run, evidence);
         List<Effects> chosen = leadUp.chosen();
         steps = chosen.stream().map(one -> one.step).toList();
@@ -29,23 +31,26 @@ final class FailureStory {
             entries.add(new Entry(one, run.trace.isExplored() ? "" : words.time(one.step.time), sentence, words.detail(one),
                     one.remark == null ? "" : one.remark));
         }
-        ending = ending(run, evidence, words);
+        ending = ending(evidence, words);
     }
 
     /** A node that is stuck in a loop looks the same as one that has stopped, unless we say so. */
     private String repetitions(Effects one, List<Effects> all) {
         List<Effects> later = all.stream().skip(one.step.index + 1).filter(other -> other.shape().equals(one.shape())).toList();
         if (later.size() < 2 || one.step.isFault() || later.stream().anyMatch(other -> steps.contains(other.step))) return "";
-        return " It took " + Plural.of(later.size(), "more step") + " like this.";
+        return " (" + Plural.of(later.size(), "similar step") + " followed.)";
     }
 
-    private String ending(Playback run, Evidence evidence, StepText words) {
+    private String ending(Evidence evidence, StepText words) {
         Evidence.Overdue overdue = evidence.overdue();
         Step wrong = run.violation();
         if (overdue != null) {
             return "From " + words.time(overdue.from()) + " to " + words.time(overdue.until()) + ", " + overdue.missing() + ".";
         }
-        if (wrong != null && wrong.kind() == Kind.FAIL) return wrong.node() + " failed: " + ValueText.cut(Narrator.reason(wrong.event));
+        // A run also fails if one of the check's nodes finds a violation, whose headline is a whole sentence.
+        if (wrong != null && wrong.kind() == Kind.FAIL && evidence.headline().endsWith(":")) {
+            return wrong.node() + " failed: " + ValueText.cut(Narrator.reason(wrong.event).replaceFirst("^LearnersFault: ", ""));
+        }
         if (evidence.isAtEvent() || run.trace.isExplored()) return evidence.headline();
         boolean isSilent = wrong != null && steps.contains(wrong);
         return (isSilent ? wrong.node() + " did nothing after step " + (steps.indexOf(wrong) + 1) + ". " : "")
@@ -62,12 +67,14 @@ final class FailureStory {
         return String.join("\n", lines);
     }
 
-    String html() {
+    /** @param filmed the steps that a click can lead to */
+    String html(List<Step> filmed) {
         var out = new StringBuilder("<div class=\"ds-lead-up\"><ol style=\"margin:0;padding-left:22px\">");
         for (Entry entry : entries) {
             Step step = entry.effects().step;
-            out.append("<li data-step=\"").append(step.index).append(entry.effects().isOfAnswer ? "\" data-yours>" : "\">")
-                    .append(span("float:right;margin-left:8px;" + MUTED, entry.time()))
+            String link = filmed.stream().filter(one -> step.event.equals(one.event)).findFirst()
+                    .map(one -> " data-step=\"" + one.index + (entry.effects().isOfAnswer ? "\" data-yours" : "\"")).orElse("");
+            out.append("<li" + link + ">").append(span("float:right;margin-left:8px;" + MUTED, entry.time()))
                     .append(span(step.isFault() || step.kind() == Kind.DROP ? RED : "", entry.sentence()))
                     .append(span("display:block;" + MUTED, entry.detail())).append(span("display:block;font-weight:600", entry.remark()))
                     .append("</li>");

@@ -50,6 +50,7 @@ final class StepText {
         if (effects.isOfAnswer || step.kind() != Kind.FIRE || step.sent.isEmpty()) deeds.add(trigger(step));
         var messages = Narrator.grouped(step.sent, flight -> flight.send.payload()).values();
         messages.stream().limit(MOST_MESSAGES).map(this::sending).forEach(deeds::add);
+        effects.toItself.stream().limit(MOST_MESSAGES).forEach(message -> deeds.add("sent " + ValueText.of(message) + " to itself"));
         int others = messages.stream().skip(MOST_MESSAGES).mapToInt(List::size).sum();
         if (others > 0) deeds.add("sent " + Plural.of(others, "more message"));
         String role = run.description.places().roles().get(step.node().name());
@@ -113,7 +114,8 @@ final class StepText {
         lines.stream().skip(Math.max(0, lines.size() - MOST_EVENTS))
                 .forEach(line -> parts.add("logged " + Narrator.quoted(ValueText.cut(Words.said(line.payload())))));
         if (effects.isOfAnswer && calls.isEmpty()) parts.addAll(timers(effects));
-        boolean isIgnored = effects.isOfAnswer && effects.step.kind() != Kind.START && effects.step.sent.isEmpty();
+        boolean isIgnored = effects.isOfAnswer && effects.step.kind() != Kind.START && effects.step.sent.isEmpty()
+                && effects.toItself.isEmpty();
         return parts.isEmpty() && isIgnored ? "sent nothing" : String.join(" · ", parts);
     }
 

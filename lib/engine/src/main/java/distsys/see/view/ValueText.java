@@ -5,6 +5,8 @@ import distsys.see.text.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Values for the story of a failure. A long one loses its inner names and its middle elements, and a change keeps only what differs. */
@@ -73,12 +75,26 @@ final class ValueText {
             List<String> removed = missingFrom(now, old), added = missingFrom(old, now);
             if (!removed.isEmpty()) parts.add(field + ": removed " + ends(removed));
             if (!added.isEmpty()) parts.add(field + ": added " + ends(added));
+            if (now.isList() && !common(old, now).equals(common(now, old))) parts.add(field + ": reordered");
         }
-        return parts.isEmpty() ? List.of(field + ": " + of(old.text()) + " → " + of(now.text())) : parts;
+        if (!parts.isEmpty()) return parts;
+        boolean lookEqual = of(old.text()).equals(of(now.text()));
+        if (lookEqual && isLong) return List.of(field + " changed");
+        return List.of(field + ": " + (lookEqual ? old.text() + " → " + now.text() : of(old.text()) + " → " + of(now.text())));
     }
 
     private static List<String> keys(Value value) {
         return value.parts().stream().map(Value.Part::name).toList();
+    }
+
+    /** The elements that both lists have exactly once, in the order of the first. */
+    private static List<String> common(Value list, Value other) {
+        return unique(list).stream().filter(Set.copyOf(unique(other))::contains).toList();
+    }
+
+    private static List<String> unique(Value list) {
+        return Narrator.grouped(list.parts(), part -> part.value().text()).entrySet().stream()
+                .filter(copies -> copies.getValue().size() == 1).map(Map.Entry::getKey).toList();
     }
 
     private static boolean isCollection(Value value) {

@@ -74,13 +74,15 @@ public final class View {
         view.replay = lines;
         view.chosenStill = chosenStill;
         view.evidence = evidence;
+        view.story = story;
         return view;
     }
 
-    /** The same view, which opens with the steps that led to its failure. */
+    /** The same view, which opens with the steps that led to its failure; without them if {@code found} is null. */
     public View explaining(Evidence found) {
         View view = offering(replay);
         view.evidence = found;
+        view.story = null;
         return view;
     }
 
@@ -89,16 +91,14 @@ public final class View {
         return story() == null ? "" : story.text();
     }
 
-    /** A run with too many nodes to draw still has a story. */
+    /** It is told from the whole run, even if that has too many events for the film, or too many nodes to draw. */
     private FailureStory story() {
-        if (evidence == null || from == to || story != null) return story;
-        if (refusal().isEmpty()) run();
-        else story = new FailureStory(new Playback(trace, description, from, to), evidence);
+        if (story == null && evidence != null && from < to) story = new FailureStory(new Playback(trace, description, from, to), evidence);
         return story;
     }
 
     private String storyHtml() {
-        return story == null ? "" : story.html();
+        return story() == null ? "" : story.html(run == null ? List.of() : run.steps);
     }
 
     /** The same view, which opens as the still of this picture. If that is only a sentence, the view keeps its diagram. */
@@ -172,10 +172,9 @@ public final class View {
         for (int count = Math.min(to - from, opensWithCode ? MOST_DEBUGGED : MOST_EVENTS); ; ) {
             begin = Math.clamp(wrong + count / 10 + 1 - count, from, to - count);
             end = begin + count;
-            run = new Playback(trace, description, begin, end);
+            run = story() != null && count == to - from ? story.run : new Playback(trace, description, begin, end);
             film = Film.json(run);
             packed = Packed.word("dsf1:", film);
-            story = evidence == null ? null : new FailureStory(run, evidence);
             diagram = null;
             still = null;
             // A PNG's bytes differ between machines, so they are estimated from those of the diagram.
@@ -198,7 +197,7 @@ public final class View {
     }
 
     private Architecture diagram() {
-        if (diagram == null) diagram = evidence == null ? new Architecture(run()) : new Architecture(run(), story.steps);
+        if (diagram == null) diagram = story() == null ? new Architecture(run()) : new Architecture(story.run, story.steps);
         return diagram;
     }
 

@@ -13,4 +13,5 @@ const roots = [...document.querySelectorAll(".ds-view." + id)].filter(root => !r
 roots.forEach(root => { root.dataset.code = "1"; });
 const bytes = Uint8Array.from(atob(word.slice(word.indexOf(":") + 1)), c => c.charCodeAt(0));
 new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).text()
-  .then(json => roots.forEach(root => begin(root, json))).catch(problem => console.error("the code cannot be shown:", problem));
+  .then(json => roots.forEach(root => begin(root, json))).catch(problem => console.error("the code cannot be shown:", problem))
+  .finally(() => roots.forEach(root => root.dispatchEvent(new Event("ds-unpacked", {bubbles: true}))));

@@ -10,7 +10,7 @@ function enliven(root, json) {
     hasMoved: () => player.film !== player.original || player.position !== opening};
   const opening = player.original.positionOf(player.original.steps[player.original.data.opening]);
   const still = root.querySelector(".ds-still"), inspector = Inspector(root, player);
-  const story = root.querySelector(".ds-lead-up"), storySteps = [...story?.querySelectorAll("li") ?? []];
+  const story = root.querySelector(".ds-lead-up"), storySteps = [...story?.querySelectorAll("[data-step]") ?? []];
   for (const row of storySteps) {
     const one = button("", () => explain(+row.dataset.step), {title: "Go to this step"});
     one.append(...row.childNodes);

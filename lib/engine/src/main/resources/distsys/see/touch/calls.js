@@ -9,7 +9,7 @@ async function load() {
   if (!answer) return void (loading = null);
   place.hidden = false;
   place.append(fragment(answer.html));
-  if (place.querySelector(".ds-calls")) await new Promise(opened => place.addEventListener("ds-lines", opened, {once: true}));
+  if (place.querySelector(".ds-calls")) await new Promise(opened => place.addEventListener("ds-unpacked", opened, {once: true}));
 }
 
 async function show(isWanted) {
