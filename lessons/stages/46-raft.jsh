@@ -44,6 +44,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         var saved = disk().read("state", new State(0, null, List.of()));  //: from persistence/log before snapshots/compact
         var saved = disk().read("state", new State(0, null, List.of(), 0, 0, null));  //: from snapshots/compact
         //: from persistence/votes
+        // What this server promised still binds it after a crash.
         currentTerm = saved.term();
         votedFor = saved.votedFor();
         log.addAll(saved.log());                         //: from persistence/log
@@ -51,6 +52,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         snapshotIndex = saved.snapshotIndex();
         snapshotTerm = saved.snapshotTerm();
         snapshot = saved.snapshot();
+        // Only the snapshot is known to be committed. The service restarts empty.
         commitIndex = snapshotIndex;
         if (snapshotIndex > 0) install(snapshotIndex, snapshot);
         //: always
@@ -58,11 +60,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void resetElectionTimer() {                          // stage 1, rule 2
+        // A new draw each time, or servers that split a vote would split it again.
         after(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     void startElection() {                               // stage 1, rule 2
         role = Role.CANDIDATE;
+        // A new term frees everyone to vote again, and makes old votes worthless.
         currentTerm++;
         votedFor = id();
         save();                                          //: from persistence/votes
@@ -79,6 +83,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from election/votes
+        // A vote or a leadership holds for one term only, so both end here.
         currentTerm = later;
         votedFor = null;
         save();                                          //: from persistence/votes
@@ -92,14 +97,18 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from election/votes
+        // One vote per term: two majorities share a voter, so only one can win.
         boolean canVote = votedFor == null || votedFor.equals(from);
         boolean granted = m.term() == currentTerm && canVote;  //: from election/votes before log/restriction
         //: from log/restriction
+        // Each committed entry is on a majority, which must refuse any log that
+        // lacks it. Terms come first, since a long log may be outdated.
         int lastTerm = termAt(lastIndex());
         boolean isUpToDate = m.lastLogTerm() > lastTerm
                 || m.lastLogTerm() == lastTerm && m.lastLogIndex() >= lastIndex();
         boolean granted = m.term() == currentTerm && canVote && isUpToDate;
         //: from election/votes
+        // A refusal leaves the timer alone, or a loser could delay every election.
         if (granted) {
             votedFor = from;
             save();                                      //: from persistence/votes
@@ -115,6 +124,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from election/votes
+        // Votes can arrive late: after the win, or in a later election.
         if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
         votes.add(from);                                 // a duplicate counts once
         if (votes.size() <= servers().size() / 2) return;
@@ -123,6 +133,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         cancel(new ElectionTimeout());                   //: from election/heartbeats
         //: from log/send
         for (NodeId other : others()) {
+            // Start afresh: another leader may have overwritten what we knew.
             nextIndex.put(other, lastIndex() + 1);
             matchIndex.put(other, 0);
         }
@@ -136,6 +147,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from election/heartbeats
+        // The timer may fire once more after this server has stepped down.
         if (role != Role.LEADER) return;
         //: from election/heartbeats before log/send
         var heartbeat = new AppendEntries(currentTerm, 0, 0, List.of(), 0);
@@ -143,6 +155,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         //: from log/send
         for (NodeId other : others()) replicate(other);
         //: from election/heartbeats
+        // Well below the election timeout, so one lost heartbeat does no harm.
         after(ms(50), new Heartbeat());
         //: always
     }
@@ -159,6 +172,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             return;
         }
         //: from election/heartbeats
+        // This term has a leader. Keep votedFor, or we could vote twice in it.
         role = Role.FOLLOWER;
         resetElectionTimer();
         int index = m.prevLogIndex();                    //: from log/commit
@@ -167,6 +181,8 @@ class MyRaft extends Replica<MyRaft.Msg> {
         if (index > lastIndex()
                 || index >= snapshotIndex && termAt(index) != m.prevLogTerm()) {
             //: from log/repair
+            // The logs differ here, so tell the leader where to try next. Even a
+            // heartbeat is refused: it could make us commit the wrong entries.
             int mayMatch = Math.min(index - 1, lastIndex());
             send(from, new Appended(currentTerm, false, mayMatch));
             return;
@@ -177,13 +193,16 @@ class MyRaft extends Replica<MyRaft.Msg> {
             if (index <= lastIndex()) continue;          // entries can arrive twice  //: from log/commit before log/repair
             if (index <= snapshotIndex) continue;        // committed, so it matches  //: from snapshots/compact
             //: from log/repair
+            // A late message must not delete entries that we have acknowledged.
             if (index <= lastIndex() && termAt(index) == entry.term()) continue;
             while (lastIndex() >= index) log.removeLast();       // only on a conflict
             //: from log/commit
             log.add(entry);
         }
         save();                                          //: from persistence/log before persistence/idle
+        // The reply promises that the entries are safe. A heartbeat adds none.  //: from persistence/idle
         if (!m.entries().isEmpty()) save();              //: from persistence/idle
+        // This message says nothing about our entries beyond index.
         commitUpTo(Math.min(m.leaderCommit(), index));
         send(from, new Appended(currentTerm, true, index));
         //: always
@@ -196,6 +215,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         //: from election/step-down before log/commit
         // hear has already compared the terms.
         //: from log/commit
+        // A reply of an earlier term describes a log that may have changed since.
         if (role != Role.LEADER || m.term() != currentTerm) return;
         if (m.success()) {                               // a late reply lowers nothing
             matchIndex.merge(from, m.index(), Math::max);
@@ -203,6 +223,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             advanceCommitIndex();
         //: from log/repair
         } else {
+            // Refusals can be late too, so never go back over what is acknowledged.
             int lowered = Math.min(nextIndex.get(from), m.index() + 1);
             nextIndex.put(from, Math.max(matchIndex.get(from) + 1, lowered));
             replicate(from);
@@ -256,6 +277,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from log/send
+        // Only the leader appends, so one server decides the order of commands.
         if (role != Role.LEADER) return 0;
         log.add(new Entry(currentTerm, command));
         save();                                          //: from persistence/log
@@ -269,6 +291,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from log/send
+        // Send all that is unacknowledged, so that a heartbeat repairs any loss.
         int prev = nextIndex.get(to) - 1;
         var entries = List.copyOf(log.subList(prev, log.size()));  //: from log/send before snapshots/compact
         if (prev < snapshotIndex) return;                // those entries are gone  //: from snapshots/compact before reference
@@ -286,6 +309,8 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // Not safe yet when leaders change: stage 5 shows why.
         //: from log/commit
         for (int index = lastIndex(); index > commitIndex; index--) {
+            // An older entry can be overwritten even on a majority. It is safe  //: from log/figure-8
+            // only once an entry of this term is committed after it.  //: from log/figure-8
             if (termAt(index) != currentTerm) return;    // figure 8  //: from log/figure-8
             int copies = 1;                              // the leader's own
             for (int match : matchIndex.values()) if (match >= index) copies++;
@@ -299,6 +324,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from log/commit
+        // One at a time: the service needs every command once, and in order.
         while (commitIndex < index) {
             commitIndex++;
             commit(commitIndex, entry(commitIndex).command());
@@ -320,6 +346,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         disk().write("state", new State(currentTerm, votedFor, List.copyOf(log),
                 snapshotIndex, snapshotTerm, snapshot));
         //: from persistence/votes
+        // Until the sync, a crash may erase the write. So save first, then send.
         disk().sync();
     }
 
@@ -347,6 +374,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     Object snapshot;
 
     @Override protected void compact(int index, Object newer) {
+        // Votes and the consistency check still need the last dropped term.
         snapshotTerm = termAt(index);                    // while the entry is there
         log.subList(0, index - snapshotIndex).clear();
         snapshotIndex = index;

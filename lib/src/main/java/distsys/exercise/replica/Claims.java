@@ -17,11 +17,12 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What must hold in every run of a Raft, whatever goes wrong: figure 3 of the paper, as far as it shows from outside. */
 final class Claims {
 
-    /** So many events of a run without end are shown. */
+    /** So many events of a run without end are shown, unless its messages trigger each other. */
     private static final int BEGINNING = 61;
 
     private Claims() {}
@@ -29,18 +30,33 @@ final class Claims {
     /** A breach with the run that led to it, in a few lines and as data. */
     static Violation shown(String headline, String detail, Seen run, Event... marked) {
         String timers = run.isDirected() ? " In this run the check holds timers back, so they may fire late." : "";
-        return broken(headline, detail + timers + "\n" + Lines.of(run, marked)).upTo(run.trace(), marked);
+        Violation violation = broken(headline, detail + timers + "\n" + Lines.of(run, marked)).upTo(run.trace(), marked);
+        return Rulebook.explain(violation, run, Stream.of(marked).mapToLong(Event::seq).max().orElse(0));
     }
 
-    /** Something that should have happened by {@code now}, and did not. */
-    static Violation missing(String headline, String detail, Play play) {
+    /** Something that should have happened between {@code since} and now, and did not; {@code what} says so in a clause. */
+    static Violation missing(String headline, String detail, Play play, Duration since, String what) {
         Seen run = play.seen();
-        return broken(headline, detail + "\n" + Lines.of(run)).in(run.trace());
+        long until = play.now().toNanos();
+        Event last = run.last(e -> e.time() <= until);
+        Violation violation = broken(headline, detail + "\n" + Lines.of(run)).in(run.trace()).overdue(since.toNanos(), until, what);
+        return Rulebook.explain(violation, run, last == null ? 0 : last.seq());
     }
 
-    /** No election has been won since then; what servers heard last says where it got stuck. */
+    /** The play has just waited for a winner, and there was none. */
     static Violation nobodyLeads(String headline, String detail, Play play) {
-        return missing(headline, detail + " " + Lines.lastHeard(play.seen()), play);
+        Duration since = play.now().minus(Play.PATIENCE);
+        Violation violation = missing(headline, detail, play, since, "no server won an election");
+        return new Stories(play.seen()).noWinner(violation, since.toNanos(), play.now().toNanos());
+    }
+
+    /** A server has handled the client's request for this note wrongly. */
+    static Violation mishandled(String headline, String detail, Play play, String note, String remark) {
+        Seen run = play.seen();
+        Event arrival = new Stories(run).arrival(note);
+        if (arrival == null) return missing(headline, detail, play, Duration.ZERO, "the client got no answer");
+        return shown(headline, detail, run, arrival).because(arrival, remark)
+                .because(run.last(e -> e.seq() < arrival.seq() && Seen.term(e) > 0), "This server became the leader.");
     }
 
     static String at(Event e) {
@@ -54,8 +70,13 @@ final class Claims {
     /** The servers talk so much that the run was cut. */
     static Seen notEndless(Seen run) {
         if (!run.isEndless()) return run;
-        throw broken("The servers talk without end.", String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. %s",
-                run.trace().total(), at(run.trace().events().getLast()), Lines.storm(run))).beginning(run.trace(), BEGINNING);
+        String detail = String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. %s",
+                run.trace().total(), at(run.trace().events().getLast()), Lines.storm(run));
+        Violation endless = broken("The servers talk without end.", detail);
+        var stories = new Stories(run);
+        Event echo = stories.firstEcho();
+        if (echo == null) throw endless.beginning(run.trace(), BEGINNING);
+        throw stories.chain(Rulebook.explain(endless.upTo(run.trace(), echo), run, echo.seq()), echo);
     }
 
     /** In this run no server could ever reach a majority. */
@@ -63,7 +84,7 @@ final class Claims {
         if (run.leaders().isEmpty()) return;
         Led led = run.leaders().getFirst();
         String detail = "At %s %s won term %d. %s".formatted(at(led.at()), led.who(), led.term(), why);
-        throw shown(headline, detail, run, led.at());
+        throw shown(headline, detail, run, led.at()).because(led.at(), led.who() + " could not reach a majority in this run.");
     }
 
     /** In this run no leader could reach a majority with a note. */
@@ -71,7 +92,8 @@ final class Claims {
         for (Committed c : run.commits()) {
             if (!isNote(c.command())) continue;
             String detail = "At %s %s committed “%s”. %s".formatted(at(c.at()), c.who(), c.command(), why);
-            throw shown("A note is committed without a majority.", detail, run, c.at());
+            throw shown("A note is committed without a majority.", detail, run, c.at())
+                    .because(new Stories(run).arrival(c.command()), "").because(c.at(), "The note had not reached a majority.");
         }
     }
 
@@ -88,7 +110,8 @@ final class Claims {
             if (before == null || before.index() == c.index() || !isNote(c.command())) continue;
             String detail = "The client asked for “%s” once. %s committed it at index %d, and at %s %s committed it at index %d."
                     .formatted(c.command(), before.who(), before.index(), at(c.at()), c.who(), c.index());
-            throw shown("A note has two indexes.", detail, run, before.at(), c.at());
+            throw shown("A note has two indexes.", detail, run, before.at(), c.at())
+                    .because(new Stories(run).arrival(c.command()), "The client asked for this note only once.");
         }
         return run;
     }
@@ -108,7 +131,9 @@ final class Claims {
             String detail = "%s leads term %d since %s, and at %s %s wins the same term.".formatted(before.who(), led.term(),
                     at(before.at()),
                     at(led.at()), isSame ? "it" : led.who());
-            throw shown(isSame ? "A term is won twice." : "Two leaders in one term.", detail, run, before.at(), led.at());
+            throw shown(isSame ? "A term is won twice." : "Two leaders in one term.", detail, run, before.at(), led.at())
+                    .because(before.at(), before.who() + " won term " + led.term() + ".")
+                    .because(led.at(), led.who() + " won the same term.");
         }
         return run;
     }
@@ -125,7 +150,8 @@ final class Claims {
             String detail = "%s committed %s at %d%s. At %s %s committed %s there.".formatted(before.who(), before.quoted(),
                     c.index(), isLost ? " and told the client so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()), c.who(),
                             c.quoted());
-            throw shown(isLost ? "An acknowledged note is lost." : "Two servers disagree.", detail, run, before.at(), c.at());
+            String headline = isLost ? "An acknowledged note is lost." : "Two servers disagree.";
+            throw new Stories(run).disagreement(shown(headline, detail, run, before.at(), c.at()), before, c);
         }
         return run;
     }
@@ -145,18 +171,26 @@ final class Claims {
                 Integer before = applied.put(new Life(i.who(), i.life()), i.index());
                 if (before != null && before > i.index()) {
                     throw shown("A server goes back.", "%s had committed everything up to %d when it took over a snapshot up to %d at %s."
-                            .formatted(i.who(), before, i.index(), at(i.at())), run, i.at());
+                            .formatted(i.who(), before, i.index(), at(i.at())), run, i.at())
+                            .because(lastCommit(run, i.at()), "");
                 }
             }
             int last = applied.getOrDefault(new Life(c.who(), c.life()), 0);
             if (c.index() != last + 1) {
                 throw shown(c.index() <= last ? "A command is applied twice." : "A command is left out.",
                         "At %s %s committed index %d, when the next index for its service was %d."
-                                .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at());
+                                .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at())
+                        .expected("index " + (last + 1), "index " + c.index()).because(lastCommit(run, c.at()), "")
+                        .because(c.at(), "Its service needed index %d next, but got %d (see rule 12).".formatted(last + 1, c.index()));
             }
             applied.put(new Life(c.who(), c.life()), c.index());
         }
         return run;
+    }
+
+    /** The same server's last commit before this event; null if there is none. */
+    private static Event lastCommit(Seen run, Event later) {
+        return run.last(e -> e.seq() < later.seq() && later.node().equals(e.node()) && Seen.committedIndex(e) > 0);
     }
 
     /** A snapshot holds what was committed up to its index, and no more. */

@@ -2,6 +2,7 @@ package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica.Noted;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.trace.Event;
@@ -189,7 +190,7 @@ final class Crashes {
         Event answer = play.pass(20).restart(follower)
                 .await(e -> e.kind() == Kind.SEND && e.node().index() == follower && e.to().index() == next);
         if (answer == null) return;
-        play.crash(follower).pass(5).heal().cut(old, follower).restart(follower);
+        Duration back = play.crash(follower).pass(5).heal().cut(old, follower).restart(follower).now();
         for (int tries = 0; tries < 8; tries++) {
             String text = play.pass(150).ask(old);
             if (Claims.notEndless(play.pass(100).seen()).isRefused(text)) return;
@@ -197,7 +198,9 @@ final class Crashes {
         String detail = ("At %s n%d answered n%d, which leads a later term than n%d did. Then it restarted, and could reach only n%d. 2 s "
                 + "later n%d has not learnt of that term from it, and still does not tell the client that it no longer leads.")
                 .formatted(Claims.at(answer), follower, next, old, old, old);
-        throw Claims.missing("An old leader is not told of a later term.", detail, play);
+        Violation untold = Claims.missing("An old leader is not told of a later term.", detail, play, back,
+                "n" + old + " turned no client away");
+        throw new Stories(play.seen()).oldLeader(untold, old, back).because(answer, "");
     }
 
     /** One follower crashes and is back; then all do, not all at once. */

@@ -1,6 +1,7 @@
 package distsys.exercise.replica;
 
 import distsys.algo.replica.Replica;
+import distsys.exercise.replica.Seen.Led;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Property;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Order;
                 + "however slow the messages are. Timeouts only decide how soon there is one. What is missing: the winner may know "
                 + "nothing of what was agreed on before. That is part B.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 3, nodes = {3, 5}))
-@Stage(id = "candidates", title = "Candidates", in = ElectionStages.class, checks = {"campaigns"}, seeds = 2,
+@Stage(id = "candidates", title = "Candidates", in = ElectionStages.class, checks = {"campaigns", "startsAfresh"}, seeds = 2,
         shows = "Your isolated servers campaign in term after term",
         task = "Write `begin`, `resetElectionTimer` and `startElection`, so that a server that hears nothing starts one election after "
                 + "another. The servers are isolated in this stage, so leave the other methods alone.",
@@ -34,8 +35,16 @@ import org.junit.jupiter.api.Order;
                         + "votes), reset the timer, and send the others RequestVote(currentTerm, 0, 0)",
                 "after(ms(n), new ElectionTimeout()): sets the timer, or restarts it",
                 "random().nextInt(150): a number from 0 to 149",
-                "send(to, message): sends a message; others() lists the other servers, and id() is this one"})
-@Stage(id = "votes", title = "A first leader", in = ElectionStages.class, checks = {"announces", "elects", "oneLeader"}, seeds = 4,
+                "send(to, message): sends a message; others() lists the other servers, and id() is this one"},
+        rules = {
+                @Rule(value = "A server starts its election timer", mutant = "NeverStarts"),
+                @Rule(value = "It holds one election after another", mutant = "AsksOnce"),
+                @Rule(value = "Timeouts are random", mutant = "AllAlike"),
+                @Rule(value = "Each one is drawn again", mutant = "DrawsOnce"),
+                @Rule(value = "A candidate increments its term", mutant = "KeepsItsTerm"),
+                @Rule(value = "It votes for itself", mutant = "VotesForARival")})
+@Stage(id = "votes", title = "A first leader", in = ElectionStages.class,
+        checks = {"announces", "elects", "oneLeader", "votesByTheRules"}, seeds = 4,
         shows = "Your servers elect their first leader",
         task = "Write `adoptTerm`, `onRequestVote` and `onVote`. A candidate with votes from a majority becomes the leader and calls "
                 + "`leads(currentTerm)`. It sends no heartbeats yet, so it will soon be replaced.",
@@ -45,8 +54,23 @@ import org.junit.jupiter.api.Order;
                         + "only then record it and reset the timer. Always reply with Vote(currentTerm, granted)",
                 "onVote(from, m): rule 3. Only a candidate counts, and only granted votes of its current term",
                 "servers().size(): the number of servers; a majority is more than half",
-                "leads(currentTerm): announces the win. Without it, the checks see no leader"})
-@Stage(id = "heartbeats", title = "Heartbeats", in = ElectionStages.class, checks = {"failsOver", "keepsLeader"}, seeds = 2,
+                "leads(currentTerm): announces the win. Without it, the checks see no leader"},
+        rules = {
+                @Rule(value = "A later term is adopted first", mutant = "AdoptsTooLate"),
+                @Rule(value = "It clears the vote", mutant = "KeepsItsVote"),
+                @Rule(value = "Nothing else does, not even a heartbeat", mutant = "ClearsItsVote"),
+                @Rule(value = "A server votes once per term", mutant = "VotesForAll"),
+                @Rule(value = "Granting a vote resets the timer", mutant = "VotesAndStands"),
+                @Rule(value = "Only a candidate counts", mutant = "WinsAgain"),
+                @Rule(value = "It counts only granted votes", mutant = "CountsRefusals"),
+                @Rule(value = "They must be of its current term", mutant = "CountsOldVotes"),
+                @Rule(value = "Votes of earlier elections are forgotten", mutant = "CollectsVotes"),
+                @Rule(value = "Each voter counts once", mutant = "CountsAnswers"),
+                @Rule(value = "A majority is more than half", mutant = "HalfIsEnough"),
+                @Rule(value = "A majority is enough", mutant = "NeedsAllVotes"),
+                @Rule(value = "The winner calls leads", mutant = "WinsSilently")})
+@Stage(id = "heartbeats", title = "Heartbeats", in = ElectionStages.class,
+        checks = {"failsOver", "keepsLeader", "followsTheLeader"}, seeds = 2,
         shows = "Your leader crashes, and another takes over",
         task = "Write `sendHeartbeats` and `onAppendEntries`, so that a leader stays until it crashes. In `onVote`, the winner stops "
                 + "its election timer and sends its first heartbeats at once. Followers need not reply yet.",
@@ -56,7 +80,15 @@ import org.junit.jupiter.api.Order;
                 "onAppendEntries(from, m): rules 4 and 5. Unless m.term() is earlier than yours, become a follower and reset the "
                         + "election timer. Keep votedFor",
                 "after(ms(50), new Heartbeat()): calls sendHeartbeats() once more, 50 ms later",
-                "cancel(new ElectionTimeout()): stops the election timer"})
+                "cancel(new ElectionTimeout()): stops the election timer"},
+        rules = {
+                @Rule(value = "The winner stops its election timer", mutant = "KeepsItsTimer"),
+                @Rule(value = "It sends its first heartbeats immediately", mutant = "BeatsLater"),
+                @Rule(value = "It repeats them", mutant = "NoHeartbeats"),
+                @Rule(value = "Only a leader sends them", mutant = "HeartbeatsGoOn"),
+                @Rule(value = "A heartbeat resets the election timer", mutant = "Impatient"),
+                @Rule(value = "One of an earlier term does not", mutant = "ListensToOldLeaders"),
+                @Rule(value = "A candidate follows the leader of its term", mutant = "KeepsCampaigning")})
 @Stage(id = "step-down", title = "Stepping down", in = ElectionStages.class, checks = {"stepsDown", "again"}, seeds = 2,
         shows = "Your old leader returns and steps down",
         task = "An isolated leader does not know that it has been replaced. Refuse its heartbeats, so that it learns the later term, "
@@ -64,7 +96,12 @@ import org.junit.jupiter.api.Order;
         calls = {
                 "onAppendEntries(from, m): rule 1. Answer an earlier term with Appended(currentTerm, false, 0), and do nothing else",
                 "onAppended(from, m): make it empty; hear has already adopted the reply's term",
-                "adoptTerm(later): rules 4 and 5. Only if this server was the leader, restart its election timer"})
+                "adoptTerm(later): rules 4 and 5. Only if this server was the leader, restart its election timer"},
+        rules = {
+                @Rule(value = "An old leader's heartbeat is refused", mutant = "IgnoresOldLeaders"),
+                @Rule(value = "The refusal makes it step down", mutant = "IgnoresTermsInAnswers"),
+                @Rule(value = "It then restarts its election timer", mutant = "StepsDownWithoutTimer"),
+                @Rule(value = "A reply triggers no message", mutant = "AnswersAnswers")})
 public final class ElectionExercise implements LabPart {
 
     /** A heartbeat every 50 ms and its answer are 40. */
@@ -197,7 +234,8 @@ public final class ElectionExercise implements LabPart {
         if (calm.leaders().size() <= UNSTABLE) return;
         String detail = "Nothing went wrong in this run, yet %d elections were won. Until a leader stays, no run can show %s."
                 .formatted(calm.leaders().size(), question);
-        throw Claims.shown("The leader keeps changing.", detail, calm, calm.leaders().get(1).at()).against("stays");
+        Led second = calm.leaders().get(1);
+        throw new Stories(calm).replacement(Claims.shown("The leader keeps changing.", detail, calm, second.at()), second).against("stays");
     }
 
     /** If half of the servers elect a leader, a second run without duplicates tells a wrong threshold from a vote counted twice. */
@@ -226,6 +264,8 @@ public final class ElectionExercise implements LabPart {
         if (each <= BUDGET) return;
         String detail = "In the last second before %s nothing went wrong, and the servers sent %d messages, %d per follower."
                 .formatted(Claims.at(run.trace().events().getLast()), sent.size(), each);
-        throw Claims.shown("Too many messages.", detail, run, sent.getFirst()).expected("at most " + BUDGET, each);
+        throw new Stories(run).chain(Claims.shown("Too many messages.", detail, run, sent.getFirst()), sent.getFirst())
+                .because(sent.getFirst(), "In the next second, the servers sent " + sent.size() + " messages.")
+                .expected("at most " + BUDGET, each);
     }
 }

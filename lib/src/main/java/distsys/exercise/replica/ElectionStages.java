@@ -6,7 +6,6 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.run.Settings;
 import distsys.trace.Event;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,9 +34,13 @@ final class ElectionStages {
             Seen run = Claims.notEndless(play.seen());
             Claims.leaderless(run, "A server leads without a majority.", "It could not reach any other server.");
             if (asksAgain(run)) return;
-            throw run.sent(Duration.ZERO).isEmpty()
-                    ? Claims.missing("Nobody asks for votes.", "In 4 s, no server has sent a message to another.", play)
-                    : Claims.missing("Candidates give up after one election.", "The requests were lost, and nobody asked again.", play);
+            if (run.sent(Duration.ZERO).isEmpty()) {
+                throw Claims.missing("Nobody asks for votes.", "In 4 s, no server has sent a message to another.", play, Duration.ZERO,
+                        "no server sent a message");
+            }
+            Event last = run.sent(Duration.ZERO).getLast();
+            throw Claims.missing("Candidates give up after one election.", "The requests were lost, and nobody asked again.", play,
+                    Duration.ofNanos(last.time()), "no server asked again").because(last, "This was the last request for votes.");
         });
     }
 
@@ -112,6 +115,47 @@ final class ElectionStages {
         });
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Compare two elections of one server. Which fields change, and how long does it wait each time?",
+            "A candidate increments its term and votes for itself. Every timeout is drawn at random (rule 2).",
+            "`startElection` sets `role`, `currentTerm` and `votedFor`. `resetElectionTimer` calls "
+                    + "`random().nextInt(150)` every time."})
+    @DisplayName("Each election has a new term and a new random timeout")
+    void startsAfresh(Trials<Node<?>> trials) {
+        trials.each(trial -> {
+            ElectionDrills.isolation(trial);
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Follow one request for a vote. What does the voter change and reply, and what does the candidate make of "
+                    + "it?",
+            "A voter adopts a later term before it replies, and resets its timer if it grants the vote. More than half "
+                    + "of all servers are enough to win (rules 1, 3 and 5).",
+            "`adoptTerm` sets the term and the role, and clears `votedFor`. `onRequestVote` calls "
+                    + "`resetElectionTimer()` when it grants a vote. `onVote` counts the candidate itself, and needs more than "
+                    + "`servers().size() / 2` votes."})
+    @DisplayName("Voters adopt the term and wait, and a majority of them is enough")
+    void votesByTheRules(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            ElectionDrills.bareMajority(trial);
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Look at the heartbeats in the story. Who sends them, in which term, and what do they change?",
+            "Only a leader sends heartbeats, beginning as soon as it wins. One of the current term makes a follower, "
+                    + "which keeps its vote; one of an earlier term changes nothing (rules 4 and 5).",
+            "`onVote` calls `sendHeartbeats`, which returns unless the server leads. `onAppendEntries` compares the "
+                    + "terms before it resets the timer, and leaves `votedFor` alone."})
+    @DisplayName("Only the current leader's heartbeats count, and followers keep their vote")
+    void followsTheLeader(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            if (trial.size() >= 5) Elections.deaf(trial);
+            else ElectionDrills.changeOfLeader(trial);
+        });
+    }
+
     private static boolean asksAgain(Seen run) {
         List<Event> sent = run.sent(Duration.ZERO);
         return sent.stream().map(e -> List.of(e.from(), e.time())).distinct().count() > sent.stream().map(Event::from).distinct().count();
@@ -119,7 +163,7 @@ final class ElectionStages {
 
     /** Nobody has announced a win, so the stage fails anyway. This only looks for a more helpful reason than a failed election. */
     private static void noUnannouncedLeader(Trial<Node<?>> trial) {
-        Play play = new Play(trial, trial.size(), trial.settings().withKeep(Settings.KEEP, true)).pass(2_000);
+        Play play = Play.recorded(trial, trial.size()).pass(2_000);
         Seen run = play.seen();
         for (Event e : run.trace().events()) {
             if (Seen.line(e).equals("leads term 0")) throw Claims.shown(e.node() + " called leads(0).", "Terms count from 1.", run, e);

@@ -111,7 +111,7 @@ final class Elections {
             if (next.at().time() <= first.at().time() + settled.toNanos()) continue;
             String detail = "%s won term %d at %s. No link was cut and no server crashed, yet at %s %s won term %d.%s"
                     .formatted(first.who(), first.term(), Claims.at(first.at()), Claims.at(next.at()), next.who(), next.term(), why);
-            throw Claims.shown("A leader is replaced for nothing.", detail, run, first.at(), next.at());
+            throw new Stories(run).replacement(Claims.shown("A leader is replaced for nothing.", detail, run, first.at(), next.at()), next);
         }
     }
 
@@ -130,7 +130,7 @@ final class Elections {
             String detail = "%s had led and was isolated, so %s leads since %s. At %s the network healed, and at %s %s won term %d."
                     .formatted(old.who(), next.who(), Claims.at(next.at()), Claims.at(healed.getFirst()), Claims.at(led.at()), led.who(),
                             led.term());
-            throw Claims.shown("A leader is replaced for nothing.", detail, run, next.at(), led.at());
+            throw new Stories(run).replacement(Claims.shown("A leader is replaced for nothing.", detail, run, next.at(), led.at()), led);
         }
     }
 
@@ -228,7 +228,8 @@ final class Elections {
         String detail = ("n%d leads a later term. Since %s, n%d has been able to reach all servers but that one, and they answer it. In "
                 + "the last second it still sent %d messages to n%d, as a leader does. The last one was %s.")
                 .formatted(second, Claims.at(back), first, sent.size(), other, Lines.shortened(sent.getLast()));
-        throw Claims.shown("An old leader does not step down.", detail, run, sent.getLast());
+        throw new Stories(run).oldLeader(Claims.shown("An old leader does not step down.", detail, run, sent.getLast()), first, back)
+                .because(sent.getLast(), "n" + first + " was still sending as often as a leader does.");
     }
 
     private static void led(String headline, Play play, int leader, String since) {

@@ -146,16 +146,7 @@ final class Lines {
         return e.message().has("number") ? e.message().text("number") : "";
     }
 
-    /** In a sentence, the last messages that servers had from each other. */
-    static String lastHeard(Seen run) {
-        List<Event> heard = run.trace().ofKind(Kind.DELIVER).stream()
-                .filter(e -> e.from().index() < run.size() && e.node().index() < run.size()).toList();
-        if (heard.isEmpty()) return "No server has heard anything from another.";
-        return "The last messages: " + String.join("; ", heard.subList(Math.max(0, heard.size() - 3), heard.size()).stream()
-                .map(e -> e.from() + " → " + e.node() + " " + shortened(e)).toList()) + ".";
-    }
-
-    /** In two sentences, what servers say that do not stop. */
+    /** In a sentence, what servers say that do not stop. */
     static String storm(Seen run) {
         Map<String, Integer> types = new TreeMap<>();
         List<Event> sent = run.sent(Duration.ZERO);
@@ -163,9 +154,7 @@ final class Lines {
         if (types.isEmpty()) return "No server has sent another one anything: look for a timer that sets itself again at once.";
         List<String> most = types.keySet().stream().sorted(Comparator.comparing(types::get).reversed()).limit(2)
                 .map(type -> String.format(Locale.ROOT, "%,d × %s", types.get(type), type)).toList();
-        List<Event> last = sent.subList(Math.max(0, sent.size() - 4), sent.size());
-        return "What the servers sent most: " + String.join(", ", most) + ". The last messages were:\n" + String.join("\n", last.stream()
-                .map(e -> new Line(Claims.at(e), e.from() + " → " + e.to() + "  " + shortened(e), true).toString()).toList());
+        return "What the servers sent most: " + String.join(", ", most) + ".";
     }
 
     static String shortened(Event e) {

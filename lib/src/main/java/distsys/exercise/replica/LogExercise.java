@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
                 + "leader's own term, so it counts only those. What is missing: a server that crashes forgets what it has promised. "
                 + "That is part C.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
-@Stage(id = "send", title = "Send entries", in = LogStages.class, checks = {"sends"}, seeds = 2,
+@Stage(id = "send", title = "Send entries", in = LogStages.class, checks = {"sends", "resends"}, seeds = 2,
         shows = "Your leader sends a note to every follower",
         task = "Write `lastIndex`, `entry`, `termAt`, `propose` and `replicate`, so that a client's note travels from the leader to "
                 + "every follower. The followers can ignore it for now.",
@@ -37,8 +37,15 @@ import org.junit.jupiter.api.Order;
                         + "entries after that one, and commitIndex",
                 "onVote(from, m): before its first heartbeat, a winner sets each nextIndex to lastIndex() + 1, and each matchIndex to 0",
                 "sendHeartbeats(): now calls replicate for each follower",
-                "List.copyOf(log.subList(from, to)): copies part of the log; a message must not share your list"})
-@Stage(id = "commit", title = "Commit", in = LogStages.class, checks = {"commits", "needsMajority", "few"}, seeds = 2,
+                "List.copyOf(log.subList(from, to)): copies part of the log; a message must not share your list"},
+        rules = {
+                @Rule(value = "A follower turns clients away", mutant = "TakesNotesAsFollower"),
+                @Rule(value = "A leader does not", mutant = "TakesNoNotes"),
+                @Rule(value = "It sends the note to every follower", mutant = "SendsNoEntries"),
+                @Rule(value = "Heartbeats repeat it", mutant = "SendsOnce"),
+                @Rule(value = "A message has a copy of the entries", mutant = "SharesItsList")})
+@Stage(id = "commit", title = "Commit", in = LogStages.class,
+        checks = {"commits", "needsMajority", "few", "tracksFollowers"}, seeds = 2,
         shows = "Your cluster commits a note and answers the client",
         task = "Followers append and acknowledge entries. The leader commits what a majority has, and its next message tells the "
                 + "followers. The leader never changes in this stage, so logs cannot conflict yet.",
@@ -51,8 +58,21 @@ import org.junit.jupiter.api.Order;
                 "advanceCommitIndex(): rule 11. Commit up to the highest index that a majority has, going by matchIndex and counting "
                         + "yourself",
                 "commitUpTo(index): raises commitIndex one step at a time, and commits each entry",
-                "commit(index, command): applies an entry's command and answers the client. Call it once per index, in order"})
-@Stage(id = "repair", title = "Repair logs", in = LogStages.class, checks = {"repairs"}, seeds = 2,
+                "commit(index, command): applies an entry's command and answers the client. Call it once per index, in order"},
+        rules = {
+                @Rule(value = "A follower appends only what it lacks", mutant = "AppendsAgain"),
+                @Rule(value = "It acknowledges the message's last index", mutant = "ConfirmsItsWholeLog"),
+                @Rule(value = "The leader goes by that index", mutant = "CountsWhatItHasNow"),
+                @Rule(value = "A late reply lowers nothing", mutant = "LowersMatchIndex"),
+                @Rule(value = "A reply of an earlier term does not count", mutant = "BelievesOldAnswers"),
+                @Rule(value = "Each election resets matchIndex", mutant = "RemembersWhatOthersHad"),
+                @Rule(value = "A success raises nextIndex", mutant = "SendsAllAgain"),
+                @Rule(value = "A commit needs a majority", mutant = "CommitsWithHalf"),
+                @Rule(value = "A majority is enough", mutant = "WaitsForAll"),
+                @Rule(value = "The next message tells the followers", mutant = "TellsWithTheNext"),
+                @Rule(value = "Each index is committed, in order", mutant = "AppliesTheLast"),
+                @Rule(value = "The client is answered at the index that propose returns", mutant = "CountsFromTwo")})
+@Stage(id = "repair", title = "Repair logs", in = LogStages.class, checks = {"repairs", "checksEveryMessage"}, seeds = 2,
         shows = "An old leader returns, and your cluster repairs its log",
         task = "A server returns with entries missing, or with entries that were never committed. Make it refuse what does not fit its "
                 + "log. The leader steps back until the logs agree, and the follower replaces the rest.",
@@ -62,8 +82,18 @@ import org.junit.jupiter.api.Order;
                 "log.removeLast(): rule 8. If your entry at a new entry's index has another term, delete it and all after it. Never "
                         + "delete otherwise",
                 "onAppended(from, m): on a refusal, lower nextIndex to m.index() + 1, but never below matchIndex + 1, and replicate "
-                        + "again"})
-@Stage(id = "restriction", title = "Safe elections", in = LogStages.class, checks = {"keepsCommitted", "repair"}, seeds = 2,
+                        + "again"},
+        rules = {
+                @Rule(value = "A follower refuses unless it has prevLogIndex", mutant = "AcceptsGaps"),
+                @Rule(value = "That entry must have prevLogTerm", mutant = "RefusesAndGoesOn"),
+                @Rule(value = "Heartbeats are checked too", mutant = "SkipsHeartbeatCheck"),
+                @Rule(value = "A conflicting entry is deleted", mutant = "NeverTruncates"),
+                @Rule(value = "So are all after it", mutant = "OverwritesInPlace"),
+                @Rule(value = "Nothing else is deleted", mutant = "TruncatesInBatches"),
+                @Rule(value = "The leader steps back until the logs agree", mutant = "WrongHint"),
+                @Rule(value = "It stays above matchIndex", mutant = "GoesBackTooFar")})
+@Stage(id = "restriction", title = "Safe elections", in = LogStages.class,
+        checks = {"keepsCommitted", "repair", "keepsItsTimer"}, seeds = 2,
         shows = "The server that missed a note does not get to erase it",
         task = "A leader can now overwrite its followers, so a server that lacks a committed note must never win. Vote only for a "
                 + "candidate whose log is at least as up to date as yours.",
@@ -71,14 +101,22 @@ import org.junit.jupiter.api.Order;
                 "startElection(): puts the index and term of your last entry into RequestVote",
                 "onRequestVote(from, m): rule 10. The candidate's last term must be later than yours, or equal with a last index at "
                         + "least as high",
-                "resetElectionTimer(): rule 5. Refusing a vote must not reset a running timer, not even through adoptTerm"})
+                "resetElectionTimer(): rule 5. Refusing a vote must not reset a running timer, not even through adoptTerm"},
+        rules = {
+                @Rule(value = "A vote needs a log that is up to date", mutant = "VotesForStaleLogs"),
+                @Rule(value = "Last terms are compared first", mutant = "ComparesLengths"),
+                @Rule(value = "A later last term is enough", mutant = "RefusesShorterLogs"),
+                @Rule(value = "With equal terms, the length decides", mutant = "ComparesTermsOnly"),
+                @Rule(value = "Refusing a vote resets no timer", mutant = "PutOffByAnyRequest")})
 @Stage(id = "figure-8", title = "Figure 8", in = LogStages.class, checks = {"figure8"}, seeds = 2,
         shows = "Figure 8: only an uncommitted entry can be overwritten",
         task = "An entry from an earlier term can be on a majority and still be overwritten. Run the check first to see whether your "
                 + "cluster loses one, and then complete rule 11. All of part B is checked.",
         calls = {
                 "advanceCommitIndex(): rule 11. Count copies only of entries from currentTerm. Earlier entries are committed along with "
-                        + "them"})
+                        + "them"},
+        rules = {
+                @Rule(value = "Only entries of the current term are committed by counting", mutant = "CountsOldTerms")})
 public final class LogExercise implements LabPart {
 
     /** Characters of a message that says only that a leader is there. */
@@ -218,7 +256,9 @@ public final class LogExercise implements LabPart {
             if (length > SHORT) {
                 String detail = "For a second the client has asked for nothing, and a message has %d characters on average, such as %s."
                         .formatted(length, Lines.shortened(sent.getFirst()));
-                throw Claims.shown("Old news is told again.", detail, run, sent.getFirst()).expected("at most " + SHORT, length);
+                throw Claims.shown("Old news is told again.", detail, run, sent.getFirst()).expected("at most " + SHORT, length)
+                        .because(run.commits().getLast().at(), "This was the last commit.")
+                        .because(sent.getFirst(), "Nothing new was asked for, yet messages averaged " + length + " characters from here.");
             }
             ElectionExercise.few(trial, run);
         });

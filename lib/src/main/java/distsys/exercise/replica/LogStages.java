@@ -4,6 +4,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.run.Fault;
 import java.time.Duration;
@@ -27,16 +28,21 @@ final class LogStages {
             if (leader < 0) return;
             int follower = play.others(leader).getLast();
             String note = play.pass(60).ask(leader), misdirected = play.ask(follower);
+            Duration asked = play.now();
             Seen run = Claims.notEndless(play.pass(Play.PASSED_ON).seen());
             if (run.isRefused(note) && run.leaders().size() == 1) {
-                throw Claims.missing("The leader turns a client away.", "n" + leader + " leads, but its propose(…) returned 0.", play);
+                throw Claims.mishandled("The leader turns a client away.", "n" + leader + " leads, but its propose(…) returned 0.", play,
+                        note, "The leader turned the client away.");
             }
             if (!run.isRefused(misdirected)) {
-                throw Claims.missing("A follower takes notes.", "n" + follower + " does not lead, so propose(…) must return 0.", play);
+                throw Claims.mishandled("A follower takes notes.", "n" + follower + " does not lead, so propose(…) must return 0.", play,
+                        misdirected, "This server did not turn the client away.");
             }
             for (int server : play.others(leader)) {
                 if (wasSent(play.seen(), server, note) || wasSent(play.pass(2_000).seen(), server, note)) continue;
-                throw Claims.missing("A note is not sent on.", "For 2 s, no message to n%d contained “%s”.".formatted(server, note), play);
+                String what = "no message to n%d contained “%s”".formatted(server, note);
+                Violation late = Claims.missing("A note is not sent on.", "For 2 s, " + what + ".", play, asked, what);
+                throw new Stories(play.seen()).journey(late, note, play.now().toNanos());
             }
         });
     }
@@ -110,6 +116,59 @@ final class LogStages {
     void figure8(Trials<Node<?>> trials) {
         trials.untestedIf(Play.NO_LEADER).each(trial -> {
             Claims.agree(Claims.notEndless(Logs.figure8(trial)));
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Look at the heartbeats after the partition has healed. Which entries do they carry?",
+            "Entries are repeated until they are acknowledged, and a message must not change once it is sent (rule 6).",
+            "`sendHeartbeats` calls `replicate` for each follower. `replicate` sends a `List.copyOf` of the entries "
+                    + "from `nextIndex` on."})
+    @DisplayName("Heartbeats repeat a copy of the entries that were lost")
+    void resends(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            LogDrills.lostEntries(trial);
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Go to the last step of the story. Compare the message with the server's fields before and after it.",
+            "Every election resets `matchIndex` to 0. A follower acknowledges only what the message has verified. The "
+                    + "leader ignores replies of earlier terms, and a late reply lowers nothing (rules 1, 6 and 9).",
+            "`onVote` overwrites every `matchIndex` with 0. `onAppendEntries` acknowledges `prevLogIndex` plus the "
+                    + "number of entries. `onAppended` checks the role and the term, and takes the larger of `matchIndex` and "
+                    + "`m.index()`."})
+    @DisplayName("matchIndex holds only what a follower has acknowledged in this term")
+    void tracksFollowers(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            if (trial.size() == 3) Rulebook.require(LogDrills.reelection(trial), 1, 6);
+            else Rulebook.require(LogDrills.lateMessages(trial), 9);
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Go to the last step of the story. Compare the message with the server's fields before and after it.",
+            "The consistency check applies to heartbeats too. A follower deletes a conflicting entry and all after it, "
+                    + "and nothing else. It commits only what the message has verified (rules 7, 8 and 12).",
+            "`onAppendEntries` tests `prevLogIndex` and `prevLogTerm` even if there are no entries. It cuts the log "
+                    + "only where a term differs, and commits up to the smaller of `leaderCommit` and the message's last index. "
+                    + "`onAppended` keeps `nextIndex` above `matchIndex`."})
+    @DisplayName("A follower checks every message, and deletes exactly what conflicts")
+    void checksEveryMessage(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            Rulebook.require(trial.size() == 3 ? LogDrills.conflict(trial) : LogDrills.lateMessages(trial), 7, 8, 12);
+        });
+    }
+
+    @Property(kind = Kind.LIVENESS, points = 0, hints = {
+            "Look at the server that has the note. What happens to its timer when it refuses a vote?",
+            "Only a vote that is granted resets a running election timer (rule 5).",
+            "`onRequestVote` resets the timer only if it grants the vote, and `adoptTerm` only if the server was the "
+                    + "leader."})
+    @DisplayName("A candidate that cannot win does not hold up the others")
+    void keepsItsTimer(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            LogDrills.hopelessCandidate(trial);
         });
     }
 

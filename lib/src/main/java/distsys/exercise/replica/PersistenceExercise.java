@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
                 + "again. So these are on disk before anybody hears of them, and nothing else needs to be. What is missing: the "
                 + "log grows for ever, and is read from the beginning after each crash. That is part D.",
         visible = @Runs(seeds = 12, length = 3, nodes = {3, 5}), submission = @Runs(seeds = 60, length = 4, nodes = {3, 5}))
-@Stage(id = "votes", title = "Remember votes", in = PersistenceStages.class, checks = {"remembersVotes"}, seeds = 2,
+@Stage(id = "votes", title = "Remember votes", in = PersistenceStages.class, checks = {"remembersVotes", "savesInTime"}, seeds = 2,
         shows = "A voter restarts, and still no term has two leaders",
         task = "A restarted server has lost its fields, so it could vote twice. Write `save`, and call it whenever `currentTerm` or "
                 + "`votedFor` changes, before you send anything. Read both back in `begin`.",
@@ -31,8 +31,18 @@ import org.junit.jupiter.api.Order;
                 "disk().write(\"state\", value): stores a value, which a crash may still erase",
                 "disk().sync(): makes the writes so far survive a crash",
                 "disk().read(\"state\", otherwise): the stored value, or otherwise on the first start",
-                "save(): rule 13. Call it in adoptTerm, startElection and onRequestVote"})
-@Stage(id = "log", title = "Remember the log", in = PersistenceStages.class, checks = {"survivesBlackout", "agree", "inOrder"}, seeds = 2,
+                "save(): rule 13. Call it in adoptTerm, startElection and onRequestVote"},
+        rules = {
+                @Rule(value = "The vote survives a crash", mutant = "ForgetsItsVote"),
+                @Rule(value = "So does the term", mutant = "ForgetsItsTerm"),
+                @Rule(value = "Every change of the term is saved", mutant = "SavesTermLater"),
+                @Rule(value = "So is every vote", mutant = "SavesVotesWithTerms"),
+                @Rule(value = "Writes are synced", mutant = "NeverSyncs"),
+                @Rule(value = "Saving comes before sending", mutant = "VotesFirst"),
+                @Rule(value = "One write saves both", mutant = "SavesInTwoWrites"),
+                @Rule(value = "Both are read back at the start", mutant = "SavesBeforeItReads")})
+@Stage(id = "log", title = "Remember the log", in = PersistenceStages.class,
+        checks = {"survivesBlackout", "agree", "inOrder", "back"}, seeds = 2,
         shows = "All your servers crash, and the note survives",
         task = "Add the log to what you save and restore, so that notes survive even if every server crashes at once. Save entries "
                 + "before you send, count or acknowledge them.",
@@ -40,14 +50,26 @@ import org.junit.jupiter.api.Order;
                 "List.copyOf(log): a copy for the State record",
                 "save(): rule 13. Call it in propose, and in onAppendEntries before you commit or reply",
                 "begin(): rule 15. Restore the entries with log.addAll(…), but leave commitIndex at 0; the leader will say what is "
-                        + "committed"})
+                        + "committed"},
+        rules = {
+                @Rule(value = "The log survives a crash", mutant = "ForgetsItsLog"),
+                @Rule(value = "A leader saves its entries", mutant = "SavesOnlyAsFollower"),
+                @Rule(value = "It does so before it counts them", mutant = "CommitsFirst"),
+                @Rule(value = "A follower saves its entries", mutant = "SavesOnlyAsLeader"),
+                @Rule(value = "It does so before it acknowledges them", mutant = "ConfirmsFirst"),
+                @Rule(value = "Replacing an entry is a change too", mutant = "SavesWhenLengthChanges"),
+                @Rule(value = "commitIndex starts at 0", mutant = "GoesOnFromCommitIndex"),
+                @Rule(value = "The leader says what is committed", mutant = "CommitsWhatItReads"),
+                @Rule(value = "A restarted server runs its election timer", mutant = "WaitsForOthers")})
 @Stage(id = "idle", title = "Idle disks", in = PersistenceStages.class, checks = {"few"}, seeds = 2,
         shows = "After the last note, heartbeats go on and the disks rest",
         task = "Syncs are slow, so an ordinary heartbeat must not cause one. Save only when the term, the vote or the log may have "
                 + "changed. Then all of part C is checked.",
         calls = {
                 "m.entries().isEmpty(): rule 14. Such a message cannot change the log. Do not go by the log's length: replacing an "
-                        + "entry is a change too"})
+                        + "entry is a change too"},
+        rules = {
+                @Rule(value = "An ordinary heartbeat causes no sync", mutant = "SavesAlways")})
 public final class PersistenceExercise implements LabPart {
 
     /** Some write down how far they have committed, too; nobody needs to at each heartbeat. */
@@ -160,7 +182,8 @@ public final class PersistenceExercise implements LabPart {
                 if (times <= SYNCS) continue;
                 String detail = "In the last second nobody asked for anything, and %s called disk().sync() %d times."
                         .formatted(sync.node(), times);
-                throw Claims.shown("The disk is never at rest.", detail, run, sync).expected("at most " + SYNCS, times);
+                throw Claims.shown("The disk is never at rest.", detail, run, sync).expected("at most " + SYNCS, times)
+                        .because(sync, "This was the first of " + times + " syncs in a second without any new note (see rule 14).");
             }
         });
     }

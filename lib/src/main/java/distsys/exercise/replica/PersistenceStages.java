@@ -37,4 +37,18 @@ final class PersistenceStages {
             Claims.agree(LogExercise.once(trial, "all", Crashes::everybody));
         });
     }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Find the server that restarts. What had it sent before the crash, and what had it synced?",
+            "A term is saved even if it came with a heartbeat. Term and vote go into one write, which is synced before "
+                    + "the reply is sent (rules 13 and 14).",
+            "`adoptTerm` and `onRequestVote` both call `save`, before any `send`. `save` writes one record, and syncs "
+                    + "once."})
+    @DisplayName("The term and the vote are saved together, before any reply")
+    void savesInTime(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            if (trial.size() == 3) DiskDrills.interruptedVote(trial);
+            else Crashes.remembersTerm(trial);
+        });
+    }
 }

@@ -66,6 +66,11 @@ final class Play {
         return new Play(trial, trial.size(), trial.settings());
     }
 
+    /** The run keeps the servers' fields, which the {@link Rulebook} needs. That is slow, so keep it short. */
+    static Play recorded(Trial<Node<?>> trial, int size) {
+        return new Play(trial, size, trial.settings().withKeep(Settings.KEEP, true));
+    }
+
     int size() {
         return size;
     }

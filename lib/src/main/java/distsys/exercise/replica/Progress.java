@@ -35,7 +35,8 @@ final class Progress {
         if (play.seen().isRefused(refused)) return;
         int asked = followers.getLast();
         String detail = "n%d leads. The client asked n%d to note “%s”, and was not told that n%d does not lead.";
-        throw Claims.missing("A follower takes notes.", detail.formatted(leader, asked, refused, asked), play);
+        throw Claims.mishandled("A follower takes notes.", detail.formatted(leader, asked, refused, asked), play, refused,
+                "This server did not turn the client away.");
     }
 
     /** With one more note, the log has {@link #MANY}. */
@@ -92,7 +93,8 @@ final class Progress {
         String detail = ("n%d led, until it was isolated and n%d was elected. It can reach all other servers again, and they answer it. "
                 + "From %s on the client asked it for %d notes, and was not told that it does not lead.")
                 .formatted(first, second, Claims.at(since), asked.size());
-        throw Claims.missing("An old leader keeps its clients waiting.", detail, play);
+        Violation waiting = Claims.missing("An old leader keeps its clients waiting.", detail, play, since, "the client got no answer");
+        throw new Stories(play.seen()).oldLeader(waiting, first, since);
     }
 
     // ------------------------------------------------------------------ somebody is back
@@ -186,7 +188,10 @@ final class Progress {
         }
         String detail = "Everything up to index %d is committed, and n%d has been running again since %s. 2 s later it has neither "
                 + "committed that index nor installed a snapshot that contains it.";
-        throw Claims.missing("A restarted server does not catch up.", detail.formatted(index, server, Claims.at(since)), play);
+        Violation late = Claims.missing("A restarted server does not catch up.", detail.formatted(index, server, Claims.at(since)), play,
+                since, "n" + server + " did not reach index " + index);
+        throw new Stories(play.seen()).stuck(late, server, play.now().toNanos())
+                .because(play.seen().last(e -> e.kind() == Kind.RESTART && e.node().index() == server), "");
     }
 
     // ------------------------------------------------------------------ what is asked for is committed
@@ -210,8 +215,14 @@ final class Progress {
         if (!noted.isEmpty()) {
             throw behind(play, servers.stream().filter(server -> !run.has(server, noted)).findFirst().orElseThrow(), noted, since);
         }
-        throw Claims.missing("No client is answered.", ("Since %s a majority can be reached. Eight times the client has asked every server "
-                + "to note something, and at %s none has confirmed it.").formatted(Claims.at(since), Claims.at(play.now())), play);
+        String detail = ("Since %s a majority can be reached. Eight times the client has asked every server to note something, and at %s "
+                + "none has confirmed it.").formatted(Claims.at(since), Claims.at(play.now()));
+        Violation late = Claims.missing("No client is answered.", detail, play, since, "no note was confirmed");
+        var stories = new Stories(run);
+        long until = play.now().toNanos();
+        // If all servers refused the last round of requests, none of them leads.
+        throw asked.reversed().stream().limit(play.size()).filter(text -> !run.isRefused(text) && stories.arrival(text) != null).findFirst()
+                .map(text -> stories.journey(late, text, until)).orElseGet(() -> stories.noWinner(late, since.toNanos(), until));
     }
 
     /** The leader notes something, and these servers commit it. */
@@ -228,13 +239,17 @@ final class Progress {
     }
 
     private static Violation unanswered(Play play, int leader, String text, Duration asked) {
-        return Claims.missing("A client is not answered.",
+        Violation late = Claims.missing("A client is not answered.",
                 ("n%d leads, and at %s the client asked it to note “%s”. 2 s later no server has "
-                + "confirmed it.").formatted(leader, Claims.at(asked), text), play);
+                + "confirmed it.").formatted(leader, Claims.at(asked), text), play, asked, "“" + text + "” was not confirmed");
+        return new Stories(play.seen()).journey(late, text, play.now().toNanos());
     }
 
     private static Violation behind(Play play, int server, String text, Duration since) {
-        return Claims.missing("A server does not catch up.", ("“%s” is committed, and n%d can be reached since "
-                + "%s. 2 s later it has not committed it.").formatted(text, server, Claims.at(since)), play);
+        Violation late = Claims.missing("A server does not catch up.", ("“%s” is committed, and n%d can be reached since "
+                + "%s. 2 s later it has not committed it.").formatted(text, server, Claims.at(since)), play, since,
+                "n" + server + " did not commit “" + text + "”");
+        var stories = new Stories(play.seen());
+        return stories.stuck(late, server, play.now().toNanos()).because(stories.commit(text), "“" + text + "” was committed here.");
     }
 }

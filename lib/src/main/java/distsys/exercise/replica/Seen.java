@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -113,6 +114,25 @@ final class Seen {
 
     int size() {
         return size;
+    }
+
+    /** False for the client, and for null. */
+    boolean isServer(NodeId node) {
+        return node != null && node.index() < size;
+    }
+
+    List<NodeId> others(NodeId server) {
+        return trace().nodes().stream().filter(node -> isServer(node) && !node.equals(server)).toList();
+    }
+
+    /** Null if there is no such event. */
+    Event first(Predicate<Event> test) {
+        return trace().events().stream().filter(test).findFirst().orElse(null);
+    }
+
+    /** Null if there is no such event. */
+    Event last(Predicate<Event> test) {
+        return trace().events().reversed().stream().filter(test).findFirst().orElse(null);
     }
 
     /** The links that were cut, in the order of the plan. */

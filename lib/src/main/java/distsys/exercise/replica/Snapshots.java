@@ -99,7 +99,7 @@ final class Snapshots {
     }
 
     /** The leader has notes committed up to this index; false if it does not. */
-    private static boolean fill(Play play, int leader, int upTo) {
+    static boolean fill(Play play, int leader, int upTo) {
         if (!Logs.note(play, leader)) return false;
         // Some servers begin with an entry of their own.
         int first = play.seen().acknowledged().keySet().stream().findFirst().orElse(1);

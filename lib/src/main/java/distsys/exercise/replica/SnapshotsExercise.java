@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Order;
                 + "last index and term stay, for the next entry is compared with them. This is a whole Raft now, but for changes "
                 + "of its servers (§6). Lab 60 puts a store on it.",
         visible = @Runs(seeds = 8, length = 2, nodes = {3, 5}), submission = @Runs(seeds = 40, length = 3, nodes = {3, 5}))
-@Stage(id = "compact", title = "Compact the log", in = SnapshotsStages.class, checks = {"compacts", "bounded"}, seeds = 2,
+@Stage(id = "compact", title = "Compact the log", in = SnapshotsStages.class,
+        checks = {"compacts", "bounded", "keepsTheTerm"}, seeds = 2,
         shows = "Your servers replace old entries by a snapshot",
         task = "Override `compact`, which replaces the entries up to an index by a snapshot. Your list then begins after "
                 + "`snapshotIndex`, so adjust every place that turns an index into a list position.",
@@ -35,14 +36,23 @@ import org.junit.jupiter.api.Order;
                         + "is snapshotTerm",
                 "replicate(to): adjust the sublist. For now, send nothing if nextIndex is at most snapshotIndex",
                 "onAppendEntries(from, m): rule 17. A prevLogIndex below snapshotIndex counts as matching; skip entries up to "
-                        + "snapshotIndex"})
-@Stage(id = "restart", title = "Restore a snapshot", in = SnapshotsStages.class, checks = {"restores"}, seeds = 1,
+                        + "snapshotIndex"},
+        rules = {
+                @Rule(value = "A snapshot replaces the entries up to its index", mutant = "KeepsBoth"),
+                @Rule(value = "Later entries stay", mutant = "ForgetsTooMuch"),
+                @Rule(value = "It has the term of its last entry", mutant = "StampsCurrentTerm")})
+@Stage(id = "restart", title = "Restore a snapshot", in = SnapshotsStages.class, checks = {"restores", "restoresAll"}, seeds = 1,
         shows = "Your servers restart from their snapshots",
         task = "A restarted server can no longer replay its log from index 1. In `begin`, read the snapshot back and hand it to the "
                 + "service.",
         calls = {
                 "begin(): rule 16. Restore the three snapshot fields, and start commitIndex at snapshotIndex",
-                "install(snapshotIndex, snapshot): makes the service continue from the snapshot. Call it only if there is one"})
+                "install(snapshotIndex, snapshot): makes the service continue from the snapshot. Call it only if there is one"},
+        rules = {
+                @Rule(value = "The service is given the snapshot", mutant = "LeavesTheServiceEmpty"),
+                @Rule(value = "Commits go on after its index", mutant = "AppliesAgain"),
+                @Rule(value = "Its term is restored too", mutant = "KeepsNoTerm"),
+                @Rule(value = "A crash inside compact loses nothing", mutant = "ShortensFirst")})
 @Stage(id = "install", title = "Send snapshots", in = SnapshotsStages.class, checks = {"installs"}, seeds = 1,
         shows = "A lagging server catches up from a snapshot",
         task = "A lagging follower may need entries that the leader has dropped. Send it the snapshot instead, and write "
@@ -53,7 +63,14 @@ import org.junit.jupiter.api.Order;
                 "onInstallSnapshot(from, m): rule 18. Treat the term, role and timer as for a heartbeat. Take the snapshot only if "
                         + "m.index() is beyond commitIndex; either way, end by replying with Appended(currentTerm, true, m.index())",
                 "log.subList(0, n).clear(): if you have m.index() with m.lastTerm(), keep the entries after it; otherwise keep none",
-                "install(index, snapshot): call it once you have set the snapshot fields and commitIndex, and saved"})
+                "install(index, snapshot): call it once you have set the snapshot fields and commitIndex, and saved"},
+        rules = {
+                @Rule(value = "A lagging follower is sent the snapshot", mutant = "SendsNoSnapshots"),
+                @Rule(value = "It takes only one beyond its commitIndex", mutant = "TakesOldSnapshots"),
+                @Rule(value = "It keeps later entries if the snapshot matches", mutant = "DropsWhatFollows"),
+                @Rule(value = "Otherwise it keeps none", mutant = "TrustsItsOwnEntries"),
+                @Rule(value = "It saves the snapshot", mutant = "InstallsWithoutSaving"),
+                @Rule(value = "It acknowledges the snapshot", mutant = "DoesNotSaySo")})
 public final class SnapshotsExercise implements LabPart {
 
     /** Characters: a snapshot of forty notes, and more entries behind it than are ever open in these runs. */
@@ -79,7 +96,8 @@ public final class SnapshotsExercise implements LabPart {
                 if (size <= ROOM) continue;
                 throw Claims.shown("The log grows and grows.", "At " + Claims.at(e) + ", right after " + e.node()
                         + " was given a snapshot, its disk holds "
-                        + size + " characters.", run, e).expected("at most " + ROOM, size);
+                        + size + " characters.", run, e).expected("at most " + ROOM, size)
+                        .because(e, "After compact(…) had returned, the disk still held " + size + " characters (see rule 16).");
             }
         });
     }

@@ -61,4 +61,31 @@ final class SnapshotsStages {
             Claims.snapshots(Claims.consistent(play.seen()));
         });
     }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Go to the last step of the story. Compare the message with the server's fields before and after it.",
+            "Keep the index and term of the last entry that the snapshot covers, and all entries after it (rule 16).",
+            "`compact` sets `snapshotTerm` to `termAt(index)`, before it drops the entries up to that index."})
+    @DisplayName("A snapshot has the term of its last entry")
+    void keepsTheTerm(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            Rulebook.require(DiskDrills.lateSnapshot(trial).seen(), 16);
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Compare the server's log and snapshot fields before the crash with those after the restart.",
+            "The snapshot, its index and its term are saved in one write with the shortened log, and all are read back "
+                    + "(rules 14 and 16).",
+            "`compact` calls `save` once, at its end. `begin` restores `snapshotTerm` as well as `snapshotIndex` and "
+                    + "`snapshot`."})
+    @DisplayName("A crash loses neither a snapshot's term nor its entries")
+    void restoresAll(Trials<Node<?>> trials) {
+        trials.untestedIf(Play.NO_LEADER).each(trial -> {
+            Play play = DiskDrills.lateSnapshot(trial);
+            play.others().forEach(play::reboot);
+            Rulebook.require(play.pass(5).seen(), 16);
+            Claims.agree(Snapshots.interrupted(trial));
+        });
+    }
 }

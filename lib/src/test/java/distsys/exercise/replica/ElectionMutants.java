@@ -325,4 +325,54 @@ final class ElectionMutants {
             after(patience().plusMillis(20L * lost), new ElectionTimeout());
         }
     }
+
+    // ------------------------------------------------------------------ only for the rules of stages
+
+    static class NeverStarts extends Right {
+        @Override protected void begin() {
+        }
+    }
+
+    static class KeepsItsTerm extends Right {
+        @Override void campaign() {
+            currentTerm--;
+            super.campaign();
+        }
+    }
+
+    static class WinsSilently extends Right {
+        @Override void lead() {
+            role = Role.LEADER;
+        }
+    }
+
+    static class KeepsItsTimer extends Right {
+        @Override void lead() {
+            super.lead();
+            waitForLeader();
+        }
+    }
+
+    static class BeatsLater extends Right {
+        @Override void lead() {
+            role = Role.LEADER;
+            leads(currentTerm);
+            cancel(new ElectionTimeout());
+            for (NodeId other : others()) nextIndex.put(other, 1);
+            after(ms(50), new Heartbeat());
+        }
+    }
+
+    static class ClearsItsVote extends Right {
+        @Override void append(NodeId leader, AppendEntries m) {
+            super.append(leader, m);
+            if (m.term() == currentTerm) votedFor = null;
+        }
+    }
+
+    static class IgnoresOldLeaders extends Right {
+        @Override void append(NodeId leader, AppendEntries m) {
+            if (m.term() == currentTerm) super.append(leader, m);
+        }
+    }
 }

@@ -309,4 +309,14 @@ final class PersistenceMutants {
             if (!knewTerm) super.save();
         }
     }
+
+    // ------------------------------------------------------------------ only for the rules of stages
+
+    static class SavesInTwoWrites extends LogMutants.Whole {
+        @Override void adopt(int term) {
+            votedFor = null;
+            save();
+            super.adopt(term);
+        }
+    }
 }

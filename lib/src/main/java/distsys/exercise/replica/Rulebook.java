@@ -1,0 +1,67 @@
+package distsys.exercise.replica;
+
+import distsys.judge.grade.Violation;
+import distsys.trace.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the step that broke one of the lab's rules, which is often several elections before the harm shows. It reads the skeleton's fields
+ * and messages, and finds nothing in other designs, so no points may depend on it.
+ *
+ * <p>Only the run that is shown has its fields, and its verdict must equal that of the run without them. So a breach goes into the story,
+ * and into a verdict only if the run is {@linkplain Play#recorded recorded}.
+ */
+final class Rulebook {
+
+    private Rulebook() {}
+
+    /** In the order of the run, up to the event with this number. Minor ones only cost time, so they would distract a story. */
+    static List<Breach> breaches(Seen run, long last, boolean withMinor) {
+        var found = new ArrayList<Breach>();
+        if (run.trace().changes().isEmpty()) return found;
+        List<Turn> turns = Turn.all(run);
+        var minor = new MinorRules(turns, found::add);
+        var elections = new ElectionRules(run, found::add);
+        var logs = new LogRules(run, found::add);
+        var disks = new DiskRules(found::add);
+        for (Turn turn : turns) {
+            if (turn.trigger().seq() > last || hasOtherIndexes(turn)) break;
+            disks.check(turn);
+            // An interrupted handler may have done only half of its work.
+            if (turn.has(Kind.CRASH) || turn.before().term() == Fields.UNKNOWN) continue;
+            elections.check(turn);
+            logs.check(turn);
+            if (withMinor) minor.check(turn);
+        }
+        return found;
+    }
+
+    /** Whether indexes count from 0, or the list begins at an offset that we cannot read. */
+    private static boolean hasOtherIndexes(Turn turn) {
+        Rpc request = turn.sent("RequestVote");
+        if (request != Rpc.OTHER && request.number("lastLogIndex") == Fields.UNKNOWN) return true;
+        if (turn.after().number("snapshotIndex") > 0) return false;
+        return turn.installs() || turn.compacts() && turn.after().lastIndex() < turn.committed();
+    }
+
+    /** Adds the first breach to the story, since later ones may only follow from it. */
+    static Violation explain(Violation violation, Seen run, long last) {
+        List<Breach> all = breaches(run, last, false);
+        if (all.isEmpty()) return DiskRules.withLastInterruption(violation, run, last);
+        Breach first = all.getFirst();
+        // The first time may have done no harm.
+        Breach latest = all.stream().filter(one -> one.rule() == first.rule()).reduce(first, (_, later) -> later);
+        Violation told = first.addTo(violation);
+        return latest.at().equals(first.at()) ? told : told.because(latest.at(), "Rule " + first.rule() + " again: " + latest.fact() + ".");
+    }
+
+    /** Fails a stage if a recorded run breaks one of these rules, even though no harm has come of it yet. */
+    static void require(Seen run, Integer... rules) {
+        for (Breach breach : breaches(run, Long.MAX_VALUE, true)) {
+            if (!List.of(rules).contains(breach.rule())) continue;
+            String detail = "At %s %s.".formatted(Claims.at(breach.at()), breach.fact());
+            throw breach.addTo(Violation.broken("A server breaks rule " + breach.rule() + ".", detail).upTo(run.trace(), breach.at()));
+        }
+    }
+}
