@@ -324,30 +324,37 @@ class MyController extends Controller {
 
     @Override protected void alive(NodeId server) {
         // BEGIN SOLUTION
+        // Backups send heartbeats too, but those say nothing about the primary.
         if (server.equals(primary)) heard = now();
         // END SOLUTION
     }
 
     @Override protected void look() {
         // BEGIN SOLUTION
+        // One epoch per failover: a new one would make the replies in flight useless.
         if (!fencing) {
             if (now().minus(heard).compareTo(PATIENCE) <= 0) return;
             fencing = true;
             epoch++;
         }
+        // Repeat the fences, since they or their replies may be lost. Go on even if
+        // the primary returns: a fenced backup no longer accepts its writes.
         for (NodeId server : servers()) if (!server.equals(primary)) fence(server, epoch);
         // END SOLUTION
     }
 
     @Override protected void fenced(NodeId server, int of, int end) {
         // BEGIN SOLUTION
+        // A late reply describes an old log, or would make us choose a second time.
         if (!fencing || of != epoch || server.equals(primary)) return;
         ends.put(server, end);
+        // Either backup may be the only one with an acknowledged write.
         if (ends.size() < 2) return;
+        // Every acknowledged write is in the more up-to-date of the two logs.
         primary = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
-        ends.clear();
+        ends.clear();    // the logs will have grown by the next failover
         fencing = false;
-        heard = now();
+        heard = now();   // the new primary gets a full timeout of its own
         promote(primary, epoch);
         // END SOLUTION
     }

@@ -1,7 +1,6 @@
 package distsys.exercise.failover;
 
 import static distsys.judge.grade.Violation.broken;
-import static java.util.stream.Collectors.joining;
 
 import distsys.algo.failover.Controller;
 import distsys.exercise.failover.Plan.Outage;
@@ -15,12 +14,14 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.see.Shown;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,18 +35,40 @@ import org.junit.jupiter.api.Order;
                 + "acknowledge a write. Once both obey a new epoch it is harmless, and everything that it acknowledged is in one of "
                 + "their logs. One problem remains: the controller itself can fail.",
         visible = @Runs(seeds = 12, length = 1, nodes = 1), submission = @Runs(seeds = 48, length = Weather.LONGEST, nodes = 1))
-@Stage(id = "promote", title = "Promote a backup", in = FailoverStages.class, seeds = 2, checks = {"replacesCrashed", "keepsHealthy"},
+@Stage(id = "promote", title = "Promote a backup", in = FailoverStages.class, seeds = 2,
+        checks = {"replacesCrashed", "keepsHealthy", "noticesSilence", "watchesSuccessor"},
+        rules = {
+                @Rule(value = "Only the primary's heartbeats end its silence", mutant = "HearsAnyone"),
+                @Rule(value = "A silence of up to PATIENCE begins no failover", mutant = "AtPatience"),
+                @Rule(value = "Any longer silence begins one", mutant = "AddsAMargin"),
+                @Rule(value = "Another server is promoted", mutant = "PromotesTheSame"),
+                @Rule(value = "It is promoted in the next epoch", mutant = "StaysInEpochOne"),
+                @Rule(value = "The new primary is watched", mutant = "Once"),
+                @Rule(value = "Its silence counts from its promotion", mutant = "PromotesUntilHeard")},
         task = "In `alive`, note when the primary was last heard. In `look`, if it has been silent for longer than `PATIENCE`, promote "
                 + "another server in the next epoch. Then watch that server, counting its silence from its promotion.",
         calls = {"servers(): the three servers, which all send heartbeats; the first is the primary of epoch 1",
                 "now().minus(heard).compareTo(PATIENCE): positive if more than PATIENCE has passed since heard",
                 "promote(server, epoch): makes the server the primary of this epoch"})
-@Stage(id = "fence", title = "Fence first", in = FailoverStages.class, seeds = 2, checks = "fencesFirst",
+@Stage(id = "fence", title = "Fence first", in = FailoverStages.class, seeds = 2, checks = {"beginsOnce", "fencesFirst"},
+        rules = {
+                @Rule(value = "A silence begins only one failover", mutant = "BeginsAtEveryLook"),
+                @Rule(value = "The other servers are fenced before one is promoted", mutant = "NoFence"),
+                @Rule(value = "They are fenced in the next epoch", mutant = "FencesInOldEpoch"),
+                @Rule(value = "Both replies are collected", mutant = "FirstAnswer"),
+                @Rule(value = "The server with the larger end is promoted", mutant = "Shorter")},
         task = "The silent primary may be alive. In `look`, begin one failover: set `fencing`, and fence both other servers in the next "
                 + "epoch. In `fenced`, collect both replies, then promote the server with the larger `end`.",
         calls = {"fence(server, epoch): tells the server to refuse all earlier epochs",
                 "fenced(server, of, end): called with its reply for epoch of; a larger end means a more up-to-date log"})
 @Stage(id = "repeat", title = "Again and again", seeds = 2, checks = {"takesOver", "again", "keeps", "one", "stays"},
+        rules = {
+                @Rule(value = "Any primary may fail, even before its first heartbeat", mutant = "WaitsForSuccessor"),
+                @Rule(value = "The fence is repeated until both servers reply", mutant = "AsksOnce"),
+                @Rule(value = "The failover goes on if the primary returns", mutant = "GivesUp"),
+                @Rule(value = "Replies that were collected in an earlier failover do not count", mutant = "OldAnswers"),
+                @Rule(value = "Late replies to an earlier failover do not count", mutant = "LateAnswers"),
+                @Rule(value = "A failover chooses once", mutant = "ChoosesAgain")},
         task = "Any primary may fail, and fences or replies may be lost or late. Repeat the fence in every `look` until both servers "
                 + "reply, even if the primary returns. Count only replies to the failover in progress, and choose once.")
 public final class FailoverExercise implements Exercise {
@@ -64,6 +87,10 @@ public final class FailoverExercise implements Exercise {
                 Map.of("n0", "controller", "n4", "customer"));
         return new Description(null, "n0 is your controller, and n1 is the first primary. n4 is a customer who keeps writing.", cards,
                 messages, places, Description.NONE.focus(), List.of());
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        return marks.isEmpty() || failing.changes().isEmpty() ? null : RolesPicture.of(failing, marks);
     }
 
     @Order(1)
@@ -197,27 +224,21 @@ public final class FailoverExercise implements Exercise {
         Event done = run.acknowledgement(write);
         if (done == null) throw lostBeyondTrace(run);
         Lead lead = run.firstWithout(write);
-        String faults = outages(run, lead.event().time());
-        throw broken("Acknowledged writes are lost.", faults + done.node() + " acknowledged the write " + write + " at "
-                + Times.text(done.time()) + ", but it is not in the log of " + lead.event().node() + ", which was promoted at "
-                + Times.text(lead.event().time()) + " for epoch " + lead.epoch() + ". The run loses "
-                + Plural.of(run.lost.size(), "acknowledged write") + ".").upTo(run.trace, done, lead.event());
+        Violation found = broken("Acknowledged writes are lost.", done.node() + " acknowledged the write " + write
+                + ", but it is not in the log of " + lead.event().node() + ", the primary of epoch " + lead.epoch() + ".")
+                .expected("no lost write", Plural.of(run.lost.size(), "lost write")).upTo(run.trace, done, lead.event());
+        throw new Causes(run).ofLoss(found, write, done, lead);
     }
 
     /** A chatty answer can overflow the trace, which then does not show who acknowledged the write. */
     private static Violation lostBeyondTrace(Service run) {
         Lead last = run.latest();
         String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
-        return broken("Acknowledged writes are lost.", outages(run, Long.MAX_VALUE) + "The last primary is " + last.event().node()
+        Violation found = broken("Acknowledged writes are lost.", "The last primary is " + last.event().node()
                 + ", promoted at " + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
                 + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
-                .in(run.trace, last.event());
-    }
-
-    /** A sentence for each outage that had begun by this time. */
-    private static String outages(Service run, long nanos) {
-        return run.outages.stream().filter(outage -> Plan.ms(outage.at()).toNanos() <= nanos)
-                .map(outage -> outage.who() + " " + outage.what() + ". ").collect(joining());
+                .expected("no lost write", Plural.of(run.lost.size(), "lost write")).in(run.trace, last.event());
+        return new Causes(run).ofChoice(found, last);
     }
 
     static void onePerEpoch(Service run) {
@@ -225,9 +246,10 @@ public final class FailoverExercise implements Exercise {
         for (Lead lead : run.leads) {
             int first = primaries.computeIfAbsent(lead.epoch(), _ -> lead.server());
             if (first == lead.server()) continue;
-            throw broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
+            Violation found = broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
                     + " became the primary of epoch " + lead.epoch() + ", which already had n" + first + " as its primary.")
-                    .upTo(run.trace, lead.event());
+                    .expected("one primary", "n" + first + " and n" + lead.server()).upTo(run.trace, lead.event());
+            throw new Causes(run).ofSecondPrimary(found, lead);
         }
     }
 
@@ -242,17 +264,26 @@ public final class FailoverExercise implements Exercise {
         Lead old = run.before(at), next = run.before(latest);
         int primary = old == null ? 1 : old.server();
         if (outage.server() != primary && outage.server() != Outage.PRIMARY || next != old) return;
-        throw broken("The primary is not replaced.", "n" + primary + " was the primary, and " + outage.what() + ". By "
-                + Times.text(latest) + " your controller had not promoted a successor.").in(run.trace);
+        throw notReplaced(run, old, outage);
+    }
+
+    /** @param old null for the first primary */
+    static Violation notReplaced(Service run, Lead old, Outage outage) {
+        int primary = old == null ? 1 : old.server();
+        Violation found = broken("The primary is not replaced.", "n" + primary + " was the primary, and " + outage.what() + ".")
+                .expected("a new primary by " + Times.text(Plan.ms(outage.deadline())), "none").in(run.trace);
+        return new Causes(run).ofDelay(found, old, outage);
     }
 
     /** When all is over, writes are acknowledged: a primary whose followers are fenced is of no use. */
     private static void serves(Service run) {
         long last = run.acknowledged();
         if (last >= run.trace.end() - LATELY) return;
-        throw broken("Writes are no longer acknowledged.", "The customer kept writing until " + Times.text(run.trace.end())
+        Violation found = broken("Writes are no longer acknowledged.", "The customer kept writing until " + Times.text(run.trace.end())
                 + ", and at least two servers could reach each other and the controller. But "
-                + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + ".")).in(run.trace);
+                + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + "."))
+                .expected("a primary that can acknowledge writes", "none").in(run.trace);
+        throw new Causes(run).ofStandstill(found);
     }
 
     static void needed(Service run, Lead lead) {
@@ -263,11 +294,18 @@ public final class FailoverExercise implements Exercise {
         Event begun = run.firstOrderAfter(epoch);
         // A primary that gets a new epoch stays. But once fences have gone out, it is chosen again only by luck.
         if (primary == lead.server() && begun.type().equals("Promote")) return;
+        justified(run, old, begun);
+    }
+
+    /** The primary that {@code old} promoted, or the first one if that is null, was silent for too long before this order. */
+    static void justified(Service run, Lead old, Event begun) {
+        int primary = old == null ? 1 : old.server();
         long silence = run.silence(primary, old == null ? 0 : run.ordered(old), begun.time());
         if (silence > Controller.PATIENCE.toNanos()) return;
         String since = old == null ? "the start" : "its promotion at " + Times.text(run.ordered(old));
-        throw broken("A failover begins too soon.", "At " + Times.text(begun.time()) + ", your controller began to replace n" + primary
-                + ". Since " + since + ", its longest silence had lasted " + Times.text(silence) + "; PATIENCE is "
-                + Times.text(Controller.PATIENCE) + ".").upTo(run.trace, begun);
+        Violation found = broken("A failover begins too soon.", "At " + Times.text(begun.time()) + ", your controller began to replace n"
+                + primary + ". Since " + since + ", it had never been silent for longer than PATIENCE.")
+                .expected("a silence of over " + Times.text(Controller.PATIENCE), Times.text(silence)).upTo(run.trace, begun);
+        throw new Causes(run).ofHaste(found, old, begun);
     }
 }

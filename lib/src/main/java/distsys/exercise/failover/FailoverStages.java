@@ -1,13 +1,19 @@
 package distsys.exercise.failover;
 
+import static distsys.judge.grade.Violation.broken;
+
 import distsys.algo.failover.Controller;
+import distsys.exercise.failover.Plan.Outage;
+import distsys.exercise.failover.Service.Lead;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
+import distsys.trace.Event;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 
-/** The checks of the early stages: at most one failover, during which no fence or reply is lost. */
+/** The checks of the early stages: at most one failover has to finish, and none of its fences or replies is lost. */
 final class FailoverStages {
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
@@ -30,8 +36,50 @@ final class FailoverStages {
         trials.each(trial -> judge(Service.of(trial, Weather.SLOW)));
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Compare the silence in the story with `PATIENCE`. What does your condition in `look` make of it?",
+            "A silence of exactly `PATIENCE` is allowed. Any longer one begins a failover.",
+            "Begin a failover when `now().minus(heard).compareTo(PATIENCE) > 0`, with no margin."})
+    @DisplayName("A failover begins as soon as the silence is longer than PATIENCE")
+    void noticesSilence(Trials<Controller> trials) {
+        trials.each(trial -> beginsWhenDue(Service.of(trial, Weather.FIRST_EDGE), null));
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Look at the first promotion. Which of your fields changed in that step, and which did not?",
+            "The new primary is watched like the first one. Its silence counts from its promotion, since its next heartbeat may be late.",
+            "Wherever you call `promote`, set `primary` to that server and `heard` to `now()`. If you use `fencing`, reset it there."})
+    @DisplayName("The new primary is watched, and its silence counts from its promotion")
+    void watchesSuccessor(Trials<Controller> trials) {
+        trials.each(trial -> {
+            var run = Service.of(trial, Weather.SLOW_SUCCESSOR);
+            if (run.leads.isEmpty()) throw FailoverExercise.notReplaced(run, null, run.outages.getFirst());
+            beginsWhenDue(run, run.leads.getFirst());
+        });
+    }
+
     @Property(kind = Kind.SAFETY, points = 0, hints = {
-            "Follow the fences and their replies. Had both backups replied for the same epoch before the promotion, and with which ends?",
+            "Compare the epochs of your fences. Why did a later `look` raise the epoch again?",
+            "The primary stays silent while the replies are on their way. That is still the same failover, with the same epoch.",
+            "In `look`, raise `epoch` only if `fencing` is false, and then set it. Reset it when you promote."})
+    @DisplayName("One silence begins only one failover")
+    void beginsOnce(Trials<Controller> trials) {
+        trials.each(trial -> {
+            var run = Service.of(trial, Weather.N2_BEHIND);
+            List<Event> fences = run.orders.stream().takeWhile(order -> order.type().equals("Fence")).toList();
+            for (Event fence : fences) {
+                int begun = Service.epoch(fences.getFirst()), epoch = Service.epoch(fence);
+                if (epoch == begun) continue;
+                Violation found = broken("A second failover begins during the first.", "Your controller fenced in epoch " + epoch
+                        + " before epoch " + begun + " had a primary. No fence or reply was lost.")
+                        .expected("epoch " + begun + " until the promotion", "epoch " + epoch).upTo(run.trace, fence);
+                throw new Causes(run).ofRestart(found, fences.getFirst(), fence);
+            }
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Follow the fences and their replies. Which backups replied for the new epoch, and what did your controller do then?",
             "Either backup may be the only one with an acknowledged write, so wait for both. A reply can take longer than the next "
                     + "`look`, which must not begin another failover.",
             "In `look`, raise `epoch` only if `fencing` is false; set it, and fence both backups. In `fenced`, while `fencing`, put "
@@ -44,8 +92,35 @@ final class FailoverStages {
                 var run = Service.of(trial, weather);
                 FailoverExercise.losesNothing(run);
                 judge(run);
+                run.leads.forEach(lead -> fenced(run, lead));
             }
         });
+    }
+
+    /** Even if no write happens to be lost. */
+    private static void fenced(Service run, Lead lead) {
+        long replies = run.repliesBy(run.ordered(lead)).stream().filter(reply -> Service.epoch(reply) > 1).map(Event::from)
+                .distinct().count();
+        if (replies >= 2) return;
+        Violation found = broken("A server is promoted before both backups are fenced.", "n1 can acknowledge writes as long as "
+                + "one backup obeys epoch 1.").expected("2 replies for the new epoch", replies).upTo(run.trace, lead.event());
+        throw new Causes(run).ofChoice(found, lead);
+    }
+
+    /**
+     * A failover begins in the run's last outage, and no sooner. Finishing it may take the last stage's rules.
+     *
+     * @param lead the primary's promotion; null for the first primary
+     */
+    private static void beginsWhenDue(Service run, Lead lead) {
+        Outage outage = run.outages.getLast();
+        int epoch = lead == null ? 1 : lead.epoch();
+        long since = lead == null ? 0 : run.ordered(lead), at = Plan.ms(outage.at()).toNanos();
+        Event begun = run.orders.stream().filter(order -> order.time() >= since)
+                .filter(order -> Service.epoch(order) > epoch || order.type().equals("Fence") && order.time() > at)
+                .findFirst().orElse(null);
+        if (begun == null) throw FailoverExercise.notReplaced(run, lead, outage);
+        FailoverExercise.justified(run, lead, begun);
     }
 
     private static void judge(Service run) {

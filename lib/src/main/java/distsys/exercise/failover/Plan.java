@@ -17,10 +17,6 @@ final class Plan {
         /** Stands for whichever server is the primary. */
         static final int PRIMARY = -1;
 
-        String who() {
-            return server == PRIMARY ? "The primary" : "n" + server;
-        }
-
         /** By when the server must have been replaced. */
         int deadline() {
             return Math.max(free, at + PATIENCE) + SOON;
@@ -79,10 +75,14 @@ final class Plan {
                 outages.add(new Outage(1, at, healed, "was cut off from the controller, together with n" + ahead + ", from "
                         + Times.text(ms(at)) + " until " + Times.text(ms(healed))));
             }
-            case PLAIN_CRASH -> {
-                faults.add(new Fault.Crash(ms(at), null, 1));
-                outages.add(new Outage(1, at, at, "crashed at " + Times.text(ms(at))));
+            case PLAIN_CRASH -> crash(at);
+            case SLOW_SUCCESSOR -> {
+                crash(275);
+                // The failover is due at 600 ms, and several calls of look() pass until the next heartbeat.
+                faults.add(new Fault.Late(ms(575), ms(875), "Beat", ms(200)));
+                silence(275 + ROUND, 275 + ROUND + 420);
             }
+            case FIRST_EDGE -> edge(false);
             case N2_BEHIND -> leaveBehind(at, 2, 3);
             case N3_BEHIND -> leaveBehind(at, 3, 2);
             case EDGE -> edge(draws.chance(0.5));
@@ -143,6 +143,11 @@ final class Plan {
     /** From less than the time between two calls of look() to more than a whole failover. */
     private static Duration delay(Keyed draws) {
         return ms(25 << draws.nextInt(6)).plusNanos(draws.nextInt(25_000_000));
+    }
+
+    private void crash(int at) {
+        faults.add(new Fault.Crash(ms(at), null, 1));
+        outages.add(new Outage(1, at, at, "crashed at " + Times.text(ms(at))));
     }
 
     /** The backup that lacks writes answers first, and the other one only after the next look(). */

@@ -49,7 +49,7 @@ final class Service {
     /** Acknowledged writes that the primary of the latest epoch does not have. */
     final List<String> lost = new ArrayList<>();
     /** The fences and promotions that the controller sent, and the heartbeats that it received. */
-    private final List<Event> orders, beats;
+    final List<Event> orders, beats;
 
     private Service(Trial<Controller> trial, Weather weather) {
         var plan = new Plan(weather, trial.draws(weather.ordinal()));
@@ -91,7 +91,7 @@ final class Service {
         return trial.run(trial.length() == Weather.LONGEST ? settings.withEvents(EVENTS).withKeep(3 * EVENTS, false) : settings, nodes);
     }
 
-    private Stream<Event> atController(Kind kind) {
+    Stream<Event> atController(Kind kind) {
         return trace.events().stream().filter(e -> e.kind() == kind && e.node().index() == CONTROLLER);
     }
 
@@ -127,8 +127,13 @@ final class Service {
                 && epoch(order) == lead.epoch()).findFirst().orElseThrow().time();
     }
 
-    private static int epoch(Event order) {
-        return (int) order.message().number("epoch");
+    static int epoch(Event orderOrReply) {
+        return (int) orderOrReply.message().number("epoch");
+    }
+
+    /** The replies to fences that the controller had received by this time. */
+    List<Event> repliesBy(long nanos) {
+        return atController(Kind.DELIVER).filter(e -> e.type().equals("Fenced") && e.time() <= nanos).toList();
     }
 
     /** The longest time for which the controller heard no heartbeat from this server, counting only what lies between these times. */
@@ -160,7 +165,7 @@ final class Service {
                 && !mentions(trace.event(lead.event().seq() + 1), write)).findFirst().orElseGet(this::latest);
     }
 
-    private static boolean mentions(Event send, String write) {
+    static boolean mentions(Event send, String write) {
         return send.payload().contains('"' + write + '"');
     }
 

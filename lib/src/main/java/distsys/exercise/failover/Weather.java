@@ -19,7 +19,9 @@ enum Weather {
     /** For stages: the primary crashes, and nothing else goes wrong. */ PLAIN_CRASH,
     /** For stages: the primary carries on with only n3, whose answers to the controller are slow but never lost. */ N2_BEHIND,
     /** The same with the backups swapped. */ N3_BEHIND,
-    /** Links keep failing and messages are late, at random. No failover has a deadline, so only safety is judged. */ FLAKY_LINKS;
+    /** Links keep failing and messages are late, at random. No failover has a deadline, so only safety is judged. */ FLAKY_LINKS,
+    /** For stages: like {@link #EDGE}, but never after an earlier failover. */ FIRST_EDGE,
+    /** For stages: the primary crashes. Its successor's first heartbeat is late, and much later it falls silent. */ SLOW_SUCCESSOR;
 
     /** Only a run of this length has the weathers that last for minutes. */
     static final int LONGEST = 48;
@@ -44,6 +46,6 @@ enum Weather {
 
     /** Whether each message takes exactly 1 ms: to come within a millisecond of a moment, the delays must be known. */
     boolean isExact() {
-        return this == SLOW || this == EDGE;
+        return this == SLOW || this == EDGE || this == FIRST_EDGE;
     }
 }

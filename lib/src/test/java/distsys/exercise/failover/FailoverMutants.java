@@ -357,6 +357,51 @@ final class FailoverMutants {
         }
     }
 
+    // The next five break one rule of a stage each.
+
+    static final class PromotesTheSame extends Base {
+        @Override NodeId best() {
+            return primary;
+        }
+    }
+
+    static final class StaysInEpochOne extends Base {
+        @Override protected void look() {
+            if (now().minus(heard).compareTo(PATIENCE) > 0) name(servers().get(1));
+        }
+    }
+
+    static final class PromotesUntilHeard extends Base {
+        @Override protected void look() {
+            if (now().minus(heard).compareTo(PATIENCE) <= 0) return;
+            primary = servers().get(1);
+            promote(primary, ++epoch);
+        }
+    }
+
+    static final class BeginsAtEveryLook extends Base {
+        @Override protected void look() {
+            fencing = false;
+            super.look();
+        }
+
+        @Override protected void fenced(NodeId server, int of, int end) {
+            super.fenced(server, epoch, end);
+        }
+    }
+
+    static final class FencesInOldEpoch extends Base {
+        @Override protected void look() {
+            if (now().minus(heard).compareTo(PATIENCE) > 0) fencing = true;
+            super.look();
+        }
+
+        @Override void name(NodeId next) {
+            epoch++;
+            super.name(next);
+        }
+    }
+
     @Right("repeats its fences only every 800 ms, which uses up most of the second that it has")
     static final class Unhurried extends Base {
         int looks;
