@@ -33,15 +33,33 @@ import org.junit.jupiter.api.Order;
         explanation = "The budget is a quantile of the gaps: you need no model of the network, only its past. What no detector can do is "
                 + "always be right: each false alarm that it avoids costs time to notice a crash.",
         visible = @Runs(seeds = 30, length = 6, nodes = 2), submission = @Runs(seeds = 100, length = 12, nodes = 2))
-@Stage(id = "silence", title = "Notice silence", in = DetectorStages.class, seeds = 2, checks = {"noticesCrash", "takenBack", "steady"},
+@Stage(id = "silence", title = "Notice silence", in = DetectorStages.class, seeds = 2,
+        checks = {"noticesCrash", "tenGaps", "takenBack", "steady"},
+        rules = {
+                @Rule(value = "A gap is the time since the previous heartbeat", mutant = "ZeroGaps"),
+                @Rule(value = "The first heartbeat ends no gap", mutant = "GapBeforeFirst"),
+                @Rule(value = "Every heartbeat updates last", mutant = "Deaf"),
+                @Rule(value = "No process is suspected until ten gaps are known", mutant = "NineGaps"),
+                @Rule(value = "Ten gaps are enough", mutant = "WaitsForForty"),
+                @Rule(value = "A silence of over 300 ms is suspected", mutant = "HalfASecond"),
+                @Rule(value = "Times come from the steady clock", mutant = "WallClock")},
         task = "In `heartbeat`, record the gap since the previous heartbeat, if any, and update `last`. `suspects` is false until ten "
                 + "gaps are known. From then on, it is true whenever the silence has lasted over 300 ms.",
         calls = "now.steady(): the time in ms, on a clock that only goes forward; now.wall() can jump")
 @Stage(id = "learn", title = "Learn the timeout", in = DetectorStages.class, checks = {"adapts", "withinBudget"},
+        rules = {
+                @Rule(value = "Heartbeats may be sent once a second", mutant = "Hasty"),
+                @Rule(value = "They may be sent every 10 ms", mutant = "AtLeast"),
+                @Rule(value = "The timeout allows for late and lost heartbeats", mutant = "MeanGap"),
+                @Rule(value = "Only a silence that is longer than the timeout is suspected", mutant = "AtTheTimeout")},
         task = "Heartbeats may be sent every 10 ms or once a second, and can be late or lost. Suspect the process only if its silence "
                 + "is longer than the longest gap that you have seen.",
         calls = "Collections.max(gaps): the longest gap")
 @Stage(id = "budget", title = "Use the budget", in = DetectorStages.class, checks = {"ignoresOutlier", "inTime"},
+        rules = {
+                @Rule(value = "One long gap does not make the detector slow forever", mutant = "Longest"),
+                @Rule(value = "The budget is the share of gaps that exceed the timeout", mutant = "AlwaysFive"),
+                @Rule(value = "All gaps count, even equal ones", mutant = "DistinctGaps")},
         task = "One long gap must not make the detector slow forever. As the timeout, choose the gap that only the share `budget` of "
                 + "all gaps exceeds. With 100 gaps and a budget of 0.05, that is the sixth longest.",
         calls = "gaps.stream().sorted().toList(): a sorted copy, shortest first")
@@ -78,36 +96,38 @@ public final class DetectorExercise implements Exercise {
     void takenBack(Trials<Detector> trials) {
         trials.ifNever(SUSPECTED).andOnce(Rehearsal::returns).each(trial -> {
             var vigil = Vigil.of(trial);
-            Detector detector = trial.make(vigil.budget());
+            Witness detector = new Witness(trial, vigil.budget());
             long shortest = Long.MAX_VALUE;
             for (int i = 0; i < vigil.beats().size(); i++) {
                 Event beat = vigil.beats().get(i);
                 Clocks now = vigil.at(beat);
                 boolean suspected = detector.suspects(now);
                 if (suspected) trial.saw("a false alarm");
-                if (suspected && i <= Vigil.FEW) throw tooEarly(vigil, i);
+                if (suspected && i <= Vigil.FEW) throw detector.explain(tooEarly(vigil, i));
                 detector.heartbeat(now);
-                if (detector.suspects(now)) throw unheard(vigil, beat, "at the same moment");
+                if (detector.suspects(now)) throw detector.explain(unheard(beat, "at the same moment"));
                 if (i > 0) shortest = Math.min(shortest, now.steady() - vigil.at(vigil.beats().get(i - 1)).steady());
                 // A millisecond of silence means nothing where every gap was longer, however few there were.
                 Clocks next = i + 1 < vigil.beats().size() ? vigil.at(vigil.beats().get(i + 1)) : vigil.longAfter();
                 boolean tells = shortest > 1 && next.steady() > now.steady() + 1;
-                if (tells && detector.suspects(vigil.after(beat, 1))) throw unheard(vigil, beat, "1 ms later");
+                if (tells && detector.suspects(vigil.after(beat, 1))) throw detector.explain(unheard(beat, "1 ms later"));
             }
             if (detector.suspects(vigil.longAfter())) trial.acted();
-            for (int heard = 1; heard <= Vigil.FEW; heard++) earlySilence(vigil, trial.make(vigil.budget()), heard);
+            for (int heard = 1; heard <= Vigil.FEW; heard++) earlySilence(vigil, new Witness(trial, vigil.budget()), heard);
         });
     }
 
     /** The next heartbeat seldom comes late enough to show whether a detector with a generous timeout has begun too early. */
-    private static void earlySilence(Vigil vigil, Detector detector, int heard) {
+    private static void earlySilence(Vigil vigil, Witness detector, int heard) {
         for (Event beat : vigil.beats().subList(0, heard)) detector.heartbeat(vigil.at(beat));
         Event last = vigil.beats().get(heard - 1);
         if (!detector.suspects(vigil.after(last, 3_600_000))) return;
-        throw broken("A process was suspected too early.", "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
+        Violation found = broken("A process was suspected too early.",
+                "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
                 + "The detector has heard " + Plural.of(heard, "heartbeat") + ", so it knows " + Plural.of(heard - 1, "gap")
                 + ", but an hour later suspects(…) is true.")
-                .expected("not suspected before " + Vigil.FEW + " gaps are known", "suspected").upTo(vigil.trace(), last);
+                .expected("not suspected before " + Vigil.FEW + " gaps are known", "suspected");
+        throw detector.explain(found);
     }
 
     private static Violation tooEarly(Vigil vigil, int heard) {
@@ -115,12 +135,12 @@ public final class DetectorExercise implements Exercise {
         return broken("A process was suspected too early.", "At " + Times.text(beat.time()) + " the detector had heard "
                 + Plural.of(heard, "heartbeat") + ", so it knew " + Plural.of(Math.max(0, heard - 1), "gap")
                 + ", and suspects(…) was true.")
-                .expected("not suspected before " + Vigil.FEW + " gaps are known", "suspected").upTo(vigil.trace(), beat);
+                .expected("not suspected before " + Vigil.FEW + " gaps are known", "suspected");
     }
 
-    private static Violation unheard(Vigil vigil, Event beat, String when) {
+    private static Violation unheard(Event beat, String when) {
         return broken("A heartbeat did not help.", "A heartbeat arrived at " + Times.text(beat.time()) + ", and " + when
-                + " suspects(…) was true.").expected("not suspected", "suspected").upTo(vigil.trace(), beat);
+                + " suspects(…) was true.").expected("not suspected", "suspected");
     }
 
     @Order(2)
@@ -139,14 +159,15 @@ public final class DetectorExercise implements Exercise {
     void withinBudget(Trials<Detector> trials) {
         trials.ifNever(SUSPECTED).andOnce(Rehearsal::outages).each(trial -> {
             var vigil = Vigil.of(trial);
-            Detector detector = trial.make(vigil.budget());
+            Witness detector = new Witness(trial, vigil.budget());
             int alarms = 0, judged = 0;
             for (Event beat : vigil.beats()) {
                 Clocks now = vigil.at(beat);
                 boolean suspected = detector.suspects(now);
                 detector.heartbeat(now);
-                if (++judged <= Vigil.LEARNING + 1) continue;
-                if (suspected) alarms++;
+                if (++judged <= Vigil.LEARNING + 1 || !suspected) continue;
+                alarms++;
+                detector.noteFalseAlarm();
             }
             judged -= Vigil.LEARNING + 1;
             if (detector.suspects(vigil.longAfter())) trial.acted();
@@ -154,8 +175,9 @@ public final class DetectorExercise implements Exercise {
             trials.note("Last run: " + Plural.of(alarms, "false alarm") + " in " + judged + " heartbeats; the limit is "
                     + (int) most + ".");
             if (alarms <= most) return;
-            throw broken("Too many false alarms.", "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
-                    + " heartbeats arrived while their process was suspected.").expected("at most " + (int) most, alarms).in(vigil.trace());
+            Violation found = broken("Too many false alarms.", "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
+                    + " heartbeats arrived while their process was suspected.").expected("at most " + (int) most, alarms);
+            throw detector.explainFalseAlarm(found);
         });
     }
 
@@ -181,29 +203,33 @@ public final class DetectorExercise implements Exercise {
     void inTime(Trials<Detector> trials) {
         trials.andOnce(Rehearsal::crashes).each(trial -> {
             var vigil = Vigil.of(trial);
-            Detector detector = trial.make(vigil.budget());
+            Witness detector = new Witness(trial, vigil.budget());
             for (Event beat : vigil.beats()) detector.heartbeat(vigil.at(beat));
             Event last = vigil.beats().getLast();
             trial.saw("a crash");
             if (detector.suspects(vigil.after(last, vigil.limit()))) {
-                earlyCrash(vigil, trial.make(vigil.budget()));
+                earlyCrash(vigil, new Witness(trial, vigil.budget()));
                 return;
             }
-            throw broken("A crash is noticed too late.", "The last heartbeat arrived at " + Times.text(last.time()) + ". With a budget of "
+            Violation found = broken("A crash is noticed too late.",
+                    "The last heartbeat arrived at " + Times.text(last.time()) + ". With a budget of "
                     + percent(vigil) + " the ideal timeout is " + Plural.number(vigil.ideal()) + " ms, but after "
                     + Plural.number(vigil.limit()) + " ms of silence the process was still not suspected.")
-                    .expected("suspected", "not suspected").in(vigil.trace(), last);
+                    .expected("suspected", "not suspected");
+            throw detector.explain(found);
         });
     }
 
-    private static void earlyCrash(Vigil vigil, Detector detector) {
+    private static void earlyCrash(Vigil vigil, Witness detector) {
         for (Event beat : vigil.beats().subList(0, Vigil.FEW + 1)) detector.heartbeat(vigil.at(beat));
         Event last = vigil.beats().get(Vigil.FEW);
         if (detector.suspects(vigil.after(last, vigil.earlyLimit()))) return;
-        throw broken("An early crash is noticed too late.", "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
+        Violation found = broken("An early crash is noticed too late.",
+                "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
                 + "The detector has seen " + Vigil.FEW + " gaps, but after " + Plural.number(vigil.earlyLimit()) + " ms of silence, more "
                 + "than twice the longest of them, the process is still not suspected.")
-                .expected("suspected", "not suspected").upTo(vigil.trace(), last);
+                .expected("suspected", "not suspected");
+        throw detector.explain(found);
     }
 
     private static String percent(Vigil vigil) {
@@ -222,7 +248,7 @@ public final class DetectorExercise implements Exercise {
     void steady(Trials<Detector> trials) {
         trials.ifNever("did your detector suspect a process at one moment and not at another").andOnce(Rehearsal::jumps).each(trial -> {
             var vigil = Vigil.of(trial);
-            Detector quiet = trial.make(vigil.budget()), stepped = trial.make(vigil.budget());
+            Witness quiet = new Witness(trial, vigil.budget()), stepped = new Witness(trial, vigil.budget());
             Draws draws = trial.draws(2);
             int at = Vigil.LEARNING + draws.nextInt(20);
             long by = draws.chance(0.5) ? 3_600_000 : -3_600_000;
@@ -234,7 +260,7 @@ public final class DetectorExercise implements Exercise {
                 Clocks now = vigil.at(beat), other = new Clocks(now.wall() + step, now.steady());
                 boolean a = quiet.suspects(now), b = stepped.suspects(other);
                 guesses.add(a);
-                if (a != b) throw differ(vigil, beat, 0, at, by, b);
+                if (a != b) throw stepped.contrast(differ(beat, 0, at, by, b), quiet);
                 quiet.heartbeat(now);
                 stepped.heartbeat(other);
             }
@@ -242,17 +268,17 @@ public final class DetectorExercise implements Exercise {
             for (long millis = vigil.limit() / 8; millis <= vigil.limit(); millis += Math.max(1, vigil.limit() / 8)) {
                 Clocks now = vigil.after(last, millis);
                 boolean a = quiet.suspects(now), b = stepped.suspects(new Clocks(now.wall() + by, now.steady()));
-                if (a != b) throw differ(vigil, last, millis, at, by, b);
+                if (a != b) throw stepped.contrast(differ(last, millis, at, by, b), quiet);
             }
             guesses.add(quiet.suspects(vigil.longAfter()));
             if (guesses.size() == 2) trial.acted();
         });
     }
 
-    private static Violation differ(Vigil vigil, Event beat, long millis, int at, long by, boolean stepped) {
+    private static Violation differ(Event beat, long millis, int at, long by, boolean stepped) {
         return broken("The wall clock made a difference.", "It was set " + (by > 0 ? "forward" : "back")
                 + " by an hour after heartbeat " + at + ". At " + Times.text(beat.time() + 1_000_000 * millis) + " the process was "
                 + (stepped ? "" : "not ") + "suspected; without that step it was" + (stepped ? " not." : "."))
-                .expected(stepped ? "not suspected" : "suspected", stepped ? "suspected" : "not suspected").upTo(vigil.trace(), beat);
+                .expected(stepped ? "not suspected" : "suspected", stepped ? "suspected" : "not suspected");
     }
 }

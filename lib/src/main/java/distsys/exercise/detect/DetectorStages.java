@@ -1,6 +1,9 @@
 package distsys.exercise.detect;
 
 import static distsys.judge.grade.Violation.broken;
+import static distsys.trace.Kind.DELIVER;
+import static distsys.trace.Kind.LOG;
+import static distsys.trace.Kind.START;
 
 import distsys.algo.detect.Clocks;
 import distsys.algo.detect.Detector;
@@ -9,10 +12,15 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.Outcome;
+import distsys.trace.Event;
+import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -33,6 +41,8 @@ final class DetectorStages {
         private final transient Detector detector;
         private final transient long period, limit;
         private transient long last;
+        /** It is thrown after the run, because a handler that throws leaves the old values on its card. */
+        private transient Violation mistake;
         private Status status = Status.TRUSTS;
         private int heartbeats;
         private long silence;
@@ -49,31 +59,39 @@ final class DetectorStages {
         }
 
         private void hear(long time) {
-            detector.heartbeat(new Clocks(Vigil.EPOCH + time, time));
+            detector.heartbeat(at(time));
             heartbeats++;
             last = time;
         }
 
         @Override protected void receive(NodeId from, Object msg) {
+            if (mistake != null) return;
             long time = Vigil.LEARNING * period + now().minus(LATENCY).toMillis();
             if (msg instanceof Heart.Beat) hear(time);
             silence = time - last;
-            status = detector.suspects(new Clocks(Vigil.EPOCH + time, time)) ? Status.SUSPECTS : Status.TRUSTS;
+            status = detector.suspects(at(time)) ? Status.SUSPECTS : Status.TRUSTS;
             if (status == Status.TRUSTS) after(Duration.ofMillis(period * 3 / 4), new Check());
             judge();
+            if (mistake != null) log(status == Status.SUSPECTS ? "false alarm" : "still not suspected");
         }
 
         private void judge() {
             if (status == Status.SUSPECTS && silence < period) {
-                throw broken("A normal gap raises a false alarm.", "Heartbeats are sent every " + period + " ms, but your detector "
-                        + "suspected the process after " + silence + " ms of silence.").expected("not suspected", "suspected");
+                mistake = broken("A normal gap raises a false alarm.", "Heartbeats are sent every " + period + " ms, but your detector "
+                        + "suspected the process after " + silence + " ms of silence. If your timeout comes from gaps, check what "
+                        + "is in them: stage 1 asks for the time since the previous heartbeat, and a fixed timeout hides wrong values.")
+                        .expected("not suspected", "suspected");
             }
             if (status == Status.TRUSTS && silence > limit) {
-                throw broken("A long silence goes unnoticed.", "Heartbeats are sent every " + period + " ms, and " + heartbeats
+                mistake = broken("A long silence goes unnoticed.", "Heartbeats are sent every " + period + " ms, and " + heartbeats
                         + " have arrived. After " + silence + " ms of silence, your detector still did not suspect the process.")
                         .expected("suspected", "not suspected");
             }
         }
+    }
+
+    private static Clocks at(long time) {
+        return new Clocks(Vigil.EPOCH + time, time);
     }
 
     /** The sender crashes after {@code periods} periods, and any silence beyond {@code limit} must be suspected. */
@@ -81,8 +99,24 @@ final class DetectorStages {
         Duration crash = Duration.ofMillis(period * periods + period / 2);
         List<Supplier<? extends Node<?>>> nodes = List.of(() -> new Watcher(trial.make(BUDGET), period, limit),
                 () -> new Heart(Duration.ofMillis(period)));
-        trial.run(trial.settings().withLatency(Distribution.constant(LATENCY)).withFaults(List.of(faults))
-                .withMore(List.of(new Fault.Crash(crash, null, 1))).withUntil(crash.plusMillis(limit + period)), nodes);
+        Outcome<Node<?>> run = trial.run(trial.settings().withLatency(Distribution.constant(LATENCY)).withFaults(List.of(faults))
+                .withMore(List.of(new Fault.Crash(crash, null, 1))).withUntil(crash.plus(LATENCY).plusMillis(limit + period)), nodes);
+        if (run.nodes().getFirst() instanceof Watcher watcher && watcher.mistake != null) throw explained(watcher, run.trace());
+    }
+
+    /** The run is short, and only the watcher logs, so the trace has the line that marks the mistake. */
+    private static Violation explained(Watcher watcher, Trace trace) {
+        Event wrong = trace.ofKind(LOG).getLast();
+        Violation found = watcher.mistake.upTo(trace, wrong).because(wrong, "The silence has lasted " + watcher.silence + " ms.")
+                .because(trace.ofKind(START).getFirst(), "The detector first hears " + (Vigil.LEARNING + 1) + " heartbeats, one every "
+                        + watcher.period + " ms.");
+        List<Event> beats = trace.ofKind(DELIVER).stream().filter(beat -> beat.seq() < wrong.seq()).toList();
+        long previous = LATENCY.toNanos();
+        for (Event beat : beats) {
+            found = found.because(beat, "This gap lasted " + Times.text(beat.time() - previous) + ".");
+            previous = beat.time();
+        }
+        return found;
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -96,12 +130,36 @@ final class DetectorStages {
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
-            "These heartbeats are a second apart. What is your timeout in this run?",
+            "Compare what each `heartbeat` added to `gaps` with the real gap. Then work out the last call of `suspects` by hand.",
+            "The first heartbeat ends no gap, so ten gaps take eleven heartbeats. From then on, a silence of over 300 ms is too long here.",
+            "In `heartbeat`, add `now.steady() - last` to `gaps` if `last >= 0`, and only then set `last`. In `suspects`, return false "
+                    + "if `gaps.size() < 10`."})
+    @DisplayName("A silence of over 300 ms is suspected after ten gaps, but not after nine")
+    void tenGaps(Trials<Detector> trials) {
+        trials.each(trial -> {
+            for (int gaps : List.of(Vigil.FEW - 1, Vigil.FEW)) {
+                var detector = new Witness(trial, BUDGET);
+                long last = 100L * (gaps + 1);
+                for (long time = 100; time <= last; time += 100) detector.heartbeat(at(time));
+                boolean isDue = gaps == Vigil.FEW;
+                if (detector.suspects(at(last + 301)) == isDue) continue;
+                Violation found = broken(isDue ? "A long silence goes unnoticed." : "A process was suspected too early.",
+                        (gaps + 1) + " heartbeats made " + gaps + " gaps of 100 ms each. Then came 301 ms of silence.");
+                throw detector.explain(found.expected(isDue ? "suspected" : "not suspected", isDue ? "not suspected" : "suspected"));
+            }
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "How far apart are the heartbeats in this run, and what is your timeout?",
             "The timeout must come from the gaps that you have recorded. A silence that is no longer than usual means nothing.",
             "In `suspects`, compare the silence with a long gap from `gaps`, using `>`. For this stage, `Collections.max(gaps)` will do."})
-    @DisplayName("The timeout adapts to heartbeats that are a second apart")
+    @DisplayName("The timeout adapts to heartbeats that are a second apart, or 10 ms")
     void adapts(Trials<Detector> trials) {
-        trials.each(trial -> watch(trial, 1_000, 3, 5_000));
+        trials.each(trial -> {
+            watch(trial, 1_000, 3, 5_000);
+            watch(trial, 10, 3, 50);
+        });
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {

@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.detect.Clocks;
 import distsys.algo.detect.Detector;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.trace.Plural;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class Rehearsal {
     /** So large that one long gap among forty does not move the ideal timeout. */
     private static final double BUDGET = 0.25;
 
-    private final Detector detector;
+    private final Witness detector;
     private final long origin;
     private long last;
     private int gaps;
@@ -35,7 +36,7 @@ final class Rehearsal {
     private Rehearsal(Trial<Detector> trial, double budget, long origin) {
         this.origin = origin;
         last = origin;
-        detector = trial.make(budget);
+        detector = new Witness(trial, budget);
         detector.heartbeat(after(0));
     }
 
@@ -46,8 +47,9 @@ final class Rehearsal {
             watch.suspects(silence.toMillis());
             watch.beat(silence.toMillis());
             if (!watch.suspects(0) && !watch.suspects(1)) continue;
-            throw broken("A heartbeat did not help.", "A heartbeat arrived after " + Plural.number(silence.toMillis())
+            Violation found = broken("A heartbeat did not help.", "A heartbeat arrived after " + Plural.number(silence.toMillis())
                     + " ms of silence, and suspects(…) was still true.").expected("not suspected", "suspected");
+            throw watch.detector.explain(found);
         }
     }
 
@@ -72,14 +74,19 @@ final class Rehearsal {
         var watch = new Rehearsal(trial, budget, ORIGINS.getLast());
         for (int i = 1; i <= gaps; i++) {
             long gap = i % 4 == 0 ? SILENCES.getFirst().toMillis() : 1_000;
-            if (i > Vigil.LEARNING && watch.suspects(gap)) alarms++;
+            if (i > Vigil.LEARNING && watch.suspects(gap)) {
+                alarms++;
+                watch.detector.noteFalseAlarm();
+            }
             watch.beat(gap);
         }
         int judged = gaps - Vigil.LEARNING, most = (int) DetectorExercise.mostAlarms(budget, judged);
         if (alarms <= most) return;
-        throw broken("Too many false alarms.", "Three gaps in four were 1 s, and the fourth was 40 s. With a budget of 3%, " + alarms
+        Violation found = broken("Too many false alarms.",
+                "Three gaps in four were 1 s, and the fourth was 40 s. With a budget of 3%, " + alarms
                 + " of " + Plural.number(judged) + " heartbeats arrived while their process was suspected. " + watch.began())
                 .expected("at most " + most, alarms);
+        throw watch.detector.explainFalseAlarm(found);
     }
 
     /** The wall clock of one of two detectors jumps at any time, from before the first gap until after the last. */
@@ -92,9 +99,10 @@ final class Rehearsal {
                 for (long millis : List.of(1L, gap)) {
                     boolean right = quiet.suspects(millis);
                     if (restless.detector.suspects(jumped(quiet.after(millis), jump, draws)) == right) continue;
-                    throw broken("The wall clock made a difference.", "It kept jumping back and forth by " + Plural.number(jump)
+                    Violation found = broken("The wall clock made a difference.", "It kept jumping back and forth by " + Plural.number(jump)
                             + " ms. After " + Plural.of(i, "gap") + " and " + millis + " ms of silence, suspects(…) was " + !right
                             + "; without the jumps it was " + right + ".").expected(right, !right);
+                    throw restless.detector.contrast(found, quiet.detector);
                 }
                 quiet.beat(gap);
                 restless.detector.heartbeat(jumped(quiet.after(0), jump, draws));
@@ -115,13 +123,16 @@ final class Rehearsal {
         String story = "The detector has seen " + Plural.of(gaps, "gap") + " of " + PERIOD + " to " + (PERIOD + JITTER) + " ms." + outage
                 + " With a budget of 25%, the process is not suspected after ";
         if (!suspects(LIMIT)) {
-            throw broken("A crash is noticed too late.", story + LIMIT + " ms of silence. " + began())
+            Violation found = broken("A crash is noticed too late.", story + LIMIT + " ms of silence. " + began())
                     .expected("suspected", "not suspected");
+            throw detector.explain(found);
         }
         for (Duration silence : SILENCES) {
             if (suspects(silence.toMillis())) continue;
-            throw broken("A crashed process is no longer suspected.", story + Plural.number(silence.toMillis()) + " ms of silence.")
+            Violation found = broken("A crashed process is no longer suspected.",
+                    story + Plural.number(silence.toMillis()) + " ms of silence.")
                     .expected("suspected", "not suspected");
+            throw detector.explain(found);
         }
     }
 

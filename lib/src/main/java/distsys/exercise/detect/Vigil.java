@@ -2,10 +2,10 @@ package distsys.exercise.detect;
 
 import distsys.algo.detect.Arrivals;
 import distsys.algo.detect.Clocks;
+import distsys.algo.detect.Detector;
 import distsys.algo.detect.Heart;
 import distsys.algo.detect.Watcher;
 import distsys.judge.grade.Trial;
-import distsys.algo.detect.Detector;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Distribution;
@@ -68,10 +68,6 @@ final class Vigil {
 
     static Vigil of(Trial<Detector> trial) {
         return trial.once("vigil", () -> new Vigil(trial));
-    }
-
-    Trace trace() {
-        return trace;
     }
 
     List<Event> beats() {

@@ -504,4 +504,38 @@ final class DetectorMutants {
             return gaps.size() >= 10 && time(now) - (int) last > timeout();
         }
     }
+
+    // These break one rule of a stage each.
+
+    static final class ZeroGaps extends Base {
+        ZeroGaps(double budget) {
+            super(budget);
+        }
+
+        @Override public void heartbeat(Clocks now) {
+            if (last >= 0) last = time(now);
+            super.heartbeat(now);
+        }
+    }
+
+    static final class GapBeforeFirst extends Base {
+        GapBeforeFirst(double budget) {
+            super(budget);
+        }
+
+        @Override public void heartbeat(Clocks now) {
+            gaps.add(time(now) - last);
+            last = time(now);
+        }
+    }
+
+    static final class HalfASecond extends Base {
+        HalfASecond(double budget) {
+            super(budget);
+        }
+
+        @Override long timeout() {
+            return 500;
+        }
+    }
 }
