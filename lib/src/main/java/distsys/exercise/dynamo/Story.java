@@ -6,6 +6,7 @@ import distsys.algo.dynamo.Seen;
 import distsys.algo.dynamo.Version;
 import distsys.algo.dynamo.Versions;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -37,9 +38,9 @@ final class Story {
     private final int[] taken;
     private final boolean alike;
     private final List<News> news = new ArrayList<>();
-    private final StringBuilder told = new StringBuilder();
+    private final Journal journal;
     private final BitSet far = new BitSet();
-    private boolean siblings, repeated, quiet;
+    private boolean siblings, repeated;
 
     Story(Trial<Versions> trial, int servers) {
         this(trial, servers, trial.draws(5).chance(0.2));
@@ -48,6 +49,7 @@ final class Story {
     /** @param alike whether all writes have the same value */
     Story(Trial<Versions> trial, int servers, boolean alike) {
         this.alike = alike;
+        journal = new Journal(trial);
         taken = new int[servers];
         for (int i = 0; i < servers; i++) {
             copies.add(trial.make("n" + i));
@@ -69,27 +71,24 @@ final class Story {
     }
 
     void read(int customer, int copy) {
-        if (!known.get(copy).equals(seen.get(customer))) tell("c" + customer + " reads from n" + copy);
         look(customer, copy);
         compare(copy);
     }
 
     private void look(int customer, int copy) {
-        clocks.set(customer, Seen.of(VersionsExercise.checked(copies.get(copy).versions(), told.toString())));
+        clocks.set(customer, Seen.of(VersionsExercise.checked(copies.get(copy).versions())));
         seen.set(customer, (BitSet) known.get(copy).clone());
     }
 
     void write(int customer, int copy) {
         int write = values.size();
         String value = alike ? "tea" : "v" + (write + 1);
-        tell("c" + customer + " writes " + value + " to n" + copy + ", having seen " + names(latest(seen.get(customer))));
         put(customer, copy, value);
         compare(copy);
     }
 
-    /** Reads and writes again and again, told in one line. */
+    /** Reads and writes again and again. */
     void edit(int customer, int copy, int times) {
-        tell("c" + customer + " reads from n" + copy + " and writes to it " + times + " times, at last v" + (values.size() + times));
         for (int i = 0; i < times; i++) {
             look(customer, copy);
             put(customer, copy, "v" + (values.size() + 1));
@@ -97,19 +96,10 @@ final class Story {
         compare(copy);
     }
 
-    /** A customer writes again and again without reading, told in one line. */
+    /** A customer writes again and again without reading. */
     void pile(int customer, int copy, int times) {
-        tell("c" + customer + " writes to n" + copy + " " + times + " times, having seen " + names(latest(seen.get(customer))));
         for (int i = 0; i < times; i++) put(customer, copy, "v" + (values.size() + 1));
         compare(copy);
-    }
-
-    /** Many steps, told in one line. */
-    void inShort(String line, Runnable steps) {
-        tell(line);
-        quiet = true;
-        steps.run();
-        quiet = false;
     }
 
     /** A server outside the story sends its only version, which has replaced all of its earlier ones; then it sends it again. */
@@ -119,15 +109,14 @@ final class Story {
         far.set(values.size());
         values.add(value);
         origins.add(origin(value, FAR, number));
-        tell("on the server “" + FAR + "”, write " + number + " is " + value + ", and its writer had seen all earlier writes there");
         news.add(new News(-1, List.of(new Version(value, FAR, number, Seen.NONE.with(FAR, number - 1))), (BitSet) far.clone()));
         hear(news.getLast(), to, "");
-        hear(news.getLast(), to, "old news: ");
+        hear(news.getLast(), to, "old news ");
     }
 
     /** Everything that was said before comes once more. */
     void tellAllAgain(int to) {
-        for (News old : news) if (old.from() != to) hear(old, to, "old news: ");
+        for (News old : news) if (old.from() != to) hear(old, to, "old news ");
     }
 
     private void put(int customer, int copy, String value) {
@@ -139,10 +128,15 @@ final class Story {
         known.get(copy).set(write);
         known.get(copy).or(seen.get(customer));
         copies.get(copy).write(value, clocks.get(customer));
+        var brings = (BitSet) before.get(write).clone();
+        brings.set(write);
+        int number = taken[copy];
+        journal.add(copy, brings, () -> "Write " + number + " on n" + copy + ". Its writer had seen "
+                + names(latest(before.get(write))) + ".");
     }
 
     void tell(int from, int to) {
-        var versions = VersionsExercise.checked(copies.get(from).versions(), told.toString());
+        var versions = VersionsExercise.checked(copies.get(from).versions());
         news.add(new News(from, versions, (BitSet) known.get(from).clone()));
         hear(news.getLast(), to, "");
     }
@@ -153,18 +147,15 @@ final class Story {
         News old = news.get(draws.nextInt(news.size()));
         if (old.from() == to) return;
         repeated = true;
-        hear(old, to, "old news: ");
+        hear(old, to, "old news ");
     }
 
     private void hear(News what, int to, String how) {
-        if (!what.writes().isEmpty() || !known.get(to).isEmpty()) {
-            tell("n" + to + " hears from " + (what.from() < 0 ? FAR : "n" + what.from()) + " of " + how
-                    + names(latest(what.writes())));
-        }
         known.get(to).or(what.writes());
         List<Version> theirs = what.versions().stream().map(Story::travelled).toList();
         // A server may list its versions in any order.
         copies.get(to).merge(news.size() % 2 == 0 ? theirs.reversed() : theirs);
+        journal.add(to, what.writes(), () -> "n" + to + " hears " + how + "from " + (what.from() < 0 ? FAR : "n" + what.from()) + ".");
         compare(to);
     }
 
@@ -174,13 +165,9 @@ final class Story {
         return new Version(value, new String(v.server()), v.number(), new Seen(v.seen().last()));
     }
 
-    private void tell(String line) {
-        if (!quiet) told.append(told.isEmpty() ? "" : "\n").append(line);
-    }
-
     private void compare(int copy) {
         var got = new ArrayList<String>();
-        List<Version> versions = VersionsExercise.checked(copies.get(copy).versions(), told.toString());
+        List<Version> versions = VersionsExercise.checked(copies.get(copy).versions());
         for (Version v : versions) got.add(String.valueOf(v.value()));
         got.sort(null);
         TreeSet<Integer> writes = latest(known.get(copy));
@@ -194,8 +181,28 @@ final class Story {
         got.forEach(missing::remove);
         boolean twice = !alike && got.stream().distinct().count() < got.size();
         String headline = !missing.isEmpty() ? "A version was lost." : twice ? "A version is there twice." : "There is a version too many.";
-        throw broken(headline, told + "\nThen versions() on n" + copy + " returned the wrong ones.")
+        Violation found = broken(headline, "After its latest write(…) or merge(…), n" + copy + " has the wrong versions.")
                 .expected(listed(expected, got), listed(got, expected));
+        throw explained(found, copy, versions);
+    }
+
+    /** Follows one version that is missing or left over. */
+    private Violation explained(Violation found, int copy, List<Version> versions) {
+        var extra = new ArrayList<>(versions.stream().map(v -> origin(v.value(), v.server(), v.number())).toList());
+        for (int write : latest(known.get(copy))) {
+            if (extra.remove(origins.get(write))) continue;
+            String outcome = extra.stream().filter(origin -> !origins.contains(origin)).findFirst()
+                    .map(wrong -> "has " + wrong + " instead of " + origins.get(write))
+                    .orElse("lacks " + origins.get(write) + ", which no write known here has replaced");
+            return journal.explain(found, copy, List.of(write), "Afterwards, versions() " + outcome + ".");
+        }
+        if (extra.isEmpty()) return found;
+        int write = origins.indexOf(extra.getFirst());
+        String has = "Afterwards, versions() has " + extra.getFirst();
+        if (write < 0 || !known.get(copy).get(write)) return journal.explain(found, copy, List.of(), has + ", which it was never given.");
+        int successor = latest(known.get(copy)).stream().filter(later -> before.get(later).get(write)).findFirst().orElse(-1);
+        if (successor < 0) return journal.explain(found, copy, List.of(write), has + " more than once.");
+        return journal.explain(found, copy, List.of(write, successor), has + ", although " + origins.get(successor) + " replaces it.");
     }
 
     /** A long list is shortened to the first of its elements that the other list lacks. */
@@ -211,9 +218,10 @@ final class Story {
         List<String> expected = writes.stream().map(origins::get).sorted().toList();
         List<String> got = versions.stream().map(v -> origin(v.value(), v.server(), v.number())).sorted().toList();
         if (got.equals(expected)) return;
-        throw broken("A version has the wrong server or number.", told + "\nThen versions() on n" + copy
+        Violation found = broken("A version has the wrong server or number.", "versions() on n" + copy
                 + " returned the right values, but not with the server and number of their writes.")
                 .expected(listed(expected, got), listed(got, expected));
+        throw explained(found, copy, versions);
     }
 
     private static String origin(Object value, String server, int number) {
@@ -229,6 +237,6 @@ final class Story {
 
     private String names(TreeSet<Integer> writes) {
         if (writes.size() > MOST) return writes.size() + " versions";
-        return writes.isEmpty() ? "nothing" : String.join(", ", writes.stream().map(values::get).toList());
+        return writes.isEmpty() ? "nothing" : String.join(", ", writes.stream().map(alike ? origins::get : values::get).toList());
     }
 }

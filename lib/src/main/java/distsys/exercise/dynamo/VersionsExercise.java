@@ -27,18 +27,34 @@ import org.junit.jupiter.api.Order;
         explanation = "A version goes when another one is there whose writer had seen it. One number per server is enough to know that, if "
                 + "each write has a server, and a number of its own on that server.",
         visible = @Runs(seeds = 200, length = 12, nodes = 1), submission = @Runs(seeds = 1_500, length = 24, nodes = 1))
-@Stage(id = "replace", title = "One customer", in = VersionsStages.class, checks = {"inTurn", "replaces"}, seeds = 2,
+@Stage(id = "replace", title = "One customer", in = VersionsStages.class, checks = {"inTurn", "keepsContext", "replaces"}, seeds = 2,
+        rules = {
+                @Rule(value = "Each version replaces the previous one", mutant = "KeepsAll"),
+                @Rule(value = "Writes are numbered from 1", mutant = "CountsFromZero"),
+                @Rule(value = "Each write gets the next number", mutant = "CountsTheList"),
+                @Rule(value = "A version keeps its context unchanged", mutant = "DropsContext")},
         task = "Write `write` for one server and a customer who always reads first, so that each version replaces the previous one. "
                 + "Number this server's writes from 1.",
         calls = "new Version(value, server, number, seen): a value, which write of which server it is, and the unchanged context")
 @Stage(id = "siblings", title = "Siblings", in = VersionsStages.class, checks = {"overlapping", "concurrent"}, seeds = 10,
+        rules = {
+                @Rule(value = "A write removes only the versions that its writer had seen", mutant = "LastWins"),
+                @Rule(value = "It removes all of those", mutant = "RemovesOne"),
+                @Rule(value = "Two writes with the same context get different numbers", mutant = "CountsFromSeen")},
         task = "Several customers now write through one server. A write removes only the versions that its writer had seen. "
                 + "Every write needs its own number, even if two have the same context.",
         calls = {
                 "version.server(), version.number(): the version's dot",
                 "seen.of(name): the writer had seen that server's writes up to this number; 0 for none",
                 "Seen.of(versions): a vector that covers these versions and all that they replaced"})
-@Stage(id = "merge", title = "Replicas meet", in = VersionsStages.class, checks = {"apart", "meet", "late"}, seeds = 10,
+@Stage(id = "merge", title = "Replicas meet", in = VersionsStages.class, checks = {"apart", "writesAfterMerge", "meet", "late"}, seeds = 10,
+        rules = {
+                @Rule(value = "Versions from either list are kept", mutant = "TakesTheirs"),
+                @Rule(value = "Each is kept exactly once, even if it arrives twice", mutant = "Twice"),
+                @Rule(value = "A version goes if another version's writer had seen it", mutant = "KeepsOwn"),
+                @Rule(value = "That holds in write, too, for another server's version", mutant = "AsksAboutItself"),
+                @Rule(value = "A late list brings back no replaced version", mutant = "TakesBack"),
+                @Rule(value = "Versions may arrive in any order", mutant = "SkipsEarlier")},
         task = "Write `merge`. Keep each version from either list exactly once, unless another version's writer had seen it. "
                 + "Lists may arrive late, twice, and in any order.",
         calls = {"version.seen(): what its writer had seen", "version.equals(other): whether the two are the same write"})
@@ -114,11 +130,11 @@ public final class VersionsExercise implements Exercise {
             @Rule(value = "That holds for any number of servers", mutant = "PrunesClocks"),
             @Rule(value = "Write 11 on n1 is not write 1 on n11", mutant = "JoinsNameAndNumber")},
             hints = {
-                "Look at the last step. Which versions were here before it, which came in, and what had their writers seen?",
-                "A merge keeps the versions of both sides, except those that another version's writer had seen. A server never reuses a "
-                        + "number.",
-                "Join both lists without duplicates. Then drop each version whose number is at most another's seen().of(its server). "
-                        + "Number new writes from Seen.of(versions), which includes replaced ones."})
+                "Is the last call in the table write(…) or merge(…)? Which versions were here before it, and what had each writer seen?",
+                "In both methods, a version goes only if another version's writer had seen it, whichever server it is from. A server "
+                        + "never reuses a number.",
+                "In both methods, drop a version v if another's seen().of(v.server()) is at least v.number(). In merge(…), first join "
+                        + "the lists without duplicates. In write(…), count all of this server's writes, even replaced ones."})
     @DisplayName("Servers that hear from each other keep what no other version has replaced")
     void meet(Trials<Versions> trials) {
         trials.andOnce(VersionsExercise::manyServers).each(trial -> {
@@ -156,12 +172,10 @@ public final class VersionsExercise implements Exercise {
     /** One merge brings many versions of many servers, and one write replaces them all. */
     private static void manyServers(Trial<Versions> trial) {
         var story = new Story(trial, SERVERS, false);
-        story.inShort("c0 writes once to each of n2 to n" + (SERVERS - 1) + ", having seen nothing, and n0 hears from each", () -> {
-            for (int copy = 2; copy < SERVERS; copy++) {
-                story.write(0, copy);
-                story.tell(copy, 0);
-            }
-        });
+        for (int copy = 2; copy < SERVERS; copy++) {
+            story.write(0, copy);
+            story.tell(copy, 0);
+        }
         story.pile(0, 1, SIBLINGS - SERVERS);
         story.tell(1, 0);
         story.tell(0, 2);
@@ -169,7 +183,7 @@ public final class VersionsExercise implements Exercise {
         story.write(1, 3);
         story.tell(3, 0);
         story.tell(2, 3);
-        story.inShort("n3 hears all the old news again", () -> story.tellAllAgain(3));
+        story.tellAllAgain(3);
     }
 
     /** News comes again after hundreds of writes, and versions have large numbers. */
@@ -212,15 +226,15 @@ public final class VersionsExercise implements Exercise {
     }
 
     /** What versions() returned, if it can be read. */
-    static List<Version> checked(List<Version> versions, String story) {
+    static List<Version> checked(List<Version> versions) {
         if (versions == null) {
-            throw broken("There is no list.", story + "\nversions() returned null; an empty list says that there is nothing.");
+            throw broken("There is no list.", "versions() returned null; an empty list says that there is nothing.");
         }
         for (Version v : versions) {
-            if (v == null) throw broken("A version is null.", story + "\nversions() returned a list with a null in it.");
+            if (v == null) throw broken("A version is null.", "versions() returned a list with a null in it.");
             if (v.seen() == null || v.server() == null) {
-                throw broken("A version says too little.", story
-                        + "\nversions() has a version without its server, or without what its writer had seen. Seen.NONE says that it "
+                throw broken("A version says too little.",
+                        "versions() has a version without its server, or without what its writer had seen. Seen.NONE says that it "
                         + "had seen nothing.");
             }
         }

@@ -1,5 +1,7 @@
 package distsys.exercise.dynamo;
 
+import static distsys.judge.grade.Violation.broken;
+
 import distsys.algo.dynamo.Seen;
 import distsys.algo.dynamo.Version;
 import distsys.algo.dynamo.Versions;
@@ -51,6 +53,44 @@ final class VersionsStages {
         trials.each(trial -> conflict(trial, 2));
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Compare the `seen` that `write` was given with the one in the new version.",
+            "Other servers will use a version's context to tell which versions it has replaced.",
+            "Pass `seen` unchanged as the last argument of `new Version(…)`."})
+    @DisplayName("A version keeps the context of its write")
+    void keepsContext(Trials<Versions> trials) {
+        trials.each(trial -> {
+            Versions kept = trial.make("n0");
+            Seen context = Seen.NONE.with("n0", 1);
+            kept.write("v1", Seen.NONE);
+            kept.write("v2", context);
+            long write = trial.lastCall();
+            for (Version version : VersionsExercise.checked(kept.versions())) {
+                if (!"v2".equals(version.value()) || version.seen().equals(context)) continue;
+                throw broken("A version has the wrong context.", "The seen() of v2 is not what write(…) was given.")
+                        .expected(context, version.seen()).becauseOfCall(write, "The new version's seen() differs from this argument.");
+            }
+        });
+    }
+
+    /** Only a merge can bring another server's version, so the second stage cannot test its rule on one. */
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Look at the last call in the table. Which server is each old version from, and what had the writer seen of that server?",
+            "Stage 2's rule still holds: a write removes exactly the versions that its writer had seen. They can now be from other "
+                    + "servers, each of which numbers only its own writes.",
+            "Compare `old.number()` with `seen.of(old.server())`: the version's server, not this one. For the new version's number, "
+                    + "count only the writes on this server."})
+    @DisplayName("Stage 2's rule holds for other servers' versions: a write removes exactly what its writer had seen")
+    void writesAfterMerge(Trials<Versions> trials) {
+        trials.each(trial -> {
+            var story = new Story(trial, 2, false);
+            story.write(1, 1);
+            story.tell(1, 0);
+            story.read(0, 0);
+            story.write(0, 0);
+        });
+    }
+
     private static void conflict(Trial<Versions> trial, int servers) {
         int last = servers - 1;
         var story = new Story(trial, servers, false);
@@ -99,7 +139,7 @@ final class VersionsStages {
         @Override protected void receive(NodeId from, Object msg) {
             if (msg instanceof Put put) kept.write(put.value(), put.context());
             if (msg instanceof Store store) kept.merge(store.versions());
-            List<Version> versions = VersionsExercise.checked(kept.versions(), id() + " received " + msg);
+            List<Version> versions = VersionsExercise.checked(kept.versions());
             first = describe(versions, 0);
             sibling = describe(versions, 1);
             if (msg instanceof Get) send(from, new GetOk(versions));

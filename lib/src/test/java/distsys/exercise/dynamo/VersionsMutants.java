@@ -331,4 +331,59 @@ final class VersionsMutants {
             return versions.stream().filter(v -> versions.stream().noneMatch(w -> has(w.seen(), v))).toList();
         }
     }
+
+    // These break one rule of a stage each.
+
+    static final class CountsFromZero extends Base {
+        CountsFromZero(String server) {
+            super(server);
+        }
+
+        @Override int number(Seen seen) {
+            return last++;
+        }
+    }
+
+    static final class CountsTheList extends Base {
+        CountsTheList(String server) {
+            super(server);
+        }
+
+        @Override int number(Seen seen) {
+            return versions.size() + 1;
+        }
+    }
+
+    static final class DropsContext extends Base {
+        DropsContext(String server) {
+            super(server);
+        }
+
+        @Override public void write(Object value, Seen seen) {
+            versions.removeIf(v -> has(seen, v));
+            super.write(value, Seen.NONE);
+        }
+    }
+
+    static final class RemovesOne extends Base {
+        RemovesOne(String server) {
+            super(server);
+        }
+
+        @Override public void write(Object value, Seen seen) {
+            versions.stream().filter(v -> has(seen, v)).findFirst().ifPresent(versions::remove);
+            versions.add(new Version(value, server, number(seen), seen));
+        }
+    }
+
+    static final class AsksAboutItself extends Base {
+        AsksAboutItself(String server) {
+            super(server);
+        }
+
+        @Override public void write(Object value, Seen seen) {
+            versions.removeIf(v -> seen.of(server) >= v.number());
+            versions.add(new Version(value, server, number(seen), seen));
+        }
+    }
 }
