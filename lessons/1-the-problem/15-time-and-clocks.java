@@ -309,12 +309,15 @@ class LamportClock implements LogicalClock {
 
     public long tick() {
         // BEGIN SOLUTION
+        // Count first, so that the stamp is later than every earlier one here.
         return ++time;
         // END SOLUTION
     }
 
     public long receive(long stamp) {
         // BEGIN SOLUTION
+        // An arrival comes after both its sending and our own previous event.
+        // Store the result, because the next event must be later still.
         time = Math.max(time, stamp) + 1;
         return time;
         // END SOLUTION
@@ -394,6 +397,7 @@ class VectorClock implements CausalClock {
 
     public List<Integer> tick() {
         // BEGIN SOLUTION
+        // Work on a copy: the old list is a stamp that a message may still carry.
         var now = new ArrayList<>(known);
         now.set(me, now.get(me) + 1);
         return known = List.copyOf(now);
@@ -402,16 +406,20 @@ class VectorClock implements CausalClock {
 
     public List<Integer> receive(List<Integer> stamp) {
         // BEGIN SOLUTION
+        // We now know of every event that we or the sender knew of.
         var now = new ArrayList<Integer>();
         for (int i = 0; i < stamp.size(); i++) now.add(Math.max(known.get(i), stamp.get(i)));
         known = now;
+        // A receipt is an event, too.
         return tick();
         // END SOLUTION
     }
 
     public boolean before(List<Integer> a, List<Integer> b) {
         // BEGIN SOLUTION
+        // If a led to b, then b knows of every event that a knew of.
         for (int i = 0; i < a.size(); i++) if (a.get(i) > b.get(i)) return false;
+        // Equal stamps belong to the same event, which did not precede itself.
         return !a.equals(b);
         // END SOLUTION
     }

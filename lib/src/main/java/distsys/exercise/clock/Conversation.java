@@ -1,9 +1,12 @@
 package distsys.exercise.clock;
 
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
@@ -82,6 +85,21 @@ final class Conversation<S> {
     /** Of an arrival the sending, else null. */
     Stamped<S> sendingOf(Stamped<S> event) {
         return sendingOf.get(event.event().seq());
+    }
+
+    /** The cards show what the clock returned, which need not be what it stored. So they must not borrow the name of its field. */
+    static Description view() {
+        Description none = Description.NONE;
+        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{time} | none"))));
+        return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
+                List.of());
+    }
+
+    /** Adds to the story the events from which this one's stamp follows. */
+    Violation withInputs(Violation found, Stamped<S> event) {
+        Stamped<S> before = previous(event), sending = sendingOf(event);
+        if (before != null) found = found.because(before.event(), "This clock should continue from " + before.stamp() + ".");
+        return sending == null ? found : found.because(sending.event(), "");
     }
 
     sealed interface Msg {}

@@ -23,8 +23,11 @@ final class Extremes {
     /** More than a window of 1,024 holds. */
     private static final int MANY = 1_100;
 
-    /** @param past the numbers of the events that happened before this one */
-    private record Happened(int number, String what, List<Integer> stamp, BitSet past) {}
+    /**
+     * @param past the numbers of the events that happened before this one
+     * @param call the call that returned its stamp; 0 if the check has computed it
+     */
+    private record Happened(int number, String what, List<Integer> stamp, BitSet past, long call) {}
 
     private final Trial<CausalClock> trial;
     private final int size;
@@ -47,15 +50,21 @@ final class Extremes {
     static void stay(Trial<CausalClock> trial) {
         CausalClock clock = trial.make(2, 0), other = trial.make(2, 1);
         List<List<Integer>> given = new ArrayList<>(), copies = new ArrayList<>();
+        var calls = new ArrayList<Long>();
         for (int i = 0; i < MANY; i++) {
             given.add(i % 3 == 2 ? clock.receive(checked("tick()", other.tick(), 2)) : clock.tick());
+            calls.add(trial.lastCall());
             copies.add(checked(i % 3 == 2 ? "receive(…)" : "tick()", given.getLast(), 2));
         }
         for (int i = 0; i < MANY; i++) {
             if (copies.get(i).equals(given.get(i))) continue;
+            // If a later call returned the same list, the table ends there.
+            int same = MANY - 1;
+            for (int j = i + 1; j < MANY; j++) if (given.get(j) == given.get(i) && copies.get(j).equals(given.get(i))) same = j;
             throw broken("A stamp changed after it was given out.", "A process stamped its event number " + (i + 1) + " with "
                     + copies.get(i) + ". After " + Plural.of(MANY, "event") + " the same list reads " + given.get(i) + ".")
-                    .expected(copies.get(i), given.get(i));
+                    .expected(copies.get(i), given.get(i)).becauseOfCall(calls.get(i), "The caller keeps this list.")
+                    .becauseOfCall(calls.get(same), "After this call, that list reads " + given.get(i) + ".");
         }
     }
 
@@ -75,7 +84,7 @@ final class Extremes {
         for (int count : COUNTS) {
             List<Integer> stamp = IntStream.range(0, size)
                     .mapToObj(i -> first.stamp().get(i) + (count - 1) * (second.stamp().get(i) - first.stamp().get(i))).toList();
-            receive(0, record(2, "event number " + Plural.number(count), stamp, null));
+            receive(0, record(2, "event number " + Plural.number(count), stamp, null, 0));
         }
         receive(1, tick(0));
         receive(1, first);
@@ -83,25 +92,26 @@ final class Extremes {
     }
 
     private Happened tick(int process) {
-        return record(process, "an event", checked("tick()", clock(process).tick(), size), null);
+        return record(process, "an event", checked("tick()", clock(process).tick(), size), null, trial.lastCall());
     }
 
     private void receive(int process, Happened sending) {
-        record(process, "an arrival", checked("receive(…)", clock(process).receive(copy(sending.stamp())), size), sending);
+        record(process, "an arrival", checked("receive(…)", clock(process).receive(copy(sending.stamp())), size), sending,
+                trial.lastCall());
     }
 
     private CausalClock clock(int process) {
         return clocks.computeIfAbsent(process, me -> trial.make(size, me));
     }
 
-    private Happened record(int process, String what, List<Integer> stamp, Happened sending) {
+    private Happened record(int process, String what, List<Integer> stamp, Happened sending, long call) {
         var past = new BitSet();
         for (Happened cause : new Happened[] {latest.get(process), sending}) {
             if (cause == null) continue;
             past.or(cause.past());
             past.set(cause.number());
         }
-        var event = new Happened(events.size(), what + " of process " + process, stamp, past);
+        var event = new Happened(events.size(), what + " of process " + process, stamp, past, call);
         events.add(event);
         latest.put(process, event);
         return event;
@@ -112,7 +122,10 @@ final class Extremes {
             for (Happened a : events) {
                 if (b.past().get(a.number()) != caused || clock(0).before(copy(a.stamp()), b.stamp()) == caused) continue;
                 throw broken(headline, "Among " + size + (size == 1 ? " process" : " processes") + ", a is " + told(a) + ", and b is "
-                        + told(b) + ".").expected("before(a, b) " + caused, !caused);
+                        + told(b) + ".").expected("before(a, b) " + caused, !caused)
+                        .becauseOfCall(a.call(), "This is event a.").becauseOfCall(b.call(), "This is event b.")
+                        .becauseOfCall(trial.lastCall(),
+                                (caused ? "a led" : "a did not lead") + " to b, so this should be " + caused + ".");
             }
         }
     }

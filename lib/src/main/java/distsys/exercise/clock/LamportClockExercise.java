@@ -11,6 +11,8 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
+import distsys.see.view.Description;
 import distsys.trace.Causality;
 import distsys.trace.Times;
 import distsys.trace.Trace;
@@ -37,13 +39,16 @@ public final class LamportClockExercise implements Exercise {
         return Greeter.run(trial, () -> (LogicalClock) trial.make());
     }
 
+    @Override public Description view() {
+        return Conversation.view();
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
             @Rule(value = "The stamps of one process grow with each event", mutant = "TickStandsStill"),
             @Rule(value = "They grow even if an earlier stamp arrives", mutant = "SetBack")},
             hints = {
-                "Look at the stamps in the report. Did the later one come from tick() or receive(…), and what was time before and "
-                        + "after?",
+                "Look at the calls that returned the two stamps. What was time before and after each? Did both store what they returned?",
                 "Every event moves the clock forward, even the arrival of a message with an old stamp.",
                 "tick() adds one to time. receive(stamp) sets time to one more than the larger of time and stamp. Both store the new "
                         + "value, as a long, and then return it."})
@@ -55,17 +60,19 @@ public final class LamportClockExercise implements Exercise {
             long arrival = clock.receive(LARGE), next = clock.tick();
             if (next <= arrival) {
                 throw broken("The clock did not keep a large stamp.", "A message stamped " + LARGE + " arrived. The arrival was stamped "
-                        + arrival + ", and the next event " + next + ".").expected("more than " + arrival, next);
+                        + arrival + ", and the next event " + next + ".").expected("more than " + arrival, next)
+                        .becauseOfCall(trial.lastCall() - 1, "").becauseOfCall(trial.lastCall(), "This is not later than the arrival.");
             }
         }).each(trial -> {
             var talk = talk(trial);
             for (Conversation.Stamped<Long> b : talk.events()) {
                 Conversation.Stamped<Long> a = talk.previous(b);
                 if (a == null || a.stamp() < b.stamp()) continue;
-                throw broken("The clock did not move forward.", b.event().node() + " stamped " + a.what() + " with " + a.stamp()
+                Violation found = broken("The clock did not move forward.", b.event().node() + " stamped " + a.what() + " with " + a.stamp()
                         + " and then, at "
                         + Times.text(b.event().time()) + ", " + b.what() + " with " + b.stamp() + ".")
                         .expected("more than " + a.stamp(), b.stamp()).upTo(talk.trace(), a.event(), b.event());
+                throw talk.withInputs(found, b).because(b.event(), b.stamp() + " is not later than " + a.stamp() + ".");
             }
         });
     }
@@ -103,7 +110,8 @@ public final class LamportClockExercise implements Exercise {
                         + sending.stamp() + "; "
                         + arrival.event().node() + " received it at " + Times.text(arrival.event().time()) + " and stamped the arrival "
                         + arrival.stamp() + ".")
-                        .expected("more than " + sending.stamp(), arrival.stamp()).upTo(talk.trace(), sending.event(), arrival.event());
+                        .expected("more than " + sending.stamp(), arrival.stamp()).upTo(talk.trace(), sending.event(), arrival.event())
+                        .because(arrival.event(), arrival.stamp() + " is not later than the message's " + sending.stamp() + ".");
             }
         });
     }
@@ -124,7 +132,7 @@ public final class LamportClockExercise implements Exercise {
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {
-            if (!LongLife.lags(trial.make())) LongLife.countsOne(trial.make());
+            if (!LongLife.lags(trial.make())) LongLife.countsOne(trial);
         }).each(trial -> {
             var talk = talk(trial);
             Causality truth = Causality.of(talk.trace());
@@ -144,10 +152,11 @@ public final class LamportClockExercise implements Exercise {
         long most = (sending == null ? own : Math.max(own, sending.stamp())) + 1;
         if (event.stamp() <= most) return;
         String before = previous == null ? "It was its first event" : "Its previous event was stamped " + own;
-        throw broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
+        Violation found = broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
                 + Times.text(event.event().time()) + " with " + event.stamp() + ". " + before
                 + (sending == null ? "." : ", and the message was stamped " + sending.stamp() + "."))
                 .expected(most, event.stamp()).upTo(talk.trace(), event.event());
+        throw talk.withInputs(found, event).because(event.event(), "This stamp should be " + most + ".");
     }
 
     private static Conversation<Long> talk(Trial<LogicalClock> trial) {

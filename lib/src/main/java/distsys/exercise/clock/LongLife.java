@@ -3,6 +3,7 @@ package distsys.exercise.clock;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.clock.LogicalClock;
+import distsys.judge.grade.Trial;
 import distsys.trace.Plural;
 
 /** One Lamport clock with far more events and far larger stamps than a simulated conversation reaches. */
@@ -11,12 +12,14 @@ final class LongLife {
     /** Events of one kind in a row: more than a window of 1,024 holds. */
     private static final int IN_A_ROW = 1_100;
 
+    private final Trial<LogicalClock> trial;
     private final LogicalClock clock;
     private long time;
     private int events;
 
-    private LongLife(LogicalClock clock) {
-        this.clock = clock;
+    private LongLife(Trial<LogicalClock> trial) {
+        this.trial = trial;
+        clock = trial.make();
     }
 
     /** Whether the clock moves too little even with small stamps. Other properties take points for that mistake. */
@@ -26,8 +29,8 @@ final class LongLife {
     }
 
     /** Each event must add exactly one. The clock crosses every power of two, since that is where a narrower type gives out. */
-    static void countsOne(LogicalClock clock) {
-        var life = new LongLife(clock);
+    static void countsOne(Trial<LogicalClock> trial) {
+        var life = new LongLife(trial);
         for (int i = 0; i < IN_A_ROW; i++) life.tick();
         for (int i = 0; i < IN_A_ROW; i++) life.receive(1 + i / 2);
         for (int bit = 12; bit < Long.SIZE - 1; bit++) {
@@ -51,7 +54,8 @@ final class LongLife {
     private void judge(String call, long right, long stamp) {
         if (stamp != right) {
             throw broken("An event did not add exactly one.", "After " + Plural.of(events, "event") + " the clock was at " + time
-                    + ". Then " + call + " returned " + stamp + ".").expected(right, stamp);
+                    + ". Then " + call + " returned " + stamp + ".").expected(right, stamp)
+                    .becauseOfCall(trial.lastCall(), "This stamp should be " + right + ".");
         }
         time = stamp;
         events++;

@@ -3,8 +3,8 @@ package distsys.exercise.clock;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.clock.CausalClock;
-import distsys.exercise.clock.Conversation.Stamped;
 import distsys.exercise.EveryOrder;
+import distsys.exercise.clock.Conversation.Stamped;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
@@ -16,8 +16,8 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.see.view.Description;
-import distsys.see.view.Template;
 import distsys.trace.Causality;
+import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,10 +38,22 @@ import org.junit.jupiter.api.Order;
         explanation = "A stamp lists how many events of each process are known, so a's stamp is less than b's exactly if b's process "
                 + "had heard of a. The price is one number per process in every message; no smaller stamp can do it (Charron-Bost 1991).")
 @Stage(id = "stamp", title = "Stamp events", checks = {"countsThePast", "stampsStay"},
+        rules = {
+                @Rule(value = "An event adds one at index me, and nowhere else", mutant = "CountsAll"),
+                @Rule(value = "A receipt is an event, too", mutant = "NoPlusOne"),
+                @Rule(value = "A receipt takes the larger value at each index", mutant = "Replaces"),
+                @Rule(value = "The new vector is kept", mutant = "ForgetsReceipts"),
+                @Rule(value = "A returned list never changes", mutant = "GivesItself"),
+                @Rule(value = "That holds in receive, too", mutant = "MergesInPlace")},
         task = "Write `tick` and `receive`. Every event adds one at index `me`; a receipt first takes the larger value at each index. "
                 + "Keep the new vector in `known` and return it. Never change a list that you have returned.",
         calls = "new ArrayList<>(known): a copy that you can change")
 @Stage(id = "compare", title = "Compare stamps", checks = {"causesAreLess", "lessIsCaused"},
+        rules = {
+                @Rule(value = "before is true if a happened before b", mutant = "AllGrow"),
+                @Rule(value = "It is false for concurrent events", mutant = "Sums"),
+                @Rule(value = "It is false for equal stamps", mutant = "AllowsEqual"),
+                @Rule(value = "Integers are not compared with ==", mutant = "ByIdentity")},
         task = "Write `before(a, b)`: whether the event stamped `a` happened before the event stamped `b`. It is false for concurrent "
                 + "events, and for equal stamps.",
         calls = "a.equals(b): whether two lists hold the same numbers; don't compare lists or Integers with ==")
@@ -54,10 +66,7 @@ public final class VectorClockExercise implements Exercise {
             INVENTED = "before(a, b) is true, but a did not lead to b.";
 
     @Override public Description view() {
-        Description none = Description.NONE;
-        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("latest stamp", Template.of("{time} | none"))));
-        return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
-                List.of());
+        return Conversation.view();
     }
 
     /** The graded properties judge stamps through before(…), which the first stage leaves unwritten. */
@@ -71,7 +80,7 @@ public final class VectorClockExercise implements Exercise {
     void countsThePast(Trials<CausalClock> trials) {
         trials.each(trial -> {
             int size = trial.size();
-            var talk = Conversation.of(trial, me -> clock(trial.make(size, me), size, List::copyOf, new ArrayList<>()));
+            var talk = Conversation.of(trial, me -> clock(trial.make(size, me), size, List::copyOf, new GivenStamps()));
             for (Stamped<List<Integer>> event : talk.events()) {
                 Stamped<List<Integer>> previous = talk.previous(event), sending = talk.sendingOf(event);
                 List<Integer> own = previous == null ? Collections.nCopies(size, 0) : previous.stamp();
@@ -80,9 +89,10 @@ public final class VectorClockExercise implements Exercise {
                 var expected = new ArrayList<Integer>();
                 for (int i = 0; i < size; i++) expected.add(Math.max(own.get(i), heard.get(i)) + (i == me ? 1 : 0));
                 if (expected.equals(event.stamp())) continue;
-                throw broken("A stamp has the wrong counts.", tell(event) + ". Before that, its vector was " + own
+                Violation found = broken("A stamp has the wrong counts.", tell(event) + ". Before that, its vector was " + own
                         + (sending == null ? "." : ", and the message carried " + heard + "."))
                         .expected(expected, event.stamp()).upTo(talk.trace(), event.event());
+                throw talk.withInputs(found, event).because(event.event(), "This stamp should be " + expected + ".");
             }
         });
     }
@@ -106,7 +116,7 @@ public final class VectorClockExercise implements Exercise {
             everyOrder(trial, MISSED, "before(a, b) true", (caused, less) -> less || !caused);
             Extremes.compare(trial, true, MISSED);
         }).each(trial -> {
-            var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
+            var talk = trial.once("talk", () -> talk(trial, List::copyOf, new GivenStamps()));
             Causality truth = Causality.of(talk.trace());
             CausalClock judge = trial.make(trial.size(), 0);
             for (Stamped<List<Integer>> b : talk.events()) {
@@ -117,7 +127,9 @@ public final class VectorClockExercise implements Exercise {
                     if (judge.before(a.stamp(), b.stamp())) continue;
                     throw broken(MISSED, tell(a) + ". That led to this: " + tell(b) + "."
                             + earlier(trial))
-                            .expected("before(" + a.stamp() + ", " + b.stamp() + ") true", false).upTo(talk.trace(), a.event(), b.event());
+                            .expected("before(" + a.stamp() + ", " + b.stamp() + ") true", false).upTo(talk.trace(), a.event(), b.event())
+                            .because(a.event(), "This is event a.").because(b.event(), "This is event b.")
+                            .becauseOfCall(trial.lastCall(), "a led to b, so this should be true.");
                 }
             }
         });
@@ -131,7 +143,7 @@ public final class VectorClockExercise implements Exercise {
             @Rule(value = "No event happened before itself", mutant = "AllowsEqual"),
             @Rule(value = "That also holds among more than 64 processes", mutant = "BitMask")},
             hints = {
-                "Compare the stamps in the report component by component. Are the stamps wrong, or is the result of before(…)?",
+                "Follow before(…) by hand with the arguments in the report. Why does it return true, and are the arguments right?",
                 "Each process counts only its own events. If each stamp is larger somewhere, the events are concurrent. No event is "
                         + "before itself.",
                 "Add one at index me for every event, and merge by maximum. before(a, b) is false if any component of a is larger, or "
@@ -142,7 +154,7 @@ public final class VectorClockExercise implements Exercise {
             everyOrder(trial, INVENTED, "before(a, b) false", (caused, less) -> caused || !less);
             Extremes.compare(trial, false, INVENTED);
         }).each(trial -> {
-            var talk = trial.once("talk", () -> talk(trial, List::copyOf, new ArrayList<>()));
+            var talk = trial.once("talk", () -> talk(trial, List::copyOf, new GivenStamps()));
             Causality truth = Causality.of(talk.trace());
             CausalClock judge = trial.make(trial.size(), 0);
             for (Stamped<List<Integer>> b : talk.events()) {
@@ -156,7 +168,10 @@ public final class VectorClockExercise implements Exercise {
                             : broken(INVENTED, tell(a) + ", and " + tell(b)
                             + ". Neither led to the other." + earlier(trial));
                     throw found.expected("before(" + a.stamp() + ", " + b.stamp() + ") false", true)
-                            .upTo(talk.trace(), a.event(), b.event());
+                            .upTo(talk.trace(), a.event(), b.event())
+                            .because(a.event(), "This is event a.").because(b.event(), a == b ? "" : "This is event b.")
+                            .becauseOfCall(trial.lastCall(), a == b ? "Two equal lists with a's stamp, so this should be false."
+                                    : "a did not lead to b, so this should be false.");
                 }
             }
         });
@@ -174,14 +189,18 @@ public final class VectorClockExercise implements Exercise {
     @DisplayName("A stamp never changes after it was returned")
     void stampsStay(Trials<CausalClock> trials) {
         trials.andOnce(Extremes::stay).each(trial -> {
-            var given = new ArrayList<List<Integer>>();
+            var given = new GivenStamps();
             var talk = talk(trial, stamp -> stamp, given);
-            for (int i = 0; i < given.size(); i++) {
+            for (int i = 0; i < given.lists.size(); i++) {
                 Stamped<List<Integer>> then = talk.events().get(i);
-                if (then.stamp().equals(given.get(i))) continue;
-                throw broken("A stamp changed after it was given out.", tell(then) + "; at the end of the run the same list reads "
-                        + given.get(i) + ".")
-                        .expected(then.stamp(), given.get(i)).in(talk.trace(), then.event());
+                List<Integer> now = given.lists.get(i);
+                if (then.stamp().equals(now)) continue;
+                Violation found = broken("A stamp changed after it was given out.", tell(then)
+                        + "; at the end of the run the same list reads " + now + ".").expected(then.stamp(), now)
+                        .because(then.event(), "The caller keeps this list, " + then.stamp() + ".");
+                Event change = given.changedBy(i).map(event -> talk.events().get(event).event()).orElse(null);
+                throw change == null ? found.in(talk.trace(), then.event()) : found.upTo(talk.trace(), then.event(), change)
+                        .because(change, "After this call, the list that was returned earlier no longer reads " + then.stamp() + ".");
             }
         });
     }
@@ -190,7 +209,7 @@ public final class VectorClockExercise implements Exercise {
     private static void everyOrder(Trial<CausalClock> trial, String headline, String expected, BinaryOperator<Boolean> holds) {
         CausalClock judge = trial.make(PROCESSES, 0);
         var known = new HashMap<List<Object>, Boolean>();
-        EveryOrder.Broken f = Stamper.broken(PROCESSES, me -> clock(trial.make(PROCESSES, me), PROCESSES, List::copyOf, new ArrayList<>()),
+        EveryOrder.Broken f = Stamper.broken(PROCESSES, me -> clock(trial.make(PROCESSES, me), PROCESSES, List::copyOf, new GivenStamps()),
                 all -> {
             List<Stamper.Stamped> events = all.stream().flatMap(List::stream).toList();
             for (Stamper.Stamped a : events) {
@@ -221,7 +240,7 @@ public final class VectorClockExercise implements Exercise {
      * @param given receives the lists as the clock gave them
      */
     private static Conversation<List<Integer>> talk(Trial<CausalClock> trial, UnaryOperator<List<Integer>> sent,
-            List<List<Integer>> given) {
+            GivenStamps given) {
         return Conversation.of(trial, me -> {
             CausalClock clock = trial.make(trial.size(), me);
             for (int i = 0; i < ticked(trial); i++) clock.tick();
@@ -244,8 +263,10 @@ public final class VectorClockExercise implements Exercise {
     }
 
     private static Conversation.Clock<List<Integer>> clock(CausalClock clock, int size, UnaryOperator<List<Integer>> sent,
-            List<List<Integer>> given) {
+            GivenStamps given) {
         return new Conversation.Clock<>() {
+            private int latest = -1;
+
             @Override public List<Integer> tick() {
                 return taken("tick()", clock.tick());
             }
@@ -255,8 +276,9 @@ public final class VectorClockExercise implements Exercise {
             }
 
             private List<Integer> taken(String call, List<Integer> stamp) {
-                given.add(stamp);
-                return checked(call, stamp, size);
+                List<Integer> copy = checked(call, stamp, size);
+                latest = given.add(stamp, copy, latest);
+                return copy;
             }
         };
     }

@@ -296,4 +296,31 @@ final class VectorClockMutants {
             return stamp;
         }
     }
+
+    // These break one rule of a stage each.
+
+    static final class ForgetsReceipts extends Base {
+        ForgetsReceipts(int size, int me) {
+            super(size, me);
+        }
+
+        @Override public List<Integer> receive(List<Integer> stamp) {
+            var old = new ArrayList<>(known);
+            List<Integer> result = super.receive(stamp);
+            known = old;
+            return result;
+        }
+    }
+
+    static final class MergesInPlace extends Base {
+        MergesInPlace(int size, int me) {
+            super(size, me);
+        }
+
+        @Override public List<Integer> tick() {
+            known = new ArrayList<>(known);
+            super.tick();
+            return known;
+        }
+    }
 }
