@@ -5,10 +5,12 @@ class MyStub implements Stub {
     final Map<String, Integer> forgotten = new TreeMap<>();                 // by client: all up to this number
 
     @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+        // Each client numbers its own requests, so each needs its own table.
         var mine = answers.computeIfAbsent(client, _ -> new TreeMap<>());
         mine.headMap(heard, true).clear();      // the client has these responses  //: from forget before reference
         // containsKey, because a stored response can be null
         if (!mine.containsKey(number)) mine.put(number, work.get());
+        // A retry needs the response too: the first one may have been lost.
         return mine.get(number);
     }
 
@@ -17,6 +19,7 @@ class MyStub implements Stub {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from forget
+        // answers.size() would count the clients, not their responses.
         return answers.values().stream().mapToInt(all -> all.size()).sum();
         //: always
     }

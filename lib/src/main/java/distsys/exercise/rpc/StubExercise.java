@@ -17,6 +17,7 @@ import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
 import distsys.trace.Plural;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -32,14 +33,30 @@ import org.junit.jupiter.api.Order;
                 + "single number per client is enough to recognize late copies.",
         visible = @Runs(seeds = 150, length = 8, nodes = 1), submission = @Runs(seeds = 1_000, length = 20, nodes = 1))
 @Stage(id = "filter", title = "Filter duplicates", in = StubStages.class, seeds = 1, checks = "retries",
+        rules = {
+                @Rule(value = "The work is done once for each request", mutant = "NoTable"),
+                @Rule(value = "A client and a number together identify a request", mutant = "NumberOnly"),
+                @Rule(value = "Every copy gets the response", mutant = "FirstOnly"),
+                @Rule(value = "A response can be null", mutant = "NullAgain"),
+                @Rule(value = "Requests can overtake each other", mutant = "LaterWins")},
         task = "Write `handle`. Call `work.get()` once for each client and number, store the response in `answers`, and return it for "
                 + "every copy. A response can be `null`, and requests can overtake each other. Ignore `heard` for now.",
         calls = "work.get(): carries out the request and returns its response")
 @Stage(id = "forget", title = "Forget responses", in = StubStages.class, seeds = 1, checks = "acknowledged",
+        rules = {
+                @Rule(value = "All responses up to heard are forgotten right away", mutant = "ForgetsOnlyHeard"),
+                @Rule(value = "That includes the number heard", mutant = "KeepsOne"),
+                @Rule(value = "heard is only about the client that sent it", mutant = "ForgetsForAll"),
+                @Rule(value = "remembered counts the responses of all clients", mutant = "CountsClients")},
         task = "The client has received all its responses up to and including the number `heard`. Forget those right away. Write "
                 + "`remembered`, which counts the responses that you are storing for all clients together.",
         calls = "map.headMap(n, true).clear(): removes all keys up to and including n from a TreeMap")
 @Stage(id = "late-copies", title = "Late copies", in = StubStages.class, seeds = 1, checks = "lateCopy",
+        rules = {
+                @Rule(value = "No work is done for a late copy", mutant = "Forgetful"),
+                @Rule(value = "A late copy carries an old heard", mutant = "LastHeard"),
+                @Rule(value = "Nothing is stored for it", mutant = "StoresLate"),
+                @Rule(value = "It gets null", mutant = "RefusesLate")},
         task = "A copy can arrive after you have forgotten its response, and it carries an old `heard`. Recognize it with one number per "
                 + "client, in `forgotten`. Do no work for it, store nothing, and return `null`.")
 public final class StubExercise implements Exercise {
@@ -51,8 +68,6 @@ public final class StubExercise implements Exercise {
     private static final int MANY = 150, LATER = 200, NOTHING = 4;
     /** In a long run the first client asks for its second answer again only at this time, and its {@code heard} stays at 1 until then. */
     private static final int STUCK = 1_300;
-    /** So many copies are shown: the last ones of the same client, or with the same number. */
-    private static final int MOST = 10;
 
     /** A copy of a request that is on its way, or an answer; {@code at} orders them. */
     record Copy(int at, String client, int number, int heard) {}
@@ -63,10 +78,10 @@ public final class StubExercise implements Exercise {
      * @param waits    whether its client may still need the answer
      * @param expected the answer to this copy
      * @param needed   how many answers may be asked for again, as far as the clients have told what they have heard
-     * @param upTo     all copies that had come, this one the last
+     * @param call     the call of {@code handle}; the next one is of {@code remembered}
      */
     private record Served(Copy copy, int times, Object answer, boolean waits, String expected, int needed, int remembered,
-            List<Copy> upTo) {
+            long call) {
         boolean isRight() {
             return Objects.equals(expected, answer);
         }
@@ -96,7 +111,8 @@ public final class StubExercise implements Exercise {
             for (Served served : run) {
                 if (!served.waits()) trial.saw("a copy whose answer has been received");
                 if (served.times() < 2) continue;
-                throw wrong("A request is carried out twice.", served)
+                throw wrong("A request is carried out twice.", served, run)
+                        .becauseOfCall(served.call(), "Its work has now been done " + served.times() + " times.")
                         .expected("once", served.times() + " times");
             }
         });
@@ -120,7 +136,8 @@ public final class StubExercise implements Exercise {
         judge(trials, (_, run) -> {
             for (Served served : run) {
                 if (served.isRight()) continue;
-                throw wrong(served.waits() ? "That is not the answer." : "The client already has that answer.", served)
+                throw wrong(served.waits() ? "That is not the answer." : "The client already has that answer.", served, run)
+                        .becauseOfCall(served.call(), "The result should be: " + served.expected() + ".")
                         .expected(served.expected(), served.answer());
             }
         });
@@ -143,41 +160,56 @@ public final class StubExercise implements Exercise {
             boolean isRight = run.stream().allMatch(Served::isRight);
             for (Served served : run) {
                 if (isRight && served.remembered() < served.needed()) {
-                    throw wrong("remembered() is too small.", served)
-                            .expected(Plural.of(served.needed(), "answer") + " that the clients can ask for again", served.remembered());
+                    throw miscounted("remembered() is too small.", served, run);
                 }
                 if (served.remembered() > served.needed()) {
-                    throw wrong("Too much is remembered.", served)
-                            .expected(Plural.of(served.needed(), "answer") + " that the clients can ask for again", served.remembered());
+                    throw miscounted("Too much is remembered.", served, run);
                 }
             }
         });
     }
 
     private static void judge(Trials<Stub> trials, BiConsumer<Trial<Stub>, List<Served>> property) {
-        trials.andOnce(trial -> Scripts.all().forEach(copies -> property.accept(trial, serve(trial.make(), copies))))
+        trials.andOnce(trial -> Scripts.all().forEach(copies -> property.accept(trial, serve(trial, copies))))
                 .each(trial -> property.accept(trial, served(trial)));
     }
 
-    private static Violation wrong(String headline, Served served) {
-        Copy last = served.copy();
-        List<String> told = served.upTo().stream().filter(copy -> copy.client().equals(last.client()) || copy.number() == last.number())
-                .map(copy -> copy.client() + "'s request " + copy.number() + " arrives, heard = " + copy.heard()).toList();
-        List<String> shown = told.subList(Math.max(0, told.size() - MOST), told.size());
-        String which = shown.size() == served.upTo().size() ? "This has happened so far:"
-                : served.upTo().size() + " copies of requests have arrived so far, among them:";
-        return broken(headline, which + "\n" + String.join("\n", shown));
+    private static Violation miscounted(String headline, Served served, List<Served> run) {
+        String needed = Plural.of(served.needed(), "answer");
+        return wrong(headline, served, run).expected(needed + " that the clients can ask for again", served.remembered())
+                .becauseOfCall(served.call() + 1, "The clients can still ask for " + needed + ".");
     }
 
-    /** What a request asks for. Reports show it by its name. */
-    private record Work(TreeMap<String, Integer> times, String key) implements Supplier<Object> {
-        @Override public Object get() {
-            return answer(key, times.merge(key, 1, Integer::sum));
-        }
+    /** Names the request's first copy, its client's highest {@code heard}, and the request whose answer it got, if that is another. */
+    private static Violation wrong(String headline, Served last, List<Served> run) {
+        Copy copy = last.copy();
+        List<Served> soFar = run.subList(0, run.indexOf(last) + 1);
+        List<Served> own = soFar.stream().filter(one -> one.copy().client().equals(copy.client())).toList();
+        Served first = own.stream().filter(one -> one.copy().number() == copy.number()).findFirst().orElse(last);
+        Served highest = own.stream().max(Comparator.comparingInt(one -> one.copy().heard())).orElse(last);
+        Served source = soFar.stream().filter(one -> one.expected() != null && one.expected().equals(last.answer()))
+                .findFirst().orElse(first);
+        String name = copy.client() + "'s request " + copy.number();
+        String arrival = name + (first == last ? " arrives for the first time." : last.waits() ? " arrives again." : " arrives late.");
+        Violation found = broken(headline, arrival + " That is call " + Plural.number(soFar.size()) + " of handle(…).")
+                .becauseOfCall(last.call(), arrival);
+        if (first != last) found = found.becauseOfCall(first.call(), "This is the first copy of " + name + ".");
+        if (source != first && !last.isRight()) found = found.becauseOfCall(source.call(), "This is a different request.");
+        int heard = highest.copy().heard();
+        return heard == 0 ? found : found.becauseOfCall(highest.call(), copy.client() + " has all its answers up to " + heard + ".");
+    }
 
-        @Override public String toString() {
-            return "work";
-        }
+    /** What a request asks for. It is not a record, because the table of calls would then print all of {@code times}. */
+    private static Supplier<Object> work(TreeMap<String, Integer> times, String key) {
+        return new Supplier<>() {
+            @Override public Object get() {
+                return answer(key, times.merge(key, 1, Integer::sum));
+            }
+
+            @Override public String toString() {
+                return "work";
+            }
+        };
     }
 
     /** What the work gives when it is done for this time: another answer each time, or always null. */
@@ -191,7 +223,6 @@ public final class StubExercise implements Exercise {
     private static List<Served> served(Trial<Stub> trial) {
         return trial.once("served", () -> {
             Keyed draws = trial.draws(1);
-            Stub stub = trial.make();
             var copies = new ArrayList<Copy>();
             int requests = trial.length() > 1 && trial.draws(2).chance(0.1) ? MANY : 3 * trial.length();
             // In a long run the last client comes later: Bob2 then has a request 1 while Bob may have a request 21.
@@ -200,11 +231,12 @@ public final class StubExercise implements Exercise {
                 send(draws, client, draws.nextInt(isLate ? LATER : 10), requests, copies);
             }
             copies.sort((a, b) -> a.at() - b.at());
-            return serve(stub, copies);
+            return serve(trial, copies);
         });
     }
 
-    private static List<Served> serve(Stub stub, List<Copy> copies) {
+    private static List<Served> serve(Trial<Stub> trial, List<Copy> copies) {
+        Stub stub = trial.make();
         var times = new TreeMap<String, Integer>();
         var all = new ArrayList<Served>();
         var latest = new TreeMap<String, Integer>();
@@ -219,10 +251,11 @@ public final class StubExercise implements Exercise {
             numbers.headSet(latest.get(copy.client()), true).clear();
             needed += numbers.size();
             // A name that comes from the network is a new object each time.
-            Object answer = stub.handle(new String(copy.client()), copy.number(), copy.heard(), new Work(times, key));
+            Object answer = stub.handle(new String(copy.client()), copy.number(), copy.heard(), work(times, key));
+            long call = trial.lastCall();
             boolean waits = copy.number() > latest.get(copy.client());
             all.add(new Served(copy, times.getOrDefault(key, 0), answer, waits, waits ? answer(key, 1) : null, needed,
-                    stub.remembered(), copies.subList(0, all.size() + 1)));
+                    stub.remembered(), call));
         }
         return all;
     }

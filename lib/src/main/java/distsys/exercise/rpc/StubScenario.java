@@ -11,6 +11,7 @@ import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
+import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import java.time.Duration;
@@ -49,7 +50,12 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
         Settings settings = trial.settings().withLatency(Distribution.constant(LATENCY)).withFaults(faults).withUntil(END);
         Outcome<Node<?>> run = trial.run(1, settings, nodes);
         if (run.nodes().getFirst() instanceof Server server && server.mistake != null) {
-            throw server.mistake.upTo(run.trace(), run.trace().ofKind(Kind.LOG).getLast());
+            // The server logs one line for each request, up to the mistake. If a learner restarts it, only later ones have remarks.
+            List<Event> lines = run.trace().ofKind(Kind.LOG);
+            Violation found = server.mistake.upTo(run.trace(), lines.getLast());
+            int first = lines.size() - server.remarks.size();
+            for (int i = Math.max(0, first); i < lines.size(); i++) found = found.because(lines.get(i), server.remarks.get(i - first));
+            throw found.because(lines.getLast(), "Expected " + found.expected() + ", got " + found.got() + ".");
         }
     }
 
@@ -59,6 +65,8 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
         /** The first result of every request, by client and number. */
         private final transient Map<NodeId, TreeMap<Integer, String>> results = new TreeMap<>();
         private final transient Map<NodeId, Integer> heard = new TreeMap<>();
+        /** For the story, what kind of copy each request was. */
+        private final transient List<String> remarks = new ArrayList<>();
         private transient Violation mistake;
         private int workDone;
 
@@ -91,6 +99,8 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
                     : isLate ? " arrives late: an earlier heard has acknowledged its response." : " arrives again.");
             int calls = workDone - before, due = isNew ? 1 : 0;
             log((calls > 0 ? "runs " : "skips ") + name);
+            remarks.add((isNew ? "A new request." : isLate ? "A late copy: its client already has the response." : "A retry.")
+                    + (request.heard() == 0 ? "" : " It acknowledges the responses up to " + request.heard() + "."));
             if (calls != due) {
                 mistake = broken(calls > due ? "A request is carried out twice." : "A new request is not carried out.",
                         situation + (number == RETURNS_NULL ? " Its work returns null." : ""))

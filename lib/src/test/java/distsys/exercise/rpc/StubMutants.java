@@ -233,4 +233,33 @@ final class StubMutants {
             for (int i = 0; i < 500 && !mine.headMap(upTo, true).isEmpty(); i++) mine.pollFirstEntry();
         }
     }
+
+    // These break one rule of a stage each.
+
+    static final class ForgetsOnlyHeard extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            mine.remove(upTo);
+        }
+    }
+
+    static final class ForgetsForAll extends Base {
+        @Override void forget(TreeMap<Integer, Object> mine, int upTo) {
+            answers.values().forEach(theirs -> super.forget(theirs, upTo));
+        }
+    }
+
+    static final class StoresLate extends Base {
+        @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+            Object answer = super.handle(client, number, heard, work);
+            answers.get(client).put(number, answer);
+            return answer;
+        }
+    }
+
+    static final class RefusesLate extends Base {
+        @Override public Object handle(String client, int number, int heard, Supplier<Object> work) {
+            Object answer = super.handle(client, number, heard, work);
+            return number <= forgotten.get(client) ? "too late" : answer;
+        }
+    }
 }
