@@ -198,6 +198,7 @@ cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").run()
 class MyCount implements MessageCount {
     public int perAddition() {
         // BEGIN SOLUTION
+        // A read and a write, each with a request and a response.
         return 4;
         // END SOLUTION
     }
@@ -376,9 +377,11 @@ class Careful extends Node<Reply> {
             case CasDone(int ticket, boolean set, int value) -> {
                 // BEGIN SOLUTION
                 if (ticket != attempt.ticket() || left == 0) return;    // it came late, or twice
+                // A refused request added nothing: another client was faster.
                 if (set) left--;
+                // Either way, value is the latest number that we know of.
                 if (left > 0) attempt(value);
-                else cancel(new Alarm());
+                else cancel(new Alarm());    // or it would keep asking forever
                 // END SOLUTION
             }
             case Alarm() -> {

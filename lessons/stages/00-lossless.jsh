@@ -28,6 +28,7 @@ class Careful extends Node<Reply> {
                 if (ticket != attempt.ticket() || left == 0) return;
                 //: always
                 if (set) left--;                // a refused request added nothing
+                // Either way, value is the latest number that we know of.
                 if (left > 0) attempt(value);
             }
             case Alarm() -> {

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 /** One store and some clients under test that share its number; read off the trace: what was added, lost, refused. */
 final class Counting {
 
-    /** A write that put back an old count. */
-    record Loss(Event event, NodeId client, int was, int wrote) {}
+    /** A write that put back an old count, and the write before it, which may be null. */
+    record Loss(Event event, Event previous, NodeId client, int was, int wrote) {}
 
     /** Runs that do not end on their own are cut here; those that do take a tenth of it. */
     private static final long EVENTS = 6_000;
@@ -92,7 +92,7 @@ final class Counting {
         boolean again = lastWrite != null && lastWrite.from().equals(write.from()) && value == number;     // a duplicate changes nothing
         if (again) return;
         if (value > number) add(write.from(), 1, write);
-        else if (lost == null) lost = new Loss(write, write.from(), number, value);
+        else if (lost == null) lost = new Loss(write, lastWrite, write.from(), number, value);
         lastWrite = write;
         number = value;
     }
@@ -144,8 +144,13 @@ final class Counting {
         return made.get(client);
     }
 
-    /** The client for which the store has made the fewest additions. */
-    NodeId furthestBehind() {
+    /** The first client that added too much, or else the one for which the store has made the fewest additions. */
+    NodeId culprit() {
+        if (tooMany != null) return tooMany.kind() == Kind.SEND ? tooMany.to() : tooMany.from();
+        return furthestBehind();
+    }
+
+    private NodeId furthestBehind() {
         return made.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow().getKey();
     }
 
@@ -161,10 +166,8 @@ final class Counting {
 
     /** Of a run that is not complete, what it lacks, as a clause. */
     String missing() {
-        for (var client : made.entrySet()) {
-            if (client.getValue() >= each) continue;
-            return client.getKey() + " has made " + client.getValue() + " of its " + Plural.of(each, "addition");
-        }
+        NodeId client = furthestBehind();
+        if (made(client) < each) return client + " has made " + made(client) + " of its " + Plural.of(each, "addition");
         return "the number is " + value() + " after " + Plural.of(wanted(), "addition");
     }
 

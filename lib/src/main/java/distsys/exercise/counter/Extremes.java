@@ -8,10 +8,11 @@ import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Settings;
+import distsys.trace.Plural;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs that the requirement covers and chance never produces. They are told in words alone: each is too long for a picture. */
+/** Runs that the requirement covers and chance never produces. */
 final class Extremes {
 
     private static final Duration HOP = Duration.ofMillis(1);
@@ -69,9 +70,12 @@ final class Extremes {
     }
 
     private static Violation wrong(Counting count, String when, String story) {
-        String what = count.value() > count.wanted() ? "adds too much" : count.isQuiet() ? "stops too early" : "never finishes";
+        boolean addsTooMuch = count.value() > count.wanted() || count.tooMany() != null;
+        String what = addsTooMuch ? "adds too much" : count.isQuiet() ? "stops too early" : "never finishes";
         String end = count.isComplete() ? "the number is " + count.value() : count.missing();
-        return broken(when + ", a client " + what + ".", story + " In the end " + end + ".")
-                .expected(count.wanted() + " in the store, and then silence", count.value());
+        Violation found = broken(when + ", a client " + what + ".", story + " In the end " + end + ".")
+                .expected(Plural.of(count.each(), "addition") + " by " + count.culprit() + ", and then silence",
+                        count.made(count.culprit()));
+        return ClientStory.ofLongRun(found, count);
     }
 }

@@ -44,7 +44,8 @@ public final class FirstCellExercise implements Exercise {
             throw broken(said == 0 ? "No message was counted." : said < run.sent() ? "Some messages were not counted."
                     : "Too many messages were counted.", "perAddition() returned " + said
                     + (said == 0 ? "; if yours printed the number instead: a check sees what is returned, never what is printed." : "."))
-                    .in(run.trace());
+                    .in(run.trace(), run.trace().events().getLast())
+                    .becauseOfCall(trial.lastCall(), "This is not the number of messages in the run.");
         });
     }
 }

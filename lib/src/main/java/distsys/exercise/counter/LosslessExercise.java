@@ -35,17 +35,32 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}), submission = @Runs(seeds = 400, length = 12, nodes = {2, 3, 5, 8}))
 @Stage(id = "responses", title = "Responses", in = LosslessStages.class, seeds = 2,
         checks = {"reliable"},
+        rules = {
+                @Rule(value = "A response with set true counts as an addition", mutant = "AddsForever"),
+                @Rule(value = "A refusal does not count", mutant = "RefusalIsDone"),
+                @Rule(value = "A refused client makes a new attempt", mutant = "StopsWhenRefused"),
+                @Rule(value = "The attempt starts from the number in the response", mutant = "RefusedForever"),
+                @Rule(value = "No attempt is made unless additions are left", mutant = "OneTooMany")},
         task = "Fill in the `CasDone` case. If `set` is true, one addition is done: count it in `left`. Otherwise another client was "
                 + "faster. Either way, make a new attempt if additions are left. The network is reliable for now.",
         calls = {"attempt(value): asks the store, with a new ticket, to change the number from value to value + 1"})
 @Stage(id = "duplicates", title = "Duplicates", in = LosslessStages.class, seeds = 6,
         checks = {"duplicates"},
+        rules = {
+                @Rule(value = "A response to an earlier ticket does not count", mutant = "HearsTwice"),
+                @Rule(value = "Nor does it start a new attempt", mutant = "LateResponseStartsAnew"),
+                @Rule(value = "A response is ignored if no additions are left", mutant = "CountsBelowZero")},
         task = "Now messages can arrive twice, and out of order. Ignore a response unless the client is still waiting for it: it must "
                 + "have the current attempt's ticket, and there must be additions left.",
         calls = {"attempt.ticket(): the ticket of the current attempt",
                 "return;: leaves receive without doing anything more"})
 @Stage(id = "losses", title = "Lost messages", in = LosslessStages.class, seeds = 2,
         checks = {"retries", "silent"},
+        rules = {
+                @Rule(value = "A request without a response is sent again", mutant = "NeverAsksAgain"),
+                @Rule(value = "It keeps its ticket", mutant = "NewTicketOnAlarm"),
+                @Rule(value = "It is sent however often it takes", mutant = "LosesHope"),
+                @Rule(value = "After the last addition, the alarm is cancelled", mutant = "NeverSilent")},
         task = "Now messages can be lost. Fill in the `Alarm` case: send the same request again, with the same ticket, however often "
                 + "it takes. After the last addition, cancel the alarm so that the client falls silent.",
         calls = {"ask(): sends the current attempt again, and sets the alarm again",
@@ -87,12 +102,14 @@ public final class LosslessExercise implements Exercise {
                 throw broken("An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
                         + Times.text(loss.event().time()) + ", when the number was already " + loss.was() + ".")
                         .expected("set only if it has not changed since it was read", loss.wrote() + " written over " + loss.was())
-                        .upTo(count.trace(), loss.event());
+                        .upTo(count.trace(), loss.event()).because(loss.previous(), "This is the previous write.")
+                        .because(loss.event(), "The number was already " + loss.was() + ", so this write adds nothing.");
             }
             if (count.isComplete()) return;
             if (count.isQuiet()) {
-                throw broken("A client stopped too early.", "Every client is silent, but " + count.missing() + ".")
+                Violation found = broken("A client stopped too early.", "Every client is silent, but " + count.missing() + ".")
                         .expected(inStore(count.wanted()), count.value()).in(count.trace());
+                throw ClientStory.of(found, count);
             }
             // That a client tries without end is another property; but an alarm that goes off forever adds nothing.
             if (count.hasStopped()) throw gaveUp(count);
@@ -107,8 +124,9 @@ public final class LosslessExercise implements Exercise {
     private static Violation gaveUp(Counting count) {
         String since = count.latest() == null ? "No client asks the store to add anything"
                 : "After " + Times.text(count.latest().time()) + " no client asks the store for anything new";
-        return broken("A client stopped too early.", since + ", although the run goes on: " + count.missing() + ".")
+        Violation found = broken("A client stopped too early.", since + ", although the run goes on: " + count.missing() + ".")
                 .expected(inStore(count.wanted()), count.value()).upTo(count.trace(), count.inVain());
+        return ClientStory.of(found, count);
     }
 
     @Order(2)
@@ -131,20 +149,23 @@ public final class LosslessExercise implements Exercise {
             if (count.responsesLost() > 0) trial.saw("a lost response");
             if (count.tooMany() == null) return;
             Event step = count.tooMany();
-            NodeId client = step.type().equals("CasDone") ? step.to() : step.from();
-            throw broken("A client adds too much.", client + " had " + Plural.of(count.each(), "addition") + " to make; at "
+            NodeId client = count.culprit();
+            Violation found = broken("A client adds too much.", client + " had " + Plural.of(count.each(), "addition") + " to make; at "
                     + Times.text(step.time()) + " the store makes one more for it.")
                     .expected("at most " + count.each(), count.each() + 1).upTo(count.trace(), step);
+            throw ClientStory.of(found, count);
         });
     }
 
     private static void sameTicket(Trial<Node<?>> trial) {
         var count = silence(trial);
         if (count.value() <= count.wanted()) return;
-        throw broken("After a long silence, a client adds too much.", afterSilence(count)).expected(inStore(count.wanted()), count.value());
+        Violation found = broken("After a long silence, a client adds too much.",
+                afterSilence(count)).expected(inStore(count.wanted()), count.value());
+        throw ClientStory.ofLongRun(found, count);
     }
 
-    /** Two clients, so that one of the lost responses is a refusal. Told in words alone: the run is too long for a picture. */
+    /** Two clients, so that one of the lost responses is a refusal. */
     private static Counting silence(Trial<Node<?>> trial) {
         List<Fault> faults = List.of(new Fault.Cut(Duration.ZERO, SILENCE, List.of(0), List.of(1, 2), true));
         return trial.once("silence", () -> Counting.of(trial, trial.settings().withEvents(SILENCE_EVENTS).withFaults(faults), 2, SHORT));
@@ -195,13 +216,13 @@ public final class LosslessExercise implements Exercise {
         });
     }
 
-    /** Told in words alone: the run is too long for a picture. */
     private static void crowd(Trial<Node<?>> trial) {
         var count = Counting.of(trial, trial.settings().withEvents(CROWD_EVENTS), CROWD, CROWD_ADDITIONS);
         if (count.isComplete()) return;
-        throw broken(count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
+        Violation found = broken(count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
                 + " clients compete, so they are refused often and use many tickets. No message is lost, but in the end "
                 + count.missing() + ".").expected(inStore(count.wanted()), count.value());
+        throw ClientStory.ofLongRun(found, count);
     }
 
     private static void persists(Trial<Node<?>> trial) {
@@ -209,25 +230,31 @@ public final class LosslessExercise implements Exercise {
         // A client that retries very often uses up the run's events before it has had a chance to finish.
         boolean hadTime = count.isQuiet() || count.trace().end() > SILENCE.multipliedBy(3).toNanos();
         if (!hadTime || count.value() >= count.wanted()) return;
-        throw broken("After a long silence, a client gives up.", afterSilence(count)).expected(inStore(count.wanted()), count.value());
+        Violation found = broken("After a long silence, a client gives up.",
+                afterSilence(count)).expected(inStore(count.wanted()), count.value());
+        throw ClientStory.ofLongRun(found, count);
     }
 
     private static void done(Counting count) {
         if (count.isQuiet()) {
             if (count.isComplete()) return;
-            throw broken("A client never finishes.", "No message is in flight and no alarm is set, but " + count.missing() + ".")
+            Violation found = broken("A client never finishes.",
+                    "No message is in flight and no alarm is set, but " + count.missing() + ".")
                     .expected(inStore(count.wanted()), count.value()).in(count.trace());
+            throw ClientStory.of(found, count);
         }
         Event restless = count.restless();
         if (restless != null) {
             throw broken("The clients never fall silent.", "All " + count.wanted() + " additions are made, but at "
                     + Times.text(restless.time()) + (restless.isMessage() ? " " + restless.node() + " still sends " + restless.payload()
                     : " the alarm of " + restless.node() + " still goes off") + ", and it goes on like that.")
-                    .upTo(count.trace(), restless);
+                    .expected("silence", "no end").upTo(count.trace(), restless)
+                    .because(restless, "All additions have already been made.");
         }
         if (count.hasStopped()) throw gaveUp(count);
-        throw broken("The additions are never finished.", "After " + Plural.of(count.events(), "event")
+        Violation found = broken("The additions are never finished.", "After " + Plural.of(count.events(), "event")
                 + " the clients are still trying, and " + count.missing() + ". This is how it begins.")
                 .expected(inStore(count.wanted()), count.value()).beginning(count.trace(), BEGINNING);
+        throw ClientStory.of(found, count);
     }
 }

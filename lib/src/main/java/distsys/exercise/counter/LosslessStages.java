@@ -56,7 +56,8 @@ final class LosslessStages {
             Counting count = withoutAlarm(trial, trial.settings().withDuplication(0.3));
             if (isExact(count)) return;
             var heard = new HashSet<String>();
-            List<Event> copies = steps(count, culprit(count)).stream().filter(e -> e.kind() == DELIVER && !heard.add(e.payload())).toList();
+            List<Event> copies = steps(count, count.culprit()).stream()
+                    .filter(e -> e.kind() == DELIVER && !heard.add(e.payload())).toList();
             Optional<Event> copy = copies.stream().filter(e -> e.payload().contains("set=true") || !sent(count, e).isEmpty()).findFirst();
             throw copy.map(e -> miscounted(count, e, " again")).orElseGet(() -> miscounted(count, lastStep(count), ""));
         });
@@ -75,7 +76,7 @@ final class LosslessStages {
                     new Fault.Cut(Duration.ZERO, ofMillis(150), client, store, true))) {
                 Counting count = run(trial, trial.settings().withFaults(List.of(loss)), 1);
                 if (isExact(count)) continue;
-                Optional<Event> alarm = steps(count, culprit(count)).stream().filter(e -> e.kind() == FIRE).findFirst();
+                Optional<Event> alarm = steps(count, count.culprit()).stream().filter(e -> e.kind() == FIRE).findFirst();
                 throw miscounted(count, alarm.orElseGet(() -> lastStep(count)), "");
             }
         });
@@ -96,7 +97,10 @@ final class LosslessStages {
             Violation found = broken("A client never falls silent.", restless.node() + " had made all its additions, but "
                     + (alarm.kind() == FIRE ? "its alarm went off" : "it sent " + alarm.payload()) + " at " + Times.text(alarm.time())
                     + ", and it never stopped.").upTo(count.trace(), restless);
-            throw found.in(found.trace(), alarm);
+            Event done = steps(count, restless.node()).reversed().stream().filter(e -> e.kind() == DELIVER && e.seq() < alarm.seq())
+                    .findFirst().orElse(null);
+            throw found.expected("silence", "no end").in(found.trace(), alarm)
+                    .because(done, "").because(alarm, "It keeps going, even with all its additions made.");
         });
     }
 
@@ -121,11 +125,6 @@ final class LosslessStages {
         return count.isComplete() && count.tooMany() == null;
     }
 
-    private static NodeId culprit(Counting count) {
-        Event extra = count.tooMany();
-        return extra == null ? count.furthestBehind() : extra.kind() == SEND ? extra.to() : extra.from();
-    }
-
     /** The client's handler calls, up to the first addition too many. */
     private static List<Event> steps(Counting count, NodeId client) {
         return count.trace().events().stream().takeWhile(e -> !e.equals(count.tooMany()))
@@ -133,7 +132,7 @@ final class LosslessStages {
     }
 
     private static Event lastStep(Counting count) {
-        return steps(count, culprit(count)).getLast();
+        return steps(count, count.culprit()).getLast();
     }
 
     private static String sent(Counting count, Event step) {
@@ -146,11 +145,11 @@ final class LosslessStages {
         String sent = sent(count, step);
         String what = step.node() + trigger + " at " + Times.text(step.time()) + " and sent " + (sent.isEmpty() ? "nothing" : sent);
         if (count.tooMany() == null) {
-            return broken("A client adds too little.", what + "; it made " + count.made(step.node()) + " of its " + ADDITIONS
-                    + " additions.").in(count.trace(), step);
+            Violation found = broken("A client adds too little.", what + ".").expected(ADDITIONS + " additions", count.made(step.node()));
+            return ClientStory.of(found.in(count.trace(), step), count);
         }
-        Violation found = broken("A client adds too much.", what + "; it ended up making more than its " + ADDITIONS + " additions.")
+        Violation found = broken("A client adds too much.", what + ".").expected(ADDITIONS + " additions", count.made(step.node()))
                 .upTo(count.trace(), count.tooMany());
-        return found.in(found.trace(), step);
+        return ClientStory.of(found.in(found.trace(), step), count);
     }
 }

@@ -469,4 +469,18 @@ final class LosslessMutants {
             after(ms(100L << Math.min(retries++, 6)), new Alarm());
         }
     }
+
+    /** Breaks a rule of the second stage. */
+    static final class CountsBelowZero extends Base {
+        CountsBelowZero(int additions) {
+            super(additions);
+        }
+
+        @Override void done(CasDone done) {
+            if (done.ticket() != attempt.ticket()) return;
+            if (done.set()) left--;
+            if (left != 0) attempt(done.value());
+            else cancel(new Alarm());
+        }
+    }
 }
