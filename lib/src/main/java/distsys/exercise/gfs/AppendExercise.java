@@ -45,29 +45,53 @@ import org.junit.jupiter.api.Order;
                 + "secondary that never answers. Then the client gives up after a while and asks the master, which chooses another "
                 + "primary.",
         visible = @Runs(seeds = 40, length = 10, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 14, nodes = {1, 2, 3, 5}))
-@Stage(id = "append", title = "Append everywhere", in = AppendStages.class, seeds = 1, checks = "waitsForBoth",
+@Stage(id = "append", title = "Append everywhere", in = AppendStages.class, seeds = 1, checks = {"waitsForBoth", "twoChunks"},
         task = "In `append`, write the record at the end of your replica, forward it, and remember it in `open`. In `stored`, send the "
                 + "client `Done` once both secondaries have answered. Several appends can be in progress.",
         calls = {"length(chunk): how many blocks your replica has",
                 "put(chunk, offset, data): writes to your replica",
                 "forward(chunk, offset, data): tells both secondaries to write; each answer calls stored with the Mutation returned here",
-                "send(client, new Done(data, offset)): reports success"})
-@Stage(id = "disk-errors", title = "A disk refuses", in = AppendStages.class, seeds = 1, checks = {"secondaryRefuses", "primaryRefuses"},
+                "send(client, new Done(data, offset)): reports success"},
+        rules = {@Rule(value = "The record goes to the end of your replica", mutant = "AtTheStart"),
+                @Rule(value = "It is forwarded to the secondaries", mutant = "NeverForwards"),
+                @Rule(value = "Done waits for both secondaries", mutant = "Majority"),
+                @Rule(value = "Several appends can be in progress", mutant = "OneOpen"),
+                @Rule(value = "They can be in different chunks", mutant = "BySerial")})
+@Stage(id = "disk-errors", title = "A disk refuses", in = AppendStages.class, seeds = 1,
+        checks = {"secondaryRefuses", "primaryRefuses", "retries"},
         task = "Any of the three disks may refuse a write. Then answer `Failed` instead of `Done`, exactly once. Undo nothing, and treat "
                 + "a retry like a new record.",
         calls = {"put(chunk, offset, data): returns false if your disk refuses",
                 "stored(mutation, ok): ok is false if that secondary's disk refused",
-                "send(client, new Failed(data)): tells the client to retry"})
+                "send(client, new Failed(data)): tells the client to retry"},
+        rules = {@Rule(value = "If your own disk refuses, the answer is Failed", mutant = "IgnoresOwnDisk"),
+                @Rule(value = "If a secondary's disk refuses, the answer is Failed", mutant = "Silent"),
+                @Rule(value = "That holds even if the other secondary succeeds afterwards", mutant = "ForgetsRefusal"),
+                @Rule(value = "The client is answered exactly once", mutant = "FailsTwice"),
+                @Rule(value = "Nothing is undone", mutant = "Reuses"),
+                @Rule(value = "A retry is treated like a new record", mutant = "SamePlace"),
+                @Rule(value = "That holds if the first attempt succeeded", mutant = "Remembers"),
+                @Rule(value = "It holds while the first attempt is in progress", mutant = "IgnoresRepeat")})
 @Stage(id = "padding", title = "Padding", in = AppendStages.class, seeds = 1, checks = "pads",
         task = "If a record does not fit, fill any remaining space with padding on all three replicas. Answer `NextChunk` immediately, "
                 + "even if a disk refuses. In `stored`, ignore the answers to padding.",
         calls = {"Chunk.BLOCKS, data.blocks(): the size of a full chunk, and of the record",
                 "Data.padding(n): n empty blocks to put and forward; n must be at least 1",
-                "send(client, new NextChunk(data)): tells the client to retry in the next chunk"})
+                "send(client, new NextChunk(data)): tells the client to retry in the next chunk"},
+        rules = {@Rule(value = "Only a record that does not fit gets NextChunk", mutant = "OffByOne"),
+                @Rule(value = "The remaining space is filled with padding", mutant = "Truncates"),
+                @Rule(value = "All three replicas are padded", mutant = "PadsAlone"),
+                @Rule(value = "NextChunk is sent immediately", mutant = "WaitsForPadding"),
+                @Rule(value = "It is sent even if a disk refuses", mutant = "PaddingFails"),
+                @Rule(value = "The answers to padding are ignored", mutant = "ExpectsOpen")})
 @Stage(id = "lease", title = "The lease", in = AppendStages.class, seeds = 1, checks = "stopsWithLease",
         task = "If you hold no lease when a request arrives, write nothing, forward nothing and answer `Failed`, even if the chunk is "
                 + "full. An append that began under the lease finishes as usual.",
-        calls = "leads(chunk): whether you hold a valid lease on this chunk")
+        calls = "leads(chunk): whether you hold a valid lease on this chunk",
+        rules = {@Rule(value = "Without a lease, nothing is written and the answer is Failed", mutant = "ForEver"),
+                @Rule(value = "Nothing is forwarded either", mutant = "ForwardsAnyway"),
+                @Rule(value = "That holds even if the chunk is full", mutant = "RoomFirst"),
+                @Rule(value = "An append that began under the lease finishes as usual", mutant = "LeaseAgain")})
 public final class AppendExercise implements Exercise {
 
     private static final String WROTE = "did your primary write anything";
@@ -128,31 +152,36 @@ public final class AppendExercise implements Exercise {
         }).each(trial -> answered(trial, Appends.of(trial)));
     }
 
-    private static void answered(Trial<Primary> trial, Appends run) {
+    static void answered(Trial<Primary> trial, Appends run) {
         if (trial.size() > 1) trial.saw("several clients");
         for (Attempt a : run.attempts) {
             if (a.answers().size() != 1) {
                 boolean none = a.answers().isEmpty();
-                throw broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
+                var wrong = broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
                         + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
                         : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
                         .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
-                        .toNanos()));
+                        .toNanos()))
+                        .expected("one answer", a.answers().size());
+                throw new AppendStory(run.trace, a).answered(wrong, none ? 0 : 2, "");
             }
             Answer answer = a.answers().getFirst();
             if (!a.data().equals(Appends.named(answer.message()))) {
-                throw broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                var wrong = broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                         + " to append " + a.data().name() + ", and got " + answer.message() + ".")
                         .expected(a.data(), Appends.named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+                throw new AppendStory(run.trace, a).tell(wrong);
             }
             if (!(answer.message() instanceof Failed)) continue;
             boolean led = run.leads(a.primary(), run.came(a));
             trial.saw(led ? "a disk that refuses" : "a primary without a lease");
             if (!led || run.refuses(null, a.at(), answer.at())) continue;
-            throw broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+            var wrong = broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                     + " to append " + a.data().name() + ". It had the lease when the request arrived, and no disk refused to write, "
                     + "but the answer was Failed.")
-                    .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
+                    .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()))
+                    .expected("Done or NextChunk", "Failed");
+            throw new AppendStory(run.trace, a).answered(wrong, 1, "No disk had refused this record.");
         }
     }
 
@@ -179,10 +208,14 @@ public final class AppendExercise implements Exercise {
                         boolean had = has(run, replica, a, offset, sent);
                         Duration wrong = had ? run.lost(replica, a, offset) : sent;
                         if (had && has(run, replica, a, offset, Appends.END)) continue;
-                        throw broken("A record is missing where it should be.", a.primary() + " said at " + Times.text(sent) + " that "
+                        var missing = broken("A record is missing where it should be.",
+                                a.primary() + " said at " + Times.text(sent) + " that "
                                 + data.name() + " is at block " + offset + " of chunk " + a.chunk() + ". " + (had
                                 ? replica + " had it there then, and lost it: something else was written over it."
-                                : replica + " did not have it there.")).upTo(run.trace, run.trace.lastBy(wrong.toNanos()));
+                                : replica + " did not have it there.")).upTo(run.trace, run.trace.lastBy(wrong.toNanos()))
+                                .expected("the record on all three replicas", "no record on " + replica);
+                        throw new AppendStory(run.trace, a).tell(missing).because(run.trace.lastBy(wrong.toNanos()),
+                                replica + (had ? " no longer had " : " did not have ") + data.name() + " at offset " + offset + ".");
                     }
                 }
             }
@@ -213,17 +246,21 @@ public final class AppendExercise implements Exercise {
             if (!w.orders()) continue;
             trial.acted();
             if (w.offset() == w.length()) continue;
-            throw broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
-                    + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event());
+            var wrong = broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
+                    + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event())
+                    .expected("offset " + w.length(), "offset " + w.offset());
+            throw AppendStory.misplaced(wrong, run, w);
         }
         for (Attempt a : run.attempts) {
             if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof Done(_, int offset))) continue;
             Duration sent = run.sent(a, a.answers().getFirst());
             if (!has(run, a.primary(), a, offset, a.at()) || run.appended(a, offset, sent)) continue;
-            throw broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
+            var wrong = broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
                     + a.data().name() + ". The answer was Done, at block " + offset + " of chunk " + a.chunk()
                     + ", but there it had been before, and " + a.primary() + " wrote nothing.")
-                    .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+                    .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
+                    .expected("a new copy at the end", "the old offset");
+            throw new AppendStory(run.trace, a).answered(wrong, 1, "Nothing was written there for this attempt.");
         }
     }
 
@@ -252,23 +289,30 @@ public final class AppendExercise implements Exercise {
                 trial.saw("a record that does not fit");
                 Duration sent = run.sent(a, a.answers().getFirst()), came = run.came(a);
                 if (sent.compareTo(came) > 0) {
-                    throw broken("NextChunk comes late.", a.primary() + " received " + a.data().name() + " at " + Times.text(came)
+                    var wrong = broken("NextChunk comes late.", a.primary() + " received " + a.data().name() + " at " + Times.text(came)
                             + ", and did not say NextChunk until " + Times.text(sent) + ".")
-                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
+                            .expected("NextChunk at " + Times.text(came), Times.text(sent));
+                    throw new AppendStory(run.trace, a).tell(wrong);
                 }
                 int before = run.at(a.primary(), a.chunk(), sent.minusNanos(1)).length();
                 if (before + a.data().blocks() <= Chunk.BLOCKS) {
-                    throw broken("There was room.", a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
+                    var wrong = broken("There was room.",
+                            a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
                             + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ". It said NextChunk.")
-                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
+                            .expected("an append", "NextChunk");
+                    throw new AppendStory(run.trace, a).tell(wrong);
                 }
                 for (NodeId replica : run.replicas()) {
                     int length = run.at(replica, a.chunk(), sent.plus(SOON)).length();
                     if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, sent.plus(SOON))) continue;
                     if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
-                    throw broken("A replica was not padded.", a.primary() + " said NextChunk at " + Times.text(sent) + ". A little later "
+                    var wrong = broken("A replica was not padded.",
+                            a.primary() + " said NextChunk at " + Times.text(sent) + ". A little later "
                             + replica + " had " + length + " blocks in chunk " + a.chunk() + ".")
                             .expected(Chunk.BLOCKS, length).upTo(run.trace, run.trace.lastBy(sent.plus(SOON).toNanos()));
+                    throw new AppendStory(run.trace, a).answered(wrong, 1, replica + " was left with " + length + " blocks.");
                 }
             }
         });
@@ -279,9 +323,10 @@ public final class AppendExercise implements Exercise {
         Duration came = run.came(a);
         int before = run.at(a.primary(), a.chunk(), came.minusNanos(1)).length();
         if (before + a.data().blocks() <= Chunk.BLOCKS || !run.leads(a.primary(), came)) return;
-        throw broken("The client was not sent to the next chunk.", a.data().name() + " has " + a.data().blocks() + " blocks, and "
+        var wrong = broken("The client was not sent to the next chunk.", a.data().name() + " has " + a.data().blocks() + " blocks, and "
                 + a.primary() + ", which had the lease, had " + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ".")
                 .expected("NextChunk", "Failed").upTo(run.trace, run.trace.lastBy(a.answers().getFirst().at().toNanos()));
+        throw new AppendStory(run.trace, a).answered(wrong, 1, "The record did not fit.");
     }
 
     @Order(5)
@@ -302,16 +347,20 @@ public final class AppendExercise implements Exercise {
                 trial.acted();
                 Duration time = Duration.ofNanos(w.event().time());
                 if (!run.follows(w.node(), time)) continue;
-                throw broken("A chunkserver without a lease wrote.", w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
+                var wrong = broken("A chunkserver without a lease wrote.",
+                        w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
                         + ". " + (w.node().index() == 1 ? "Its lease had expired by " + Times.text(run.changes.plusMillis(3)) + "."
-                        : "It had no lease yet.")).upTo(run.trace, w.event());
+                        : "It had no lease yet.")).upTo(run.trace, w.event())
+                        .expected("no write", "a write at " + w.node());
+                throw AppendStory.withoutLease(wrong, run.trace, w);
             }
             for (Attempt a : run.attempts) {
                 if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
                 Duration sent = run.sent(a, a.answers().getFirst());
                 if (!run.follows(a.primary(), sent)) continue;
-                throw broken("A chunkserver without a lease decided.", a.primary() + " said NextChunk at " + Times.text(sent)
+                var wrong = broken("A chunkserver without a lease decided.", a.primary() + " said NextChunk at " + Times.text(sent)
                         + " without a lease.").expected("Failed", "NextChunk").upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+                throw new AppendStory(run.trace, a).tell(wrong);
             }
         });
     }

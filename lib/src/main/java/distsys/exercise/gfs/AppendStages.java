@@ -40,6 +40,23 @@ final class AppendStages {
         });
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Two records for different chunks are in progress. What does `open` hold after the second arrives?",
+            "Each chunk has its own length and its own serial numbers.",
+            "Take the offset from `length(chunk)`, and use the whole `Mutation` as the key in `open`."})
+    @DisplayName("Appends to different chunks can be in progress together")
+    void twoChunks(Trials<Primary> trials) {
+        trials.each(trial -> {
+            Drill drill = leased();
+            drill.lease(ms(1), 1, 1, 0);
+            drill.done(ms(10), 0, 1, 0);
+            drill.done(ms(11), 1, 2, 0);
+            drill.run(trial, ms(100));
+            drill.mustAnswer("Nothing failed, but appends to two chunks overlapped.");
+            drill.mustBeStored();
+        });
+    }
+
     @Property(kind = Kind.SAFETY, points = 0, hints = {
             "Look at the two answers that `stored` gets for this record. Which said `ok`, and what was the client told?",
             "One refusal fails the attempt, whether it comes first or second. Two refusals still get only one answer. A retry goes to "
@@ -75,6 +92,22 @@ final class AppendStages {
             drill.run(trial, ms(100), new Fault.DiskFull(ms(18), ms(28), 1));
             drill.mustBeStored();
             drill.mustAnswer("n1 could not write from 18 to 28 ms.");
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "The client sends the same record twice. What does `append` do the second time?",
+            "Every attempt gets its own offset and its own answer, whatever became of the previous one.",
+            "Don't look for earlier attempts in `append`. Keep each attempt in `open` under its own `Mutation`."})
+    @DisplayName("A retry is treated like a new record, even if the first attempt has not failed")
+    void retries(Trials<Primary> trials) {
+        trials.each(trial -> {
+            Drill drill = leased();
+            drill.done(ms(10), 0, 1, 0);
+            drill.retry(ms(20), 1);
+            drill.run(trial, ms(100));
+            drill.mustAnswer("The client sent this record twice, as if the first answer had been lost.");
+            AppendExercise.answered(trial, Appends.overlapping(trial));
         });
     }
 

@@ -102,8 +102,11 @@ final class Drill {
         for (Expected each : drill.expected) {
             for (Heard heard : drill.answers(each)) {
                 if (!(heard.answer instanceof Done) || heard.at.compareTo(DELAY) > 0) continue;
-                throw broken("Done comes too early.", "The client heard " + heard.answer + " at " + text(heard.at) + ". But the first "
-                        + "record took " + text(DELAY) + " to reach n3, which had written nothing yet.").in(drill.trace);
+                var wrong = broken("Done comes too early.",
+                        "The client heard " + heard.answer + " at " + text(heard.at) + ". But the first "
+                        + "record took " + text(DELAY) + " to reach n3, which had written nothing yet.").in(drill.trace)
+                        .expected("Done after n3 has written", "Done before that");
+                throw drill.story(each).answered(wrong, 1, "n3 had not written the record yet.");
             }
         }
     }
@@ -141,8 +144,10 @@ final class Drill {
                 }
                 if (chunk.length() == Chunk.BLOCKS && !chunk.blocks().contains(each.append.data().name())) continue;
                 String has = chunk.length() < Chunk.BLOCKS ? "only " + chunk.length() + " blocks" : "a part of the record";
-                throw broken("A replica was not padded.", asked(each) + " It did not fit. At the end " + replica + " has " + has
-                        + " in that chunk. " + circumstances).in(trace);
+                var wrong = broken("A replica was not padded.", asked(each) + " It did not fit. At the end " + replica + " has " + has
+                        + " in that chunk. " + circumstances).in(trace)
+                        .expected("padding up to block " + Chunk.BLOCKS, has);
+                throw story(each).answered(wrong, 1, "The record did not fit, and " + replica + " was left with " + has + ".");
             }
         }
     }
@@ -163,8 +168,10 @@ final class Drill {
         drill.mustAnswer(leases, Failed.class);
         for (Wrote w : Appends.writes(drill.trace)) {
             if (drill.expected.stream().anyMatch(each -> each.answer.equals(new Done(w.data(), w.offset())))) continue;
-            throw broken("Something was written without a lease.", w.node() + " wrote " + w.data().name() + " to chunk " + w.chunk()
-                    + ". " + leases).upTo(drill.trace, w.event());
+            var wrong = broken("Something was written without a lease.", w.node() + " wrote " + w.data().name() + " to chunk " + w.chunk()
+                    + ". " + leases).upTo(drill.trace, w.event())
+                    .expected("no write", "a write at " + w.node());
+            throw AppendStory.withoutLease(wrong, drill.trace, w);
         }
     }
 
@@ -219,6 +226,7 @@ final class Drill {
             if (answers.equals(List.of(each.answer))) continue;
             var wrong = broken(answers.isEmpty() ? "A client waits forever." : "The answer is wrong.", asked(each) + " " + circumstances)
                     .expected(each.answer, answers.isEmpty() ? "no answer" : answers).in(trace);
+            wrong = story(each).answered(wrong, answers.size(), "The client expected one answer: " + words(each.answer) + ".");
             boolean isTested = tested.isInstance(each.answer) || answers.stream().anyMatch(tested::isInstance);
             throw isTested ? wrong : wrong.against("answers", "everywhere", "end");
         }
@@ -242,9 +250,13 @@ final class Drill {
                         && w.data().equals(data) && w.event().time() <= sent).map(Wrote::node).toList();
                 for (NodeId replica : trace.nodes().subList(PRIMARY, SLOW + 1)) {
                     if (holders.contains(replica)) continue;
-                    throw broken("The primary said Done, but a replica lacks the record.", "At " + Times.text(sent) + " n1 said that "
+                    var wrong = broken("The primary said Done, but a replica lacks the record.",
+                            "At " + Times.text(sent) + " n1 said that "
                             + data.name() + " is at offset " + offset + ", but " + replica + " had not written it there.")
-                            .upTo(trace, trace.lastBy(one.at.toNanos()));
+                            .upTo(trace, trace.lastBy(one.at.toNanos()))
+                            .expected("the record on all three replicas", "no record on " + replica);
+                    throw story(each).answered(wrong, answers(each).indexOf(one) + 1,
+                            replica + " did not have " + data.name() + " at offset " + offset + " at this point.");
                 }
             }
         }
@@ -255,10 +267,20 @@ final class Drill {
         for (Expected each : expected) {
             for (Heard one : answers(each)) {
                 if (!(one.answer instanceof NextChunk) || one.at.compareTo(each.at.plusMillis(2)) <= 0) continue;
-                throw broken("NextChunk comes late.", asked(each) + " It did not fit, but n1 did not answer immediately.")
-                        .upTo(trace, trace.lastBy(one.at.toNanos()));
+                var wrong = broken("NextChunk comes late.", asked(each) + " It did not fit, but n1 did not answer immediately.")
+                        .upTo(trace, trace.lastBy(one.at.toNanos()))
+                        .expected("NextChunk by " + text(each.at.plusMillis(2)), text(one.at));
+                throw story(each).answered(wrong, 1, "This answer was due when the request arrived.");
             }
         }
+    }
+
+    private AppendStory story(Expected each) {
+        return new AppendStory(trace, each.append.chunk(), each.append.data(), each.at);
+    }
+
+    private static String words(Object answer) {
+        return answer instanceof Done done ? "Done at offset " + done.offset() : answer.getClass().getSimpleName();
     }
 
     private static String asked(Expected each) {

@@ -453,4 +453,38 @@ final class AppendMutants {
             send(known.client, new Failed(known.data));
         }
     }
+
+    // Each of the following breaks one rule of a stage.
+
+    static final class AtTheStart extends Base {
+        @Override int offset(int chunk, Data data) {
+            return 0;
+        }
+    }
+
+    static final class NeverForwards extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            put(chunk, offset, data);
+        }
+    }
+
+    static final class IgnoresOwnDisk extends Base {
+        @Override void write(NodeId client, int chunk, Data data, int offset) {
+            put(chunk, offset, data);
+            open.put(forward(chunk, offset, data), new Open(client, chunk, data, offset, 2, true));
+        }
+    }
+
+    static final class ForgetsRefusal extends Base {
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            boolean isFirst = open.containsKey(mutation) && open.get(mutation).missing == 2;
+            super.stored(mutation, ok || isFirst);
+        }
+    }
+
+    static final class ExpectsOpen extends Base {
+        @Override protected void stored(Mutation mutation, boolean ok) {
+            super.stored(mutation, open.get(mutation).ok && ok);
+        }
+    }
 }
