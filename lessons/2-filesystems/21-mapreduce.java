@@ -117,6 +117,7 @@ Sequential.run(new Count(), twoSplits, 1)          // 1: the number of output fi
 class Index implements Job<String> {
     public List<Pair<String>> map(String name, String text) {
         // BEGIN SOLUTION
+        // The word is the key, so all of its documents meet in one call of reduce.
         return Arrays.stream(text.split(" "))
                 .map(word -> new Pair<>(word, name)).toList();
         // END SOLUTION
@@ -124,6 +125,7 @@ class Index implements Job<String> {
 
     public List<String> reduce(String word, List<String> documents) {
         // BEGIN SOLUTION
+        // Names come in any order, once per occurrence. Count documents, not values.
         var each = new TreeSet<>(documents);
         return each.size() > 1 ? List.copyOf(each) : List.of();
         // END SOLUTION
@@ -138,6 +140,8 @@ class Index implements Job<String> {
 
     public int partition(String word, int parts) {
         // BEGIN SOLUTION
+        // Every worker must choose the same part, so use nothing but the arguments. A
+        // char is never negative, and so neither is the remainder.
         return word.charAt(0) % parts;
         // END SOLUTION
     }

@@ -27,13 +27,17 @@ class MyMaster extends Node<Object> {
                 lost(from);                                  // it may have restarted
                 free.add(from);
             }
+            // A worker that was declared dead may only have been cut off.  //: from returns before reference
             case Alive() when !busy.containsKey(from) -> free.add(from);  //: from returns before reference
             //: from crashes
+            // A crash sends no message, so silence is the only sign of it.
             case Silent(NodeId worker) -> lost(worker);
+            // The sender is healthy. Once out of busy, its task is waiting again.  //: from crashes before reference
             case Failed _ -> done(from);                 //: from crashes before reference
             //: always
             case Done(MapTask task) -> {
                 done(from);
+                // The output stays on the worker's disk, so remember who has it.
                 mapped.putIfAbsent(task.number(), from);
             }
             case Done(ReduceTask task) -> {
@@ -43,6 +47,7 @@ class MyMaster extends Node<Object> {
                 if (reduced.size() == parts) send(user, new Finished());
                 //: from files
                 if (reduced.add(task.part())) {              // the first result counts
+                    // A rename is atomic, so no reader sees half a file.
                     send(user, new Rename(task.file(), "out-" + task.part()));
                     if (reduced.size() == parts) send(user, new Finished());
                 }
@@ -58,6 +63,7 @@ class MyMaster extends Node<Object> {
             //: before reference
             default -> { }
         }
+        // Any message may free a worker, or make several tasks ready.
         while (reduced.size() < parts && !free.isEmpty()) {
             Task task = next();
             if (task == null) break;
@@ -80,6 +86,7 @@ class MyMaster extends Node<Object> {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from crashes
+        // Completed reduce tasks stay completed: their files are in shared storage.
         done(worker);
         free.remove(worker);
         mapped.values().removeIf(worker::equals);            // that was on its disk
@@ -88,6 +95,8 @@ class MyMaster extends Node<Object> {
 
     /** A waiting task that can start now, or null if there is none. */
     Task next() {
+        // A task is waiting unless it is completed or taken. So there is no queue to  //: before reference
+        // keep up to date.  //: before reference
         Set<Integer> mapping = new TreeSet<>(), reducing = new TreeSet<>();  //: before reference
         busy.forEach((worker, task) -> {
             //: before reference
@@ -101,10 +110,12 @@ class MyMaster extends Node<Object> {
             return new MapTask(map, parts);
             //: always
         }
+        // A reduce task needs a region of every map task.
         if (mapped.size() < maps) return null;               // the barrier
         for (int part = 0; part < parts; part++) {
             if (reduced.contains(part) || reducing.contains(part)) continue;  //: before reference
             return new ReduceTask(part, mapped, "out-" + part);  //: before files
+            // An earlier execution may have left half a file, so use a new name.  //: from files before reference
             return new ReduceTask(part, mapped, "tmp-" + files++);  //: from files before reference
         }
         return null;

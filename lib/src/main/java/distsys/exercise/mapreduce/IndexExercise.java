@@ -38,13 +38,28 @@ import org.junit.jupiter.api.Order;
         task = "Write `map` and `reduce`. For each word that occurs in at least two documents, list those documents' names in "
                 + "alphabetical order, each once. Leave other words out. Words are separated by single spaces.",
         calls = {"new Pair<>(key, value): one pair for map to return",
-                "List.of(): what reduce returns to leave a word out"})
+                "List.of(): what reduce returns to leave a word out"},
+        rules = {@Rule(value = "An entry lists all the documents that have the word", mutant = "FirstTwo"),
+                @Rule(value = "The names are in alphabetical order", mutant = "AsTheyCome"),
+                @Rule(value = "Each name is listed once", mutant = "Often"),
+                @Rule(value = "A word that is in only one document is left out", mutant = "CountsValues"),
+                @Rule(value = "Only spaces separate words", mutant = "OnlyLetters")})
 @Stage(id = "combine", title = "A combiner", in = IndexStages.class, seeds = 4, checks = {"smallCombined", "combined", "again"},
         task = "Write `combine`. It gets the values that one document produced for a word, and returns those to send. No pair "
-                + "may be sent twice, and the index must not change. All methods must depend only on their arguments.")
+                + "may be sent twice, and the index must not change. All methods must depend only on their arguments.",
+        rules = {@Rule(value = "No pair is sent twice", mutant = "NoCombiner"),
+                @Rule(value = "The index does not change", mutant = "ReduceCombines"),
+                @Rule(value = "map depends only on its arguments", mutant = "Remembers"),
+                @Rule(value = "So does combine", mutant = "SendsOnce"),
+                @Rule(value = "So does reduce", mutant = "KeepsSet")})
 @Stage(id = "partition", title = "Choose the part", in = IndexStages.class, seeds = 4, checks = {"smallPartitioned", "parts"},
         task = "Write `partition`. It returns a number from 0 to `parts - 1`, the same on every worker. Words with the same "
-                + "first letter, even é, share a part. If there are several parts, use more than one.")
+                + "first letter, even é, share a part. If there are several parts, use more than one.",
+        rules = {@Rule(value = "The part is a number from 0 to parts - 1", mutant = "FromOne"),
+                @Rule(value = "It is the same on every worker", mutant = "ByArrival"),
+                @Rule(value = "Words with the same first letter share a part", mutant = "WholeWord"),
+                @Rule(value = "That letter may be é", mutant = "UpToZ"),
+                @Rule(value = "If there are several parts, more than one is used", mutant = "OnePart")})
 public final class IndexExercise implements Exercise {
 
     /** Several begin alike, so that a part has to hold more than one word. Two have a character beyond a to z. */
@@ -59,6 +74,7 @@ public final class IndexExercise implements Exercise {
     private static final int MANY_DOCUMENTS = 130, MANY_WORDS = 1_100;
     /** Up to so many documents are quoted in a report. */
     private static final int QUOTED = 8;
+    private static final String SAME_LETTER = "The first letter is the same, but the part is not.";
 
     /** How many of them are asked for the part of a word. */
     private static final int WORKERS = 6;
@@ -88,11 +104,14 @@ public final class IndexExercise implements Exercise {
     }
 
     static void index(Trial<Job<String>> trial, Map<String, String> documents) {
+        var calls = new WordCalls(trial);
         var values = new TreeMap<String, List<String>>();
         for (String name : inputOrder(trial, documents)) {
-            byWord(mapped(trial.make(), name, documents.get(name))).forEach((word, all) -> add(values, word, all));
+            Map<String, List<String>> here = byWord(mapped(trial.make(), name, documents.get(name)));
+            calls.mapped(documents.get(name), here);
+            here.forEach((word, all) -> add(values, word, all));
         }
-        compare(documents, reduced(trial, values), "");
+        compare(documents, reduced(trial, values, calls), calls, "");
     }
 
     @Order(2)
@@ -110,12 +129,15 @@ public final class IndexExercise implements Exercise {
     }
 
     static void combined(Trial<Job<String>> trial, Map<String, String> documents) {
+        var calls = new WordCalls(trial);
         var values = new TreeMap<String, List<String>>();
         for (String name : inputOrder(trial, documents)) {
             Map<String, List<String>> here = byWord(mapped(trial.make(), name, documents.get(name)));
+            calls.mapped(documents.get(name), here);
             Job<String> job = trial.make();
             here.forEach((word, all) -> {
                 List<String> sent = complete(job.combine(word, copies(all)), "combine(\"" + word + "\", " + all + ")");
+                calls.returned("combine", word, sent);
                 if (all.size() > 1) trial.saw("a word twice in a document");
                 if (sent.size() > new TreeSet<>(sent).size()) {
                     throw broken("The same pair is sent twice.", "The worker that has " + name + " combines " + all + " for “" + word
@@ -124,7 +146,7 @@ public final class IndexExercise implements Exercise {
                 if (!sent.isEmpty()) add(values, word, sent);
             });
         }
-        compare(documents, reduced(trial, values), " if each worker combines its values");
+        compare(documents, reduced(trial, values, calls), calls, " if each worker combines its values");
     }
 
     @Order(3)
@@ -144,34 +166,42 @@ public final class IndexExercise implements Exercise {
         trials.andOnce(IndexExercise::everyLetter).each(trial -> {
             int parts = trial.size();
             var places = new TreeMap<Character, Integer>();                 // of all workers
+            var firstCalls = new TreeMap<Character, Long>();
             for (int worker = 1; worker <= WORKERS; worker++) {
                 Job<String> job = trial.make();
                 var here = new TreeMap<Character, Integer>();
+                var callsHere = new TreeMap<Character, Long>();
                 for (String word : trial.draws(1 + worker).shuffled(WORDS)) {
                     int part = part(job, word, parts);
+                    firstCalls.putIfAbsent(word.charAt(0), trial.lastCall());
+                    callsHere.putIfAbsent(word.charAt(0), trial.lastCall());
                     Integer before = here.putIfAbsent(word.charAt(0), part);
                     if (before == null || before == part) continue;
                     throw broken("Words with the same first letter are in two parts.", "A worker sends one of them to part " + before
-                            + ", and “" + word + "” to part " + part + ".").expected(before, part);
+                            + ", and “" + word + "” to part " + part + ".").expected(before, part)
+                            .becauseOfCall(callsHere.get(word.charAt(0)), "").becauseOfCall(trial.lastCall(), SAME_LETTER);
                 }
                 for (char letter : here.keySet()) {
                     int part = here.get(letter), before = places.getOrDefault(letter, part);
                     places.put(letter, part);
                     if (before == part) continue;
                     throw broken("Two workers disagree.", "Words that begin with “" + letter + "” go to part " + before + " from worker "
-                            + (worker - 1) + ", and worker " + worker + " sends them to part " + part + ".").expected(before, part);
+                            + (worker - 1) + ", and worker " + worker + " sends them to part " + part + ".").expected(before, part)
+                            .becauseOfCall(firstCalls.get(letter), "").becauseOfCall(callsHere.get(letter), SAME_LETTER);
                 }
             }
-            spreads(trial.make(), parts);
+            spreads(trial, trial.make(), parts);
         });
     }
 
     /** One part for all would keep the other promises, and leave the other workers without work. */
-    private static void spreads(Job<String> job, int parts) {
+    private static void spreads(Trial<?> trial, Job<String> job, int parts) {
         int first = part(job, "a", parts);
+        long firstCall = trial.lastCall();
         if (LETTERS.chars().anyMatch(letter -> part(job, Character.toString(letter), parts) != first)) return;
         throw broken("All words are in one part.", "There are " + parts + " parts, and all letters from a to z go to part " + first + ".")
-                .expected("words in several parts", "all in one");
+                .expected("words in several parts", "all in one")
+                .becauseOfCall(firstCall, "").becauseOfCall(trial.lastCall(), "Every other letter went to this part, too.");
     }
 
     /** Each letter with each extreme number of parts, at a new worker and at one that has been asked about other numbers before. */
@@ -181,12 +211,15 @@ public final class IndexExercise implements Exercise {
             Job<String> fresh = trial.make();
             for (char letter : LETTERS.toCharArray()) {
                 String one = String.valueOf(letter), other = letter + "uite-long".repeat(5);
-                int part = part(fresh, one, parts), again = part(busy, other, parts);
+                int part = part(fresh, one, parts);
+                long firstCall = trial.lastCall();
+                int again = part(busy, other, parts);
                 if (part == again) continue;
                 throw broken("Two workers disagree.", "Of " + parts + " parts, a new worker sends “" + one + "” to part " + part
-                        + ". One that has worked on other jobs sends “" + other + "” to part " + again + ".").expected(part, again);
+                        + ". One that has worked on other jobs sends “" + other + "” to part " + again + ".").expected(part, again)
+                        .becauseOfCall(firstCall, "").becauseOfCall(trial.lastCall(), SAME_LETTER);
             }
-            if (parts > 1) spreads(fresh, parts);
+            if (parts > 1) spreads(trial, fresh, parts);
         }
     }
 
@@ -213,7 +246,7 @@ public final class IndexExercise implements Exercise {
             Job<String> busy = trial.make();
             // A worker that keeps its first result for each name or word is found out only by other arguments.
             if (trial.draws(6).chance(0.2)) calls(busy, rotated(documents));
-            for (Call call : calls(busy, documents)) same(call.text, call.on.apply(trial.make()), call.on.apply(busy));
+            for (Call call : calls(busy, documents)) same(trial, call, busy);
         });
     }
 
@@ -247,10 +280,15 @@ public final class IndexExercise implements Exercise {
         return rotated;
     }
 
-    private static void same(String call, List<?> first, List<?> second) {
+    private static void same(Trial<Job<String>> trial, Call call, Job<String> busy) {
+        List<?> first = call.on.apply(trial.make());
+        long firstCall = trial.lastCall();
+        List<?> second = call.on.apply(busy);
         if (Objects.equals(first, second)) return;
-        throw broken("A repeated call gives something else.", "For a worker that has just started, " + call + " gives " + first
-                + ". For one that has worked on all documents before, it gives " + second + ".").expected(first, second);
+        throw broken("A repeated call gives something else.", "For a worker that has just started, " + call.text + " gives " + first
+                + ". For one that has worked on all documents before, it gives " + second + ".").expected(first, second)
+                .becauseOfCall(firstCall, "This worker had just started.")
+                .becauseOfCall(trial.lastCall(), "This worker got the same arguments, but had handled other calls before.");
     }
 
     /** As from another worker: equal to what was sent there, but never the same object. The learner's method may change the list. */
@@ -312,10 +350,11 @@ public final class IndexExercise implements Exercise {
         return pairs;
     }
 
-    private static Map<String, List<String>> reduced(Trial<Job<String>> trial, Map<String, List<String>> values) {
+    private static Map<String, List<String>> reduced(Trial<Job<String>> trial, Map<String, List<String>> values, WordCalls calls) {
         var index = new TreeMap<String, List<String>>();
         values.forEach((word, documents) -> {
             List<String> entry = complete(trial.make().reduce(word, copies(documents)), "reduce(\"" + word + "\", " + documents + ")");
+            calls.returned("reduce", word, entry);
             if (!entry.isEmpty()) index.put(word, entry);
         });
         return index;
@@ -328,7 +367,7 @@ public final class IndexExercise implements Exercise {
         return List.copyOf(given);
     }
 
-    private static void compare(Map<String, String> documents, Map<String, List<String>> index, String how) {
+    private static void compare(Map<String, String> documents, Map<String, List<String>> index, WordCalls calls, String how) {
         var right = new TreeMap<String, List<String>>();
         documents.forEach((name, text) -> Arrays.stream(text.split(" ")).distinct().forEach(word -> add(right, word, List.of(name))));
         right.values().removeIf(names -> names.size() < 2);
@@ -339,7 +378,9 @@ public final class IndexExercise implements Exercise {
             if (got.equals(expected)) continue;
             String input = documents.size() <= QUOTED ? "The documents are " + documents
                     : "There are " + documents.size() + " documents, of which “novel” has more than " + MANY_WORDS + " words";
-            throw broken("The index is wrong.", "For “" + word + "” it has " + got + how + ". " + input + ".").expected(expected, got);
+            var wrong = broken("The index is wrong.",
+                    "For “" + word + "” it has " + got + how + ". " + input + ".").expected(expected, got);
+            throw calls.explain(wrong, word, expected);
         }
     }
 }

@@ -17,11 +17,13 @@ import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.see.Shown;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -46,26 +48,58 @@ import org.junit.jupiter.api.Order;
                 "free.pollFirst(): takes a worker out of free, and returns it",
                 "new MapTask(number, parts): a task to send to a worker",
                 "new ReduceTask(part, mapped, \"out-\" + part): a task that appends its result to that file",
-                "send(user, new Finished()): ends the job"})
-@Stage(id = "crashes", title = "Dead workers", in = MasterStages.class, seeds = 1, checks = {"deadWorker", "failedFetch", "healthyWorker"},
+                "send(user, new Finished()): ends the job"},
+        rules = {@Rule(value = "Every free worker gets a waiting task", mutant = "InRounds"),
+                @Rule(value = "It gets only one", mutant = "AllAtOnce"),
+                @Rule(value = "A running task is not waiting", mutant = "Twice"),
+                @Rule(value = "Reduce tasks wait until all map tasks are completed", mutant = "ReducesEarly"),
+                @Rule(value = "The user gets Finished", mutant = "NeverDone"),
+                @Rule(value = "By then, every part has its final name", mutant = "Hasty"),
+                @Rule(value = "Other messages are ignored", mutant = "RejectsHeartbeats")})
+@Stage(id = "crashes", title = "Dead workers", in = MasterStages.class, seeds = 1,
+        checks = {"deadWorker", "idleDeath", "failedFetch", "healthyWorker"},
         task = "Workers now crash and stay down. After 20 seconds without a message from one, call `lost`: it gets no more "
                 + "tasks, and its running task and completed map tasks must be redone. On `Failed`, free the sender.",
         calls = {"Alive(): a worker's heartbeat, every five seconds",
                 "after(seconds(20), new Silent(worker)): starts or restarts that timer",
                 "mapped.values().removeIf(worker::equals): removes all of that worker's entries",
-                "Failed(task): the sender could not fetch a region, and gave up its reduce task"})
-@Stage(id = "files", title = "Complete files", in = MasterStages.class, seeds = 1, checks = {"halfWritten"},
+                "Failed(task): the sender could not fetch a region, and gave up its reduce task"},
+        rules = {@Rule(value = "A worker is dead after 20 seconds of silence", mutant = "Sluggish"),
+                @Rule(value = "It is not dead any sooner", mutant = "AlmostPatient"),
+                @Rule(value = "It gets no more tasks", mutant = "DeadStaysFree"),
+                @Rule(value = "Its running task is redone", mutant = "KeepsTask"),
+                @Rule(value = "Its completed map tasks are redone", mutant = "KeepsMaps"),
+                @Rule(value = "Those of other workers are not", mutant = "RedoesAllMaps"),
+                @Rule(value = "Failed frees its sender", mutant = "IgnoresFailed")})
+@Stage(id = "files", title = "Complete files", in = MasterStages.class, seeds = 1, checks = {"halfWritten", "newNames"},
         task = "A worker can crash with its file half written. Give every execution of a reduce task a new temporary file name. "
                 + "At the first `Done` for a part, rename that file, before you send any `Finished`.",
-        calls = {"send(user, new Rename(task.file(), \"out-\" + task.part())): gives the file its final name, atomically"})
+        calls = {"send(user, new Rename(task.file(), \"out-\" + task.part())): gives the file its final name, atomically"},
+        rules = {@Rule(value = "A file gets its final name only by a rename", mutant = "NoRename"),
+                @Rule(value = "Every execution gets a new file name", mutant = "OneFile"),
+                @Rule(value = "That holds even if the same worker tries again", mutant = "NamesByWorker")})
 @Stage(id = "returns", title = "Workers return", in = MasterStages.class, checks = {"restarted", "reconnected", "crashes", "whole"},
         task = "A worker that sends `Started` again is free, but has lost its task and map output. One that was declared dead "
-                + "may send `Alive`, `Done` or `Failed`: take it back. A heartbeat must not free a busy worker.")
-@Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2, checks = {"straggler", "slow"},
+                + "may send `Alive`, `Done` or `Failed`: take it back. A heartbeat must not free a busy worker.",
+        rules = {@Rule(value = "A worker that sends Started again is free", mutant = "OnlyOnce"),
+                @Rule(value = "It has lost its task", mutant = "KeepsTaskOnRestart"),
+                @Rule(value = "It has lost its map output", mutant = "KeepsMapsOnRestart"),
+                @Rule(value = "A worker that was declared dead may send Alive", mutant = "NeverTakesBack"),
+                @Rule(value = "It may send Done", mutant = "DoneOnlyIfBusy"),
+                @Rule(value = "It may send Failed", mutant = "FailedOnlyIfBusy"),
+                @Rule(value = "A heartbeat does not free a busy worker", mutant = "ReturnsAgainAndAgain")})
+@Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2, checks = {"straggler", "onlySlow", "slow"},
         task = "When a task has run for 60 seconds, give it to one more worker, as soon as one is free. The first result counts. "
                 + "The slow worker stays busy, and keeps its map output.",
         calls = {"after(seconds(60), new Late(worker)): a timer for the task that this worker has just been given",
-                "cancel(new Late(worker)): stops that timer"})
+                "cancel(new Late(worker)): stops that timer"},
+        rules = {@Rule(value = "A task that has run for 60 seconds gets a backup", mutant = "Hesitant"),
+                @Rule(value = "It gets none before that", mutant = "Eager"),
+                @Rule(value = "It goes to only one more worker", mutant = "BackupsForAll"),
+                @Rule(value = "It starts as soon as a worker is free", mutant = "OneChance"),
+                @Rule(value = "Only the first result counts", mutant = "CountsReports"),
+                @Rule(value = "The slow worker stays busy", mutant = "FreesTheSlow"),
+                @Rule(value = "It keeps its map output", mutant = "DropsSlowOutput")})
 public final class MasterExercise implements Exercise {
 
     private static final String GAVE = "did your master give a worker a task";
@@ -92,6 +126,11 @@ public final class MasterExercise implements Exercise {
                 new Description.Cards(null, null, null, rows), new Description.Messages(labels, List.of(), routine, List.of(), null),
                 new Description.Places(List.of(), Map.of(), List.of(), Map.of("n0", "master", "n1", "user")),
                 Description.NONE.focus(), List.of());
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        // An answer that throws has no marks; the line that threw says more than a picture.
+        return marks.isEmpty() ? null : WorkerLanes.of(failing);
     }
 
     private static Description.Row row(String label, String value) {
@@ -122,7 +161,8 @@ public final class MasterExercise implements Exercise {
                 if (done.size() >= i && done.get(i - 1).seq() < next.seq()) continue;
                 throw broken("A worker got a task while it had one.", "At " + Times.text(next.time()) + " " + next.to() + " got "
                         + Tasks.name(next) + ", and it had not yet done all that it had been given before.")
-                        .upTo(shift.trace(), given.get(i - 1), next);
+                        .upTo(shift.trace(), given.get(i - 1), next)
+                        .expected("one task at a time", "two").because(next, next.to() + " had not yet reported its previous task.");
             }
         });
     }
@@ -165,9 +205,12 @@ public final class MasterExercise implements Exercise {
             if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
             Event before = known.putIfAbsent(Tasks.name(e), e);
             if (before == null) continue;
-            throw broken("A task was given out twice.", "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
+            var wrong = broken("A task was given out twice.",
+                    "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
                     + before.to() + " had got it at " + Times.text(before.time())
-                    + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e);
+                    + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e)
+                    .expected("one execution", "two");
+            throw new MasterStory(shift).repeated(wrong, before, e);
         }
         noneIdle(shift, shift.tasks().given().getFirst());
         for (Event e : shift.tasks().done()) noneIdle(shift, e);
@@ -179,8 +222,10 @@ public final class MasterExercise implements Exercise {
         String task = shift.tasks().waiting(from, to);
         NodeId worker = task.isEmpty() ? null : shift.tasks().idle(from, to);
         if (worker == null) return;
-        throw broken("A worker is idle while there is a task for it.", "At " + Times.text(from) + " " + worker + " had no task, and " + task
+        var wrong = broken("A worker is idle while there is a task for it.",
+                "At " + Times.text(from) + " " + worker + " had no task, and " + task
                 + " was waiting. One second later nothing had changed.").upTo(shift.trace(), shift.trace().lastBy(to));
+        throw new MasterStory(shift).idle(wrong, worker, from, to, task);
     }
 
     @Order(3)
@@ -237,7 +282,7 @@ public final class MasterExercise implements Exercise {
     }
 
     /** Only what is lost is done again. Failed does not say which source was missing, so after it a master may distrust all of them. */
-    private static void isNeeded(Shift shift, Event given) {
+    static void isNeeded(Shift shift, Event given) {
         Event renamed = shift.tasks().renamed(given), mapped = shift.tasks().mapped(given);
         boolean isKept = mapped != null && !shift.hadFault(mapped.from(), given.time()) && !shift.tasks().anyFailed(given);
         if (renamed == null && !isKept) return;
@@ -245,7 +290,10 @@ public final class MasterExercise implements Exercise {
                 + ", and had neither crashed nor been cut off."
                 : "the master had renamed its result at " + Times.text(renamed.time()) + ", and a shared file survives a crash.";
         throw broken("A task is done again although nothing of it was lost.", "At " + Times.text(given.time()) + " " + given.to() + " got "
-                + Tasks.name(given) + ". But " + why).upTo(shift.trace(), isKept ? mapped : renamed, given);
+                + Tasks.name(given) + ". But " + why).upTo(shift.trace(), isKept ? mapped : renamed, given)
+                .expected("no new execution", "one at " + given.to())
+                .because(isKept ? mapped : renamed, "This result of " + Tasks.name(given) + " was not lost.")
+                .because(given, given.to() + " got that task again.");
     }
 
     @Order(4)
@@ -305,13 +353,17 @@ public final class MasterExercise implements Exercise {
                 if (shift.tasks().hasFailed(task, before.time(), e.time())) continue;
                 if (shift.tasks().given().stream().anyMatch(first -> first.seq() < before.seq() && Tasks.name(first).equals(task)
                         && !shift.tasks().hasFailed(task, first.time(), e.time()))) {
-                    throw broken("A late task was given to several more workers.", "At " + Times.text(before.time()) + " " + before.to()
+                    var wrong = broken("A late task was given to several more workers.",
+                            "At " + Times.text(before.time()) + " " + before.to()
                             + " got " + task + " as a backup, and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                             .expected("one more worker", "at least two").upTo(shift.trace(), before, e);
+                    throw new MasterStory(shift).repeated(wrong, before, e).because(before, "This was already a backup.");
                 }
-                throw broken("A task was given out again too early.", "At " + Times.text(before.time()) + " " + before.to() + " got " + task
+                var wrong = broken("A task was given out again too early.",
+                        "At " + Times.text(before.time()) + " " + before.to() + " got " + task
                         + ", and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                         .expected("a minute in between", Times.text(e.time() - before.time())).upTo(shift.trace(), before, e);
+                throw new MasterStory(shift).repeated(wrong, before, e);
             }
             var overdue = shift.tasks().overdue(shift.finished().toNanos(), IDLE, (e, at) -> at - e.time() >= LATE + SLACK
                     && shift.tasks().given().stream().noneMatch(other -> other.seq() < e.seq() && Tasks.name(other).equals(Tasks.name(e))));
@@ -321,8 +373,13 @@ public final class MasterExercise implements Exercise {
 
     private static Violation waits(String headline, Shift shift, Tasks.Overdue overdue, String why) {
         Event given = overdue.given(), beat = overdue.heartbeat();
-        return broken(headline, "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
-                + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat);
+        var wrong = broken(headline, "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
+                + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat)
+                .expected("the task for a free worker",
+                "no new execution");
+        return new MasterStory(shift).silence(wrong, given.to(), beat.time())
+                .because(given, MasterStory.assignment(given)).because(beat, beat.from() + " was free.")
+                .overdue(given.time(), beat.time(), Tasks.name(given) + " was neither completed nor given to another worker");
     }
 
     private static Shift complete(Trial<Node<?>> trial, World world, Duration by) {
@@ -334,7 +391,7 @@ public final class MasterExercise implements Exercise {
     }
 
     /** The run, if its result was complete when the master said so, and that was by this time. */
-    private static Shift complete(Trial<Node<?>> trial, Shift shift, Duration by) {
+    static Shift complete(Trial<Node<?>> trial, Shift shift, Duration by) {
         if (!shift.tasks().given().isEmpty()) trial.acted();
         if (shift.isEndless()) {
             throw broken("The nodes talk without end.", "After " + shift.trace().total() + " events, at " + Times.text(shift.trace().end())
@@ -343,11 +400,11 @@ public final class MasterExercise implements Exercise {
         Duration finished = shift.finished();
         if (finished == null || finished.compareTo(by) > 0) {
             String said = finished == null ? "never said" : "said only at " + Times.text(finished);
-            throw broken(finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
-                    + " the result should be complete; the master " + said
-                    + " that it is." + reason(shift))
-                            .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
-                            .in(shift.trace());
+            var wrong = broken(finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
+                    + " the result should be complete; the master " + said + " that it is.")
+                    .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
+                    .in(shift.trace());
+            throw new MasterStory(shift).stalled(wrong, by.toNanos());
         }
         hasAllFiles(shift);
         return shift;
@@ -359,10 +416,11 @@ public final class MasterExercise implements Exercise {
         for (Version v : shift.versions()) if (v.at().compareTo(finished) <= 0) there.put(v.file(), v);
         for (String file : shift.files()) {
             if (there.containsKey(file)) continue;
-            throw broken("A part of the result is missing.", "The master said at " + Times.text(finished)
+            var wrong = broken("A part of the result is missing.", "The master said at " + Times.text(finished)
                     + " that the result is complete, and "
                     + file + " is not there.").expected(shift.right(file), "no file")
                     .upTo(shift.trace(), shift.trace().lastBy(finished.toNanos()));
+            throw new MasterStory(shift).missingFile(wrong, file);
         }
         there.values().forEach(v -> wrong(shift, v));
     }
@@ -371,16 +429,10 @@ public final class MasterExercise implements Exercise {
         List<Pair<Integer>> right = shift.right(version.file());
         if (version.lines().equals(right)) return;
         String what = right == null ? ", but there is no such part." : ". On one machine it would have " + right + ".";
-        throw broken("The result is wrong.", "At " + Times.text(version.at()) + " " + version.file() + " had " + version.lines() + what)
+        var wrong = broken("The result is wrong.",
+                "At " + Times.text(version.at()) + " " + version.file() + " had " + version.lines() + what)
                 .expected(right == null ? "no such file" : right, version.lines())
                 .upTo(shift.trace(), shift.trace().lastBy(version.at().toNanos()));
-    }
-
-    /** What may have held up the job: a task whose input is lost, or the last one that was given out. */
-    private static String reason(Shift shift) {
-        String lost = shift.tasks().lost();
-        if (!lost.isEmpty() || shift.tasks().given().isEmpty()) return lost;
-        Event last = shift.tasks().given().getLast();
-        return " The last task that it gave out was " + Tasks.name(last) + ", to " + last.to() + " at " + Times.text(last.time()) + ".";
+        throw new MasterStory(shift).wrongFile(wrong, version.file(), version.at().toNanos());
     }
 }

@@ -58,6 +58,19 @@ final class MasterStages {
                 "n2 crashed during its reduce task, and its last heartbeat was at 10 s."));
     }
 
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "n3 crashes while it is free. What do `free` and `mapped` hold after its timer has expired?",
+            "A dead worker is not free. The other workers still have their map output.",
+            "`lost` must leave the worker in neither `free` nor `busy`, and remove only its own entries from `mapped`."})
+    @DisplayName("A dead worker gets no more tasks, and only its own map output is lost")
+    void idleDeath(Trials<Node<?>> trials) {
+        trials.each(trial -> {
+            var shift = new Shift(trial, Plan.diesIdle());
+            Assignments.avoidTheDead(shift);
+            Assignments.areNeeded(complete(trial, shift, Shift.END));
+        });
+    }
+
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
             "n3 waits 30 seconds for a region from n2, which has crashed. What does it send then, and what does your master "
                     + "do?",
@@ -91,6 +104,15 @@ final class MasterStages {
         });
     }
 
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "A reduce task runs for the second time. Which file does each execution get?",
+            "The same worker may get the same part again, so these two do not make a name unique.",
+            "In `next`, take the name from a counter: `\"tmp-\" + files++`."})
+    @DisplayName("Every execution of a reduce task gets a new file name")
+    void newNames(Trials<Node<?>> trials) {
+        trials.each(trial -> Assignments.haveNewFiles(complete(trial, Plan.diesBeforeShuffle())));
+    }
+
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
             "n2 is down for only two seconds, so no timer expires. What do `busy` and `mapped` say about it afterwards?",
             "`Started` means that the worker has no task and no map output. Its half-written shared file still exists.",
@@ -102,15 +124,19 @@ final class MasterStages {
     }
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
-            "n2 is cut off for over 20 seconds, but never crashes. What is its first message afterwards?",
-            "It will not send `Started` again. `Alive` or `Done` from a forgotten worker must make it free.",
+            "A worker is cut off for over 20 seconds, but never crashes. What is its first message afterwards?",
+            "It will not send `Started` again. `Alive`, `Done` or `Failed` from a forgotten worker must make it free, but a "
+                    + "heartbeat must not free a busy one.",
             "On `Alive`, add the sender to `free` unless it is in `busy`. On `Done`, take the task from the message, since "
                     + "`busy` may have no entry for the sender."})
     @DisplayName("A worker that was wrongly declared dead gets tasks again")
     void reconnected(Trials<Node<?>> trials) {
         trials.each(trial -> {
-            complete(trial, Plan.shortOutage());
+            var shift = new Shift(trial, Plan.shortOutage());
+            Assignments.avoidTheBusy(shift, Duration.ofSeconds(39));
+            complete(trial, shift, Shift.END);
             complete(trial, Plan.doneFromTheDead());
+            complete(trial, Plan.failedFromTheDead());
         });
     }
 
@@ -123,5 +149,18 @@ final class MasterStages {
     void straggler(Trials<Node<?>> trials) {
         Duration joined = Duration.ofMillis(5_300);
         trials.each(trial -> Deadlines.backsUp(complete(trial, Plan.stragglers(1, joined.toMillis())), 1, MasterExercise.LATE, joined));
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "n2 needs over a minute for its reduce task. What does your master change when that minute is up?",
+            "A slow worker is neither dead nor free. Only its task counts as waiting again.",
+            "On `Late`, add the worker to `late`, and call neither `done` nor `lost`."})
+    @DisplayName("A slow worker stays busy, and keeps its map output")
+    void onlySlow(Trials<Node<?>> trials) {
+        trials.each(trial -> {
+            Shift shift = complete(trial, Plan.slowReducer());
+            Assignments.avoidTheBusy(shift, Duration.ZERO);
+            Assignments.areNeeded(shift);
+        });
     }
 }

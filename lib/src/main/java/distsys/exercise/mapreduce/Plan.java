@@ -67,6 +67,24 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
         return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(5_500), null, FIRST)));
     }
 
+    /** The same, but n3 is declared dead while it waits. Its next message is Failed, at about 36 s. */
+    static Plan failedFromTheDead() {
+        var faults = new ArrayList<>(diesBeforeShuffle().faults());
+        faults.add(new Fault.Cut(ms(9_000), ms(33_000), List.of(0), List.of(FIRST + 1), false));
+        return new Plan(2, input(2, LARGE), 2, faults);
+    }
+
+    /** n2 needs 45 s for its map task. n3 and n4 complete the other two, and n3 crashes while no task is waiting. */
+    static Plan diesIdle() {
+        return new Plan(3, input(3, 4), 1, List.of(slowAtFirst(FIRST, 900), join(2_000, FIRST + 1), join(2_000, FIRST + 2),
+                new Fault.Crash(ms(10_000), null, FIRST + 1)));
+    }
+
+    /** n2 completes the map task, and then needs minutes for the reduce task. n3 joins in time for the backup. */
+    static Plan slowReducer() {
+        return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Straggler(ms(3_000), ms(50_000), FIRST, 8)));
+    }
+
     /** n2 crashes between the two halves of its file, which are due at 26 s and 28 s. */
     static Plan diesWriting() {
         return new Plan(2, input(1, LARGE), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(27_500), null, FIRST)));

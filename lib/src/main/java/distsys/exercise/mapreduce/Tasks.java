@@ -4,7 +4,6 @@ import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
-import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +23,9 @@ final class Tasks {
 
     /** A task that should have gone to a free worker: how it was last given out, and the heartbeat of that worker. */
     record Overdue(Event given, Event heartbeat) {}
+
+    /** A reduce task was to fetch the output of a map task, which had been lost in a crash. */
+    record Loss(Event reduce, String map, Event crash) {}
 
     private final Trace trace;
     private final List<NodeId> workers;
@@ -156,8 +158,12 @@ final class Tasks {
                 .collect(Collectors.toSet());
     }
 
-    /** A sentence on the first reduce task that was to fetch something lost in a crash; empty if there is none. */
-    String lost() {
+    boolean areMapsDone(long by) {
+        return names(done, by).containsAll(maps);
+    }
+
+    /** The first of the run; null if there is none. */
+    Loss lost() {
         for (Event reduce : given) {
             if (!reduce.type().equals("ReduceTask") || !reduce.message().has("sources")) continue;
             for (String source : sources(reduce)) {
@@ -169,11 +175,10 @@ final class Tasks {
                         && trace.event(e.cause()).seq() > crash.seq() && e.seq() < reduce.seq())) {
                     continue;
                 }
-                return " " + reduce.to() + " got " + name(reduce) + " at " + Times.text(reduce.time()) + ", and was to fetch the output of "
-                        + map + " from " + parts[1] + ". But " + parts[1] + " had lost it in a crash at " + Times.text(crash.time()) + ".";
+                return new Loss(reduce, map, crash);
             }
         }
-        return "";
+        return null;
     }
 
     private static List<String> sources(Event reduce) {

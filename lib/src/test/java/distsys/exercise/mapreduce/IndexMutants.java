@@ -250,4 +250,29 @@ final class IndexMutants {
             return List.of(documents.getFirst());
         }
     }
+
+    // Each of the following breaks one rule of a stage.
+
+    static final class FirstTwo extends Base {
+        @Override public List<String> reduce(String word, List<String> documents) {
+            return super.reduce(word, documents).stream().limit(2).toList();
+        }
+    }
+
+    static final class SendsOnce extends Base {
+        private final Set<String> sent = new TreeSet<>();
+
+        @Override public List<String> combine(String word, List<String> documents) {
+            return documents.stream().filter(name -> sent.add(word + " " + name)).toList();
+        }
+    }
+
+    static final class ByArrival extends Base {
+        private final Map<Character, Integer> numbers = new TreeMap<>();
+
+        @Override public int partition(String word, int parts) {
+            numbers.putIfAbsent(word.charAt(0), numbers.size());
+            return numbers.get(word.charAt(0)) % parts;
+        }
+    }
 }
