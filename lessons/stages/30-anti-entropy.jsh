@@ -26,13 +26,18 @@ class Gossiper extends Node<Sync> {
     void call() {
         throw new UnsupportedOperationException("not written yet");  //: before pull
         //: from pull
+        // Versions are enough to find the differences, and smaller than values. Death
+        // certificates count too, or peers would keep sending them.
         var versions = new TreeMap<String, Item.Version>();
         items.forEach((key, item) -> versions.put(key, item.version()));
+        // Random calls spread news in about log N rounds, and rely on no one node.
         send(anyPeer(), new Digest(versions));
         //: always
     }
 
     void write(String key, Object value) {
+        // One above the old number beats what it replaces, whatever the clocks say. A
+        // deletion is stored too, or a peer would bring the old value back.
         Item old = items.get(key);
         items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
     }
@@ -40,6 +45,7 @@ class Gossiper extends Node<Sync> {
     void compare(NodeId from, SortedMap<String, Item.Version> theirs) {
         throw new UnsupportedOperationException("not written yet");  //: before pull
         //: from pull
+        // Go through our own items: the digest cannot name keys that its sender lacks.
         var newer = new TreeMap<String, Item>();
         items.forEach((key, item) -> {
             //: from pull before reference
@@ -49,12 +55,14 @@ class Gossiper extends Node<Sync> {
             }
         //: from pull
         });
+        // Most calls find no difference, and should cost only the digest.  //: from pull before reference
         if (!newer.isEmpty()) send(from, new Items(newer, List.of()));  //: from pull before reference
         //: always
     }
 
     void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
         //: before reference
+        // Compare on arrival: a client may have written while these were in flight.
         theirs.forEach((key, item) -> {
             if (item.isNewerThan(items.get(key))) items.put(key, item);
         });

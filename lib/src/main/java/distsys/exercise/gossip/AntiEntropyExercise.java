@@ -1,5 +1,10 @@
 package distsys.exercise.gossip;
 
+import static distsys.exercise.gossip.Exchanges.endingAt;
+import static distsys.exercise.gossip.Exchanges.naming;
+import static distsys.exercise.gossip.Exchanges.received;
+import static distsys.exercise.gossip.Exchanges.sent;
+import static distsys.exercise.gossip.Exchanges.showing;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.exercise.gossip.Town.Fate;
@@ -18,7 +23,9 @@ import distsys.see.view.Description;
 import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -29,22 +36,43 @@ import org.junit.jupiter.api.Order;
                 + "the database, and digests grow with it. The paper has dormant death certificates for the one, "
                 + "and Merkle trees help with the other.",
         visible = @Runs(seeds = 30, length = 4, nodes = {3, 6, 10}), submission = @Runs(seeds = 200, length = 6, nodes = {3, 6, 10}))
-@Stage(id = "versions", title = "The newer wins", in = AntiEntropyStages.class, seeds = 1, checks = {"keepsNewer"},
+@Stage(id = "versions", title = "The newer wins", in = AntiEntropyStages.class, seeds = 1, checks = {"keepsNewer", "numbersWrites"},
         task = "In `write`, store an item by this node, numbered one above the key's old item, or 1 if there is none. In `take`, keep "
                 + "each received item that is newer than yours. Ignore `wanted` for now.",
         calls = {"new Item(value, number, id()): a value and its version, written by this node",
                 "item.number(): the item's version number",
-                "item.isNewerThan(other): compares their versions; true if other is null"})
-@Stage(id = "pull", title = "Pull", in = AntiEntropyStages.class, seeds = 3, checks = {"spreads", "newest", "deleted", "agree", "frugal"},
+                "item.isNewerThan(other): compares their versions; true if other is null"},
+        rules = {@Rule(value = "A write stores an item by this node", mutant = "KeepsWriter"),
+                @Rule(value = "Its number is one above that of the old item", mutant = "ByTheClock"),
+                @Rule(value = "That holds after a deletion", mutant = "ForgetsDeath"),
+                @Rule(value = "It holds if the value stays the same", mutant = "SkipsSameValue"),
+                @Rule(value = "A deletion stores an item, too", mutant = "Removes"),
+                @Rule(value = "A key's first number is 1", mutant = "FromZero"),
+                @Rule(value = "A received item is kept only if it is newer", mutant = "TakesAll"),
+                @Rule(value = "It may be newer only by its writer", mutant = "NoTieBreak"),
+                @Rule(value = "Each item of a message counts", mutant = "TakesFirst")})
+@Stage(id = "pull", title = "Pull", in = AntiEntropyStages.class, seeds = 3,
+        checks = {"spreads", "replies", "callsAtRandom", "newest", "deleted", "agree", "frugal"},
         task = "In `call`, send a random peer a digest of all your versions, including death certificates. In `compare`, reply with "
                 + "your items that are newer than the digest's, or missing from it. Send no empty reply.",
         calls = {"send(anyPeer(), new Digest(versions)): calls a random peer; versions is a TreeMap<String, Item.Version>",
                 "item.version().compareTo(version): positive if the item is newer, negative if it is older",
-                "send(from, new Items(newer, List.of())): replies; newer is a new TreeMap<String, Item>"})
-@Stage(id = "push-pull", title = "Push-pull", checks = {"bothWays", "frugal", "mixes"},
+                "send(from, new Items(newer, List.of())): replies; newer is a new TreeMap<String, Item>"},
+        rules = {@Rule(value = "A node calls a random peer", mutant = "RoundRobin"),
+                @Rule(value = "It calls only one in each round", mutant = "CallsAll"),
+                @Rule(value = "The digest has all versions, including death certificates", mutant = "DigestOfTheLiving"),
+                @Rule(value = "The reply has all items that are newer than the digest's", mutant = "HidesDeaths"),
+                @Rule(value = "It has those that are missing from the digest", mutant = "KnownOnly"),
+                @Rule(value = "It has no others", mutant = "SendsTheRest"),
+                @Rule(value = "No empty reply is sent", mutant = "AlwaysAnswers")})
+@Stage(id = "push-pull", title = "Push-pull", in = AntiEntropyStages.class, checks = {"bothWays", "endsExchange", "frugal", "mixes"},
         task = "Make one call repair both nodes. In `compare`, also ask for the keys that you lack or that are newer in the digest. "
                 + "In `take`, send back the `wanted` items. Never send `Items` with both parts empty.",
-        calls = {"new Items(newer, wanted): also asks for the keys in wanted, a List<String>"})
+        calls = {"new Items(newer, wanted): also asks for the keys in wanted, a List<String>"},
+        rules = {@Rule(value = "A node asks for the keys that it lacks", mutant = "WantsOnlyKnown"),
+                @Rule(value = "It asks for those that are newer in the digest", mutant = "WantsByNumber"),
+                @Rule(value = "The wanted items are sent back", mutant = "NeverSendsBack"),
+                @Rule(value = "Items is never sent with both parts empty", mutant = "Acknowledges")})
 public final class AntiEntropyExercise implements Exercise {
 
     @Override public Description view() {
@@ -81,24 +109,32 @@ public final class AntiEntropyExercise implements Exercise {
             var met = Encounter.of(trial);
             if (!met.happened()) {
                 throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
-                        "In 2.9 s it did not send its only peer a Digest.").expected("a Digest every second", "none").in(met.trace());
+                        "In 2.9 s it did not send its only peer a Digest.").expected("a Digest every second", "none").in(met.trace())
+                        .overdue(0, Duration.ofMillis(2_900).toNanos(), "n0 sent n1 no Digest");
             }
             trial.saw(met.wasCalled() ? "a call to your node" : "a call from your node");
             String who = met.wasCalled() ? "n1 sent your node its digest" : "Your node sent n1 its digest, and n1 answered with Items";
+            Predicate<Event> request = received(0, met.wasCalled() ? "Digest" : "Items");
             if (!met.owed().isEmpty()) {
-                throw broken("The other node still lacks something.", who + ". 0.4 s later n1 has not been sent what it lacked of "
+                var wrong = broken("The other node still lacks something.", who + ". 0.4 s later n1 has not been sent what it lacked of "
                         + met.owed() + ".")
                         .expected("items of " + met.owed(), "none").in(met.trace());
+                throw endingAt(wrong, request, "n1 needed n0's items of " + met.owed() + ", and did not get them.");
             }
             if (!met.missed().isEmpty()) {
-                throw broken("Your node still lacks something.", who + ". 0.4 s later your node does not have the newest of "
+                var wrong = broken("Your node still lacks something.", who + ". 0.4 s later your node does not have the newest of "
                         + met.missed() + ".")
                         .expected("the newest of " + met.missed(), "something older, or nothing").in(met.trace());
+                wrong = showing(showing(wrong, request, 1, "n0 needed n1's items of " + met.missed() + "."), received(0, "Items"), 1, "");
+                throw endingAt(wrong, received(0, "Read").and(naming(met.missed().getFirst())),
+                        "The exchange was over, and n0 lacked the newest item of this key.");
             }
             if (!met.undone().isEmpty()) {
-                throw broken("An old item has replaced a newer one.", "While n1's Items were on their way, a client wrote " + met.undone()
+                var wrong = broken("An old item has replaced a newer one.",
+                        "While n1's Items were on their way, a client wrote " + met.undone()
                         + " at your node. The Items hold something older, and your node replaced the newer item with it.")
                         .expected("the newest of " + met.undone(), "what n1 sent").in(met.trace());
+                throw endingAt(wrong, received(0, "Items"), "These items of " + met.undone() + " were older than n0's own.");
             }
         });
     }
@@ -132,10 +168,11 @@ public final class AntiEntropyExercise implements Exercise {
 
     private static Violation wrong(String headline, Town town, Story story, int node) {
         Event write = town.written(story);
-        return broken(headline, "At " + Times.text(write.time()) + " a client " + (story.last() == null ? "deleted " + story.key()
+        var wrong = broken(headline, "At " + Times.text(write.time()) + " a client " + (story.last() == null ? "deleted " + story.key()
                 : "set " + story.key() + " to " + story.last()) + " at " + write.node() + ". At "
                 + Times.text(Town.END.toNanos()) + " n" + node + " says " + town.said(node, story.key()) + ".")
                 .expected(story.last(), town.said(node, story.key())).in(town.trace(), write);
+        return Exchanges.ofKey(wrong, story.key(), node, "This read should have returned " + story.last() + ".");
     }
 
     @Order(3)
@@ -179,12 +216,13 @@ public final class AntiEntropyExercise implements Exercise {
                 int node = town.differs(story.key(), first);
                 if (first != null && node < 0) continue;
                 Event write = town.written(story);
-                throw broken("The copies differ forever.", "At " + Times.text(write.time()) + " two clients wrote " + story.key()
+                var wrong = broken("The copies differ forever.", "At " + Times.text(write.time()) + " two clients wrote " + story.key()
                         + " at two nodes. Half a minute later n0 "
                         + "says " + town.said(0, story.key()) + (node < 0 ? "." : ", and n" + node + " says "
                                 + town.said(node, story.key()) + "."))
                         .expected("the same value everywhere", town.said(0, story.key()) + " and "
                                 + town.said(Math.max(node, 0), story.key())).in(town.trace(), write);
+                throw Exchanges.ofKey(wrong, story.key(), Math.max(node, 0), "The read at n0 gave " + town.said(0, story.key()) + ".");
             }
         });
     }
@@ -204,9 +242,11 @@ public final class AntiEntropyExercise implements Exercise {
         trials.ifNever("did one of your nodes call another").each(trial -> {
             var met = Encounter.of(trial);
             if (!met.surplus().isEmpty()) {
-                throw broken("Items are sent that no node needs.", "Your node knew which versions n1 has, and sent it items of "
+                var wrong = broken("Items are sent that no node needs.", "Your node knew which versions n1 has, and sent it items of "
                         + met.surplus() + ", which n1 has in the same version or a later one.")
                         .expected("only newer items", "items of " + met.surplus()).in(met.trace());
+                throw endingAt(wrong, sent(0, "Items").and(naming(met.surplus().getFirst())),
+                        "n1 already had " + met.surplus() + " in the same version or a later one.");
             }
             var town = Town.of(trial);
             if (town.trace().events().stream().anyMatch(e -> e.type().equals("Digest"))) trial.acted();
@@ -215,7 +255,8 @@ public final class AntiEntropyExercise implements Exercise {
             throw broken("Items are sent that no node needs.", "The last write was at " + Times.text(town.lastWrite().toNanos()) + ". At "
                     + Times.text(sent.time()) + " " + sent.node() + " still sends " + sent.to() + " Items.").expected("no Items",
                             "Items")
-                    .in(town.trace(), sent);
+                    .in(town.trace(), sent)
+                    .because(sent, "No client had written anything since " + Times.text(town.lastWrite()) + ".");
         });
     }
 
@@ -245,21 +286,27 @@ public final class AntiEntropyExercise implements Exercise {
                 throw broken("One node calls all the others.", "At " + Times.text(call.time()) + " " + call.node()
                         + " has called more than half of " + Crowd.NODES + " nodes within a second. If all do so, twice the nodes send "
                         + "four times the messages.")
-                        .expected("a call a second", "more than " + Crowd.NODES / 2).in(crowd.trace(), call);
+                        .expected("a call a second", "more than " + Crowd.NODES / 2).in(crowd.trace(), call)
+                        .because(call, call.node() + " had now called more than half of the nodes within a second.");
             }
             var rushes = crowd.rushes();
             if (rushes.size() > Crowd.ROUNDS / 2) {
                 Event call = rushes.get(rushes.lastKey());
-                throw broken("All nodes call the same one.", "In " + rushes.size() + " of " + Crowd.ROUNDS + " seconds more than half of "
+                var wrong = broken("All nodes call the same one.",
+                        "In " + rushes.size() + " of " + Crowd.ROUNDS + " seconds more than half of "
                         + Crowd.NODES + " nodes call the same one; at " + Times.text(call.time()) + " that is " + call.to() + ".")
                         .expected("calls that spread", "a rush").in(crowd.trace(), call);
+                throw showing(wrong, e -> call.to().equals(e.to()) && e.kind() == call.kind() && e.time() == call.time(), 4, "")
+                        .because(call, "More than half of the nodes called " + call.to() + " in this round.");
             }
             trials.note("Last run: " + crowd.know() + " nodes had the news. Most nodes called the same one in " + rushes.size()
                     + " of " + Crowd.ROUNDS + " rounds; the limit is " + Crowd.ROUNDS / 2 + ".");
             if (crowd.know() >= Crowd.NODES) return;
             if (crowd.isEndless()) throw Town.cutShort(crowd.trace());
-            throw broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
+            var wrong = broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
                     + crowd.know() + " of " + Crowd.NODES + " nodes have it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());
+            throw showing(showing(wrong, received(0, "Write"), 1, "This is the news."), sent(0, "Digest"), 4, "")
+                    .overdue(0, crowd.trace().end(), "the news reached only " + crowd.know() + " of " + Crowd.NODES + " nodes");
         });
     }
 }

@@ -1,5 +1,8 @@
 package distsys.exercise.gossip;
 
+import static distsys.exercise.gossip.Exchanges.endingAt;
+import static distsys.exercise.gossip.Exchanges.received;
+import static distsys.exercise.gossip.Exchanges.showing;
 import static distsys.judge.grade.Violation.broken;
 import static java.time.Duration.ofMillis;
 
@@ -12,13 +15,17 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
+import distsys.trace.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 
 /** The stages' own checks for {@link AntiEntropyExercise}: short runs with one key and no faults. */
@@ -44,6 +51,25 @@ final class AntiEntropyStages {
             play(trial, offer("milk", 3, 1, "for a key that it lacked", "milk"),
                     offer("tea", 3, 2, "which beats number 3 by n1", "tea"), offer("milk", 3, 1, "which loses to number 3 by n2", "tea"),
                     offer("coffee", 4, 1, "which beats number 3 by n2", "coffee"));
+            var item = new Item("tea", 1, NodeId.of(1));
+            var several = new Sync.Items(new TreeMap<>(Map.of("crop", item, KEY, item, "meal", item)), List.of());
+            play(trial, new Step(several, "n0 received three new items in one message.", "tea"));
+        });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at the item that each write stores. What are its number and its writer?",
+            "Every write counts, even a deletion or one that leaves the value as it is. A death certificate has a number, too.",
+            "In `write`, always put an `Item` with the old number plus one (or 1) and `id()`, even if the value is null."})
+    @DisplayName("Every write gets the next number, and this node as its writer")
+    void numbersWrites(Trials<Node<?>> trials) {
+        trials.each(trial -> {
+            Step old = offer("milk", 3, 2, "for a key that it lacked", "milk");
+            play(trial, old, write("tea"), offer("coffee", 4, 1, "which beats a write with number 4 by n0", "coffee"));
+            play(trial, old, write(null), offer("milk", 3, 2, "which had been deleted", null));
+            for (String first : new String[] {"tea", null}) {
+                play(trial, write(first), write("tea"), offer("milk", 1, 1, "which loses to a second write, with number 2", "tea"));
+            }
         });
     }
 
@@ -62,6 +88,34 @@ final class AntiEntropyStages {
                 expect(run, read, "tea", "The value does not spread.", "A client wrote tea at n0, and " + ROUNDS + " rounds passed.");
             }
         });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Compare n0's items with the digest, and with what n0 sent.",
+            "A death certificate is an item like any other. An item is sent only if it is newer, or if the digest lacks its key.",
+            "In `call`, send only a `Digest` of all `items`. In `compare`, collect each item whose key is not in `theirs`, or whose "
+                    + "version is strictly greater."})
+    @DisplayName("A digest names every item, and the reply has exactly those that the caller needs")
+    void replies(Trials<Node<?>> trials) {
+        trials.each(Drill::replies);
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Follow one node for a few rounds. Whom does it call?",
+            "Each round needs one new random choice among all the other nodes.",
+            "In `call`, send one `Digest` to `anyPeer()`."})
+    @DisplayName("In each round, a node calls one random peer")
+    void callsAtRandom(Trials<Node<?>> trials) {
+        trials.each(Drill::callsAtRandom);
+    }
+
+    @Property(kind = Kind.BUDGET, points = 0, hints = {
+            "What does `take` send if `wanted` is empty?",
+            "An exchange ends when neither node needs anything more.",
+            "In `take`, reply only if you have collected at least one wanted item."})
+    @DisplayName("Items is never sent with both parts empty")
+    void endsExchange(Trials<Node<?>> trials) {
+        trials.each(Drill::endsExchange);
     }
 
     private static Step write(String value) {
@@ -99,9 +153,19 @@ final class AntiEntropyStages {
         for (Answer answer : run.answers()) {
             if (answer.from().index() != read.node() || answer.heard() == null || answer.heard().time() < read.at().toNanos()) continue;
             if (!(answer.said() instanceof Sync.Answer(Object got))) continue;
-            if (value.equals(got)) return;
-            throw broken(headline, detail + " returned " + got + ".").expected(value, got).upTo(run.trace(), answer.heard());
+            if (Objects.equals(value, got)) return;
+            var wrong = broken(headline, detail + " returned " + got + ".").expected(value, got).upTo(run.trace(), answer.heard());
+            throw explained(wrong, read.node(), before);
         }
-        throw broken("A read is not answered.", detail + " got no Answer.").in(run.trace());
+        throw broken("A read is not answered.", detail + " got no Answer.").in(run.trace())
+                .expected(value, "no Answer").overdue(read.at().toNanos(), run.trace().end(), "the read got no Answer");
+    }
+
+    private static Violation explained(Violation wrong, int reader, String before) {
+        Predicate<Event> updates = received(0, "Write").or(received(reader, "Items"));
+        Event read = Exchanges.last(wrong.trace(), received(reader, "Read"));
+        Violation told = showing(showing(wrong, updates, 4, ""), received(0, "Digest"), 2, "")
+                .because(Exchanges.last(wrong.trace(), updates), before);
+        return endingAt(told, e -> e.equals(read), "This read should have returned " + wrong.expected() + ".");
     }
 }

@@ -1,5 +1,10 @@
 package distsys.exercise.gossip;
 
+import static distsys.exercise.gossip.Exchanges.endingAt;
+import static distsys.exercise.gossip.Exchanges.naming;
+import static distsys.exercise.gossip.Exchanges.received;
+import static distsys.exercise.gossip.Exchanges.sent;
+import static distsys.exercise.gossip.Exchanges.showing;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.gossip.Item;
@@ -8,12 +13,14 @@ import distsys.algo.gossip.Sync;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -104,17 +111,26 @@ final class Drill {
         for (String key : mine.keySet()) {
             Item own = mine.get(key), other = theirs.get(key);
             String both = "Your node was given " + key + " as " + words(own) + ". Another node has " + words(other) + ". ";
+            String held = "For " + key + ", n0 had " + words(own) + ", and n1 had " + words(other) + ". ";
             if (own.isNewerThan(other) && !sent.contains(key)) {
-                throw broken("A newer item is not sent.", both + "The answer to its digest does not contain " + key + ".").in(run.trace());
+                var wrong = broken("A newer item is not sent.",
+                        both + "The answer to its digest does not contain " + key + ".").in(run.trace())
+                        .expected("the item of " + key, "none");
+                throw endingAt(wrong, received(0, "Digest"), held + "n0 did not send it.");
             }
             if (other.isNewerThan(own) != wanted.contains(key)) {
-                throw broken("The wrong keys are wanted.", both + "The answer to its digest " + (wanted.contains(key) ? "asks"
-                        : "does not ask") + " for " + key + ".").in(run.trace());
+                var wrong = broken("The wrong keys are wanted.", both + "The answer to its digest " + (wanted.contains(key) ? "asks"
+                        : "does not ask") + " for " + key + ".").in(run.trace())
+                        .expected(request(other.isNewerThan(own)), request(wanted.contains(key)));
+                throw endingAt(wrong, received(0, "Digest"), held + "n0 sent " + wrong.got() + " for it.");
             }
             Version newest = (other.isNewerThan(own) ? other : own).version();
             if (newest.equals(kept.get(key))) continue;
-            throw broken("Your node's digest does not name the newer item.", both + "It sends this item, and then your node calls it.")
+            var wrong = broken("Your node's digest does not name the newer item.",
+                    both + "It sends this item, and then your node calls it.")
                     .expected(words(newest), words(kept.get(key))).in(run.trace());
+            throw endingAt(showing(wrong, received(0, "Items"), 2, ""), sent(0, "Digest"),
+                    held + "n0 ended up announcing " + wrong.got() + ".");
         }
     }
 
@@ -136,33 +152,103 @@ final class Drill {
             Item old = had.get(write.key());
             Version now = kept.get(write.key());
             if (now != null && now.by().index() == 0 && item(null, now).isNewerThan(old)) continue;
-            throw broken("A write has no version of its own.", "Of the key “" + write.key() + "” n0 had " + (old == null ? "no item"
-                    : words(old)) + ". A client " + (write.value() == null ? "deleted it" : "set it to " + write.value())
+            var wrong = broken("A write has no version of its own.", "Of the key “" + write.key() + "” n0 had "
+                    + (old == null ? "no item" : words(old)) + ". A client "
+                    + (write.value() == null ? "deleted it" : "set it to " + write.value())
                     + ", and then n0 sent its digest.").expected("a new version by n0", words(now)).in(run.trace());
+            throw endingAt(wrong, received(0, "Write").and(naming(write.key())),
+                    "After this write, n0's digest had " + words(now) + " for this key.");
         }
         for (Sync.Items answer : run.answers()) {
             for (Sync.Write write : writes) {
                 Item sent = answer.items().get(write.key());
                 if (sent == null || Objects.equals(sent.value(), write.value())) continue;
-                throw broken("An item does not hold what was written.", "A client wrote the key “" + write.key() + "” at n0, which then "
+                var wrong = broken("An item does not hold what was written.",
+                        "A client wrote the key “" + write.key() + "” at n0, which then "
                         + "sent its item to another node.").expected(words(item(write.value(), sent.version())), words(sent))
                         .in(run.trace());
+                throw endingAt(wrong, received(0, "Write").and(naming(write.key())), "n0 later sent this as " + words(sent) + ".");
             }
         }
     }
 
     /** In the long run every node calls every other one. */
-    static void callsEach(Trial<Node<?>> trial) {
+    static Trace callsEach(Trial<Node<?>> trial) {
         var trace = trial.run(FEW, trial.settings().withUntil(Duration.ofSeconds(ROUNDS)), Collections.nCopies(FEW, trial.nodes())).trace();
         var calls = trace.ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Digest")).toList();
         for (NodeId node : trace.nodes()) {
             for (NodeId other : trace.nodes()) {
                 boolean isCalled = calls.stream().anyMatch(e -> e.node().equals(node) && e.to().equals(other));
                 if (isCalled != node.equals(other)) continue;
-                throw broken(isCalled ? "Your node calls itself." : "A node is never called.", FEW + " nodes ran for " + ROUNDS + " s, and "
-                        + node + (isCalled ? " sent itself a Digest." : " never sent " + other + " a Digest.")).in(trace);
+                var wrong = broken(isCalled ? "Your node calls itself." : "A node is never called.",
+                        FEW + " nodes ran for " + ROUNDS + " s, and "
+                        + node + (isCalled ? " sent itself a Digest." : " never sent " + other + " a Digest.")).in(trace)
+                        .expected("calls to all other nodes", (isCalled ? "a call to " : "no call to ") + other);
+                throw Exchanges.calls(wrong, node.index(), wrong.detail());
             }
         }
+        return trace;
+    }
+
+    /** A node calls one peer per round, in no fixed order. */
+    static void callsAtRandom(Trial<Node<?>> trial) {
+        Trace trace = callsEach(trial);
+        List<NodeId> called = trace.events().stream().filter(sent(0, "Digest")).map(Event::to).toList();
+        if (called.size() > ROUNDS) {
+            var wrong = broken("Your node calls too many peers.", "n0 sent " + called.size() + " digests in " + ROUNDS + " rounds.")
+                    .expected("at most " + ROUNDS, called.size()).in(trace);
+            throw Exchanges.calls(wrong, 0, wrong.detail());
+        }
+        for (int period = 1; period <= FEW && period < called.size(); period++) {
+            if (!called.subList(period, called.size()).equals(called.subList(0, called.size() - period))) continue;
+            var wrong = broken("The calls are not random.", "n0 called " + called.subList(0, period) + " over and over.")
+                    .expected("a random peer in each round", "a fixed order").in(trace);
+            throw Exchanges.calls(wrong, 0, wrong.detail());
+        }
+    }
+
+    /** One key differs and one does not. Only the reply's items count, since pushing would hide a reply that is incomplete. */
+    static void replies(Trial<Node<?>> trial) {
+        for (String value : new String[] {"tea", null}) {
+            for (Version theirs : new Version[] {null, version(1, 3), version(2, 1), version(2, 2), version(2, 3), version(3, 1)}) {
+                replies(trial, item(value, version(2, 2)), theirs);
+            }
+        }
+    }
+
+    private static void replies(Trial<Node<?>> trial, Item own, Version theirs) {
+        String key = AntiEntropyStages.KEY;
+        Item shared = item("rice", version(1, 1));
+        var mine = new TreeMap<>(Map.of(key, own, "food", shared));
+        var digest = new TreeMap<>(Map.of("food", shared.version()));
+        if (theirs != null) digest.put(key, theirs);
+        Heard run = tell(trial, List.of(new Sync.Items(mine, List.of()), new Sync.Digest(digest)));
+        if (run.digest() != null && !own.version().equals(run.digest().get(key))) {
+            var wrong = broken("A digest is incomplete.", "For " + key + ", n0 had received " + words(own) + ".")
+                    .expected(words(own.version()), words(run.digest().get(key))).in(run.trace());
+            throw endingAt(wrong, sent(0, "Digest"), "For " + key + ", n0 announced " + wrong.got() + ".");
+        }
+        List<String> due = theirs == null || own.version().compareTo(theirs) > 0 ? List.of(key) : List.of();
+        List<String> got = run.answers().stream().flatMap(answer -> answer.items().keySet().stream()).distinct().toList();
+        if (got.equals(due)) return;
+        var wrong = broken("Your node sends the wrong items.", "For " + key + ", n0 had " + words(own) + ", and n1's digest had "
+                + words(theirs) + ". They agreed on food.").expected(due, got).in(run.trace());
+        throw endingAt(showing(wrong, sent(0, "Items"), 2, ""), received(0, "Digest"),
+                due.isEmpty() ? "n1 needed no item." : "n1 needed the item of " + key + ", and no other.");
+    }
+
+    /** Items that ask for nothing need no reply. */
+    static void endsExchange(Trial<Node<?>> trial) {
+        var items = new TreeMap<>(Map.of(AntiEntropyStages.KEY, item("tea", version(1, 1))));
+        Heard run = tell(trial, List.of(new Sync.Items(items, List.of())));
+        if (run.answers().stream().noneMatch(answer -> answer.items().isEmpty() && answer.wanted().isEmpty())) return;
+        var wrong = broken("Your node sends empty Items.", "n1 sent it an item, and asked for nothing.")
+                .expected("no reply", "Items with both parts empty").in(run.trace());
+        throw endingAt(wrong, sent(0, "Items"), "n1 had asked for nothing.");
+    }
+
+    private static String request(boolean isMade) {
+        return isMade ? "a request" : "no request";
     }
 
     private static Heard tell(Trial<Node<?>> trial, List<Sync> said) {

@@ -1,5 +1,9 @@
 package distsys.exercise.gossip;
 
+import static distsys.exercise.gossip.Exchanges.endingAt;
+import static distsys.exercise.gossip.Exchanges.naming;
+import static distsys.exercise.gossip.Exchanges.received;
+import static distsys.exercise.gossip.Exchanges.sent;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.gossip.Item;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -73,8 +78,9 @@ final class Endurance {
         Heard run = tell(trial, Duration.ofMillis(2_100), all, nothing, nothing);
         twice(run, answer -> answer.items().keySet(), "Your node was given " + KEYS + " items. Then n1 sent it an empty digest");
         if (run.last != null && !run.last.versions().equals(versions)) {
-            throw broken("A digest is incomplete.", "Your node was given " + KEYS + " items, and then it called n1.")
+            var wrong = broken("A digest is incomplete.", "Your node was given " + KEYS + " items, and then it called n1.")
                     .expected(KEYS + " keys", run.last.versions().size()).in(run.trace);
+            throw endingAt(wrong, sent(0, "Digest"), "n0 had been given " + KEYS + " items.");
         }
         twice(tell(trial, soon, all, wish, wish), answer -> answer.items().keySet(),
                 "Your node was given " + KEYS + " items. Then n1 asked for all of them");
@@ -85,8 +91,10 @@ final class Endurance {
     private static void twice(Heard run, Function<Sync.Items, Collection<String>> keys, String what) {
         long named = run.answers.stream().mapToLong(answer -> Set.copyOf(keys.apply(answer)).size()).sum();
         if (named >= 2 * KEYS) return;
-        throw broken("An answer is incomplete or missing.", what + ", and did so again, as if the answer had been lost.")
+        Event repeated = Exchanges.last(run.trace, received(0, "Digest").or(received(0, "Items")));
+        var wrong = broken("An answer is incomplete or missing.", what + ", and did so again, as if the answer had been lost.")
                 .expected(KEYS + " keys in each of the two answers", named + " keys in all").in(run.trace);
+        throw endingAt(wrong, e -> e.equals(repeated), "Both requests needed " + KEYS + " keys each, but got " + named + " in all.");
     }
 
     /** A node that has been cut off may bring an old value after any length of time, so a death certificate never expires. */
@@ -99,11 +107,16 @@ final class Endurance {
                 + "more than an hour.";
         if (run.lastCall.compareTo(LONG.minusSeconds(3)) < 0) {
             throw broken("Your node has stopped calling.", story)
-                    .expected("a Digest every second", "the last one at " + run.lastCall.toSeconds() + " s").in(run.trace);
+                    .expected("a Digest every second", "the last one at " + run.lastCall.toSeconds() + " s").in(run.trace)
+                    .overdue(run.lastCall.toNanos(), LONG.toNanos(), "n0 sent no Digest");
         }
         if (run.last.versions().keySet().containsAll(List.of("mine", "theirs"))) return;
-        throw broken("A death certificate is gone.", story + " A node that was cut off may still have the old value.")
-                .expected("both keys in the digest", run.last.versions().keySet()).in(run.trace);
+        Predicate<Event> complete = naming("mine").and(naming("theirs"));
+        var wrong = broken("A death certificate is gone.", story + " A node that was cut off may still have the old value.")
+                .expected("both keys in the digest", run.last.versions().keySet()).in(run.trace)
+                .because(Exchanges.last(run.trace, received(0, "Write")), "This deleted the key.")
+                .because(Exchanges.last(run.trace, sent(0, "Digest").and(complete)), "");
+        throw endingAt(wrong, sent(0, "Digest").and(complete.negate()), "This was the first digest without both death certificates.");
     }
 
     /** In a large cluster, too, any other node may be called, and not in a fixed order. */
@@ -118,14 +131,18 @@ final class Endurance {
         var reached = new HashSet<>(called);
         for (int peer = 1; peer < NODES; peer++) {
             if (reached.contains(peer)) continue;
-            throw broken("A node is never called.", "Of " + NODES + " nodes, n0 did not send n" + peer + " a Digest in " + ROUNDS + " s.")
-                    .in(trace);
+            var wrong = broken("A node is never called.",
+                    "Of " + NODES + " nodes, n0 did not send n" + peer + " a Digest in " + ROUNDS + " s.")
+                    .in(trace)
+                    .expected("calls to all other nodes", "no call to n" + peer);
+            throw Exchanges.calls(wrong, 0, wrong.detail());
         }
         // A walk around the ring takes the same step each time, except where it passes its own node.
         long steps = IntStream.range(1, called.size()).map(i -> Math.floorMod(called.get(i) - called.get(i - 1), NODES)).distinct().count();
         if (steps > 3) return;
-        throw broken("The calls are not random.", "n0 calls the other nodes in a fixed order, which begins with "
+        var wrong = broken("The calls are not random.", "n0 calls the other nodes in a fixed order, which begins with "
                 + called.subList(0, 5) + ".").expected("a node chosen at random in each round", "a fixed order").in(trace);
+        throw Exchanges.calls(wrong, 0, "The later calls followed a fixed order, too.");
     }
 
     private static Heard tell(Trial<Node<?>> trial, Duration until, Sync... said) {

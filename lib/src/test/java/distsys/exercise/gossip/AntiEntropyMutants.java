@@ -391,4 +391,40 @@ final class AntiEntropyMutants {
             return 1 + items.values().stream().mapToInt(Item::number).max().orElse(0);
         }
     }
+
+    // Each of the following breaks one rule of a stage.
+
+    static final class KeepsWriter extends Base {
+        @Override void write(String key, Object value) {
+            Item old = items.get(key);
+            items.put(key, new Item(value, number(old), old == null ? id() : old.by()));
+        }
+    }
+
+    static final class FromZero extends Base {
+        @Override int number(Item old) {
+            return old == null ? 0 : old.number() + 1;
+        }
+    }
+
+    static final class TakesFirst extends Base {
+        @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+            var first = new TreeMap<>(theirs);
+            while (first.size() > 1) first.pollLastEntry();
+            super.take(from, first, wanted);
+        }
+    }
+
+    static final class WantsOnlyKnown extends Base {
+        @Override List<String> wanted(List<String> lacking) {
+            return lacking.stream().filter(items::containsKey).toList();
+        }
+    }
+
+    static final class Acknowledges extends Base {
+        @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+            super.take(from, theirs, wanted);
+            if (wanted.isEmpty() && !theirs.isEmpty()) send(from, new Sync.Items(new TreeMap<>(), List.of()));
+        }
+    }
 }
