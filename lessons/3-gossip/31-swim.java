@@ -311,20 +311,27 @@ expelled.beliefs().title("If a failed probe means death")          // draws the 
 class MyBelief implements BeliefRule {
     public Belief accuse(Belief known, NodeId me) {
         // BEGIN SOLUTION
+        // Silence may only mean lost messages, so give the node time to refute it. Keep
+        // the incarnation: only the node itself may raise that.
         return new Belief(Status.SUSPECT, known.incarnation(), me);
         // END SOLUTION
     }
 
     public boolean overrides(Belief heard, Belief known) {
         // BEGIN SOLUTION
+        // News arrives in any order, and the incarnation says which is later.
         if (heard.incarnation() != known.incarnation()) return heard.incarnation() > known.incarnation();
+        // Bad news wins, or a stale ALIVE could hide a crash. The same status is no
+        // news, and would be passed on forever.
         return heard.status().compareTo(known.status()) > 0;
         // END SOLUTION
     }
 
     public int answer(Belief heard, int mine) {
         // BEGIN SOLUTION
+        // A claim about an older incarnation has already been refuted.
         boolean isDoubted = heard.status() != Status.ALIVE && heard.incarnation() >= mine;
+        // Go above the claim, not just above mine, which a restart resets to 0.
         return isDoubted ? heard.incarnation() + 1 : mine;
         // END SOLUTION
     }

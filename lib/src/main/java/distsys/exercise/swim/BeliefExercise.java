@@ -37,14 +37,31 @@ import org.junit.jupiter.api.Order;
                 + "its status is strictly worse than that of `known`.",
         calls = {"new Belief(Status.SUSPECT, incarnation, by): a belief; by is the node that makes the claim",
                 "belief.status(), belief.incarnation(): its parts",
-                "status.compareTo(other): positive if status is worse; the order is ALIVE, SUSPECT, DEAD, LEFT"})
+                "status.compareTo(other): positive if status is worse; the order is ALIVE, SUSPECT, DEAD, LEFT"},
+        rules = {@Rule(value = "accuse returns a suspicion", mutant = "Hasty"),
+                @Rule(value = "The suspicion is by me", mutant = "Impersonal"),
+                @Rule(value = "It has the incarnation number of known", mutant = "Usurper"),
+                @Rule(value = "That holds even for a node that has left", mutant = "Revives"),
+                @Rule(value = "A worse status is accepted", mutant = "Trusting"),
+                @Rule(value = "A better status is not", mutant = "Gullible"),
+                @Rule(value = "Nor is the same status", mutant = "Gossip")})
 @Stage(id = "refute", title = "Refute", in = BeliefStages.class, seeds = 1, checks = {"pause"},
         task = "In `overrides`, let the higher incarnation win; the status only breaks a tie. In `answer`, return your next incarnation "
-                + "if `heard` suspects you in your current one, `mine`. Otherwise keep `mine`.")
+                + "if `heard` suspects you in your current one, `mine`. Otherwise keep `mine`.",
+        rules = {@Rule(value = "The higher incarnation wins", mutant = "Deaf"),
+                @Rule(value = "The status only breaks a tie", mutant = "OneNumber"),
+                @Rule(value = "A suspicion in the current incarnation is refuted with the next one", mutant = "Polite"),
+                @Rule(value = "ALIVE leaves the incarnation as it is", mutant = "Touchy"),
+                @Rule(value = "So does old news", mutant = "Backwards")})
 @Stage(id = "rejoin", title = "Rejoin", in = BeliefStages.class, seeds = 1, checks = {"restart"},
         task = "A restarted node begins at incarnation 0. In `answer`, refute every status except `ALIVE`, unless its incarnation is "
                 + "below `mine`. Return a number that will override `heard`. In `overrides`, a higher incarnation beats even `DEAD` "
-                + "and `LEFT`.")
+                + "and `LEFT`.",
+        rules = {@Rule(value = "Every status except ALIVE is refuted", mutant = "Resigned"),
+                @Rule(value = "A claim about an incarnation below mine is not", mutant = "RefutesOldDeaths"),
+                @Rule(value = "The new number overrides the claim, even after a restart", mutant = "Forgetful"),
+                @Rule(value = "A higher incarnation beats even DEAD and LEFT", mutant = "NoReturn"),
+                @Rule(value = "That holds if the death is heard afterwards, too", mutant = "Gravedigger")})
 public final class BeliefExercise implements Exercise {
 
     private static final String REPLACED = "did your rule ever replace a belief";
@@ -179,7 +196,8 @@ public final class BeliefExercise implements Exercise {
     }
 
     private static void judge(Trials<BeliefRule> trials, Breach breach) {
-        trials.ifNever(REPLACED).andOnce(trial -> Rumours.everyCase(trial, breach)).each(trial -> Rumours.run(trial, breach));
+        trials.ifNever(REPLACED).andOnce(trial -> BeliefStory.tell(trial, () -> Rumours.everyCase(trial, breach)))
+                .each(trial -> BeliefStory.tell(trial, () -> Rumours.run(trial, breach)));
     }
 
     static String heardOfItself(Belief heard, int mine) {

@@ -56,12 +56,13 @@ final class BeliefStages {
     }
 
     private static void run(Trials<BeliefRule> trials, Level level, int seconds, Fault... faults) {
-        trials.each(trial -> {
+        trials.each(trial -> BeliefStory.tell(trial, () -> {
             trial.run(trial.settings().withFaults(List.of(faults)).withUntil(ofSeconds(seconds)),
                     () -> new RuledSwim(new Checked(trial.make(), level)));
-            Rumours.everyCase(new Checked(trial.make(), level), new Rumours.Breach() {}, List.of(0, 1, 2),
+            // Two boxed Integers of 1,000 are equal, but not the same object.
+            Rumours.everyCase(new Checked(trial.make(), level), new Rumours.Breach() {}, List.of(0, 1, 2, 1_000),
                     NodeId.of(0), NodeId.of(1), NodeId.of(2));
-        });
+        }));
     }
 
     /** Asks the learner's rule only about the cases that the level covers, so that later methods may still be unwritten. */
@@ -69,9 +70,9 @@ final class BeliefStages {
 
         @Override public Belief accuse(Belief known, NodeId me) {
             Belief right = RIGHT.accuse(known, me);
-            if (known.status().isGone()) return right;
             Belief said = Rumours.said(rule.accuse(known, me));
-            if (said.equals(right)) return said;
+            boolean staysGone = known.status().isGone() && words(said).equals(words(known));
+            if (said.equals(right) || staysGone) return right;
             throw broken("accuse(…) returns the wrong belief.", me + " got no ack from a node that it considered " + words(known) + ".")
                     .expected(words(right) + ", by " + me, words(said) + ", by " + said.by());
         }

@@ -214,4 +214,18 @@ final class BeliefMutants {
             return heard.status() == Status.ALIVE ? mine : super.answer(heard, mine);
         }
     }
+
+    // Each of the following breaks one rule of a stage.
+
+    static final class RefutesOldDeaths extends Base {
+        @Override public int answer(Belief heard, int mine) {
+            return heard.status().isGone() ? Math.max(heard.incarnation(), mine) + 1 : super.answer(heard, mine);
+        }
+    }
+
+    static final class NoReturn extends Base {
+        @Override public boolean overrides(Belief heard, Belief known) {
+            return super.overrides(heard, known) && (heard.status().isGone() || !known.status().isGone());
+        }
+    }
 }
