@@ -8,6 +8,8 @@ class MyPolicy implements OverloadPolicy {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from budget
+        // Only successes earn retries, so an outage cannot multiply the load. The cap
+        // keeps a long calm from paying for a storm.
         savings = Math.min(100, savings + 1);      // in tenths of a retry
         //: always
     }
@@ -16,12 +18,15 @@ class MyPolicy implements OverloadPolicy {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from budget
+        // Giving up is free, or an outage would leave a debt that blocks later retries.
         if (attempt >= 3 || savings < 10) return GIVE_UP;
         savings -= 10;
         return 100;                                      //: from budget before reference
         //: always
     }
     @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
+        // A late reply helps no client, and delays every query behind it. The + 1 is
+        // this query's own service time.
         return (ahead + 1) * serviceTime <= timeLeft;
     }
 }

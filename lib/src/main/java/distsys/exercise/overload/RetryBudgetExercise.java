@@ -12,12 +12,14 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.model.Keyed;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -29,15 +31,33 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 6, length = 1, nodes = 1), submission = @Runs(seeds = 24, length = 1, nodes = 1))
 @Stage(id = "admit", title = "Admission control", in = RetryBudgetStages.class, seeds = 2, checks = {"shedsBacklog", "admits"},
         task = "Write `admit`. The server must first finish `ahead` other queries. Each of them, and the new one, takes `serviceTime`. "
-                + "Admit the new query if it would finish within `timeLeft`, and otherwise refuse it.")
-@Stage(id = "budget", title = "A retry budget", in = RetryBudgetStages.class, checks = {"stopsRetrying", "hides", "budget"},
+                + "Admit the new query if it would finish within `timeLeft`, and otherwise refuse it.",
+        rules = {@Rule(value = "A query that would not finish in time is refused", mutant = "OnlyExpired"),
+                @Rule(value = "The queries ahead of it count", mutant = "IgnoresQueue"),
+                @Rule(value = "So does its own service time", mutant = "ForgetsItself"),
+                @Rule(value = "A query that would easily finish in time is admitted", mutant = "Timid")})
+@Stage(id = "budget", title = "A retry budget", in = RetryBudgetStages.class,
+        checks = {"stopsRetrying", "hides", "pauses", "budget", "longRun"},
         task = "Write `succeeded` and `failed` as a token bucket. Retry rare failures (one in 25, sometimes two together) after 100 ms. "
                 + "Allow at most three attempts per request, and 20 + n/5 retries for any n requests in a row.",
-        calls = {"return GIVE_UP: makes no retry", "return 100: retries after 100 ms", "attempt: the attempt that failed, from 1"})
-@Stage(id = "jitter", title = "Spread the retries", in = RetryBudgetStages.class, seeds = 2, checks = {"scatters", "spreads", "recovers"},
+        calls = {"return GIVE_UP: makes no retry", "return 100: retries after 100 ms", "attempt: the attempt that failed, from 1"},
+        rules = {@Rule(value = "Rare failures are retried", mutant = "NeverRetries"),
+                @Rule(value = "Two may come together", mutant = "OneToken"),
+                @Rule(value = "They may come after an outage", mutant = "InDebt"),
+                @Rule(value = "A retry comes after a pause", mutant = "Immediately"),
+                @Rule(value = "No pause is longer than 1,000 ms", mutant = "LongPause"),
+                @Rule(value = "A request gets at most three attempts", mutant = "FourAttempts"),
+                @Rule(value = "A burst has at most 20 retries", mutant = "Hoards"),
+                @Rule(value = "Beyond that, n requests get at most n/5 retries", mutant = "Generous"),
+                @Rule(value = "That holds for any n requests in a row", mutant = "ResetsOnStreak")})
+@Stage(id = "jitter", title = "Spread the retries", in = RetryBudgetStages.class, seeds = 2,
+        checks = {"scatters", "ceiling", "spreads", "recovers"},
         task = "Clients that fail together must not retry together. In `failed`, draw the pause from zero up to a ceiling that doubles "
                 + "with each attempt. Keep the ceiling between 100 and 1,000 ms.",
-        calls = "random: a fresh number from 0 up to 1")
+        calls = "random: a fresh number from 0 up to 1",
+        rules = {@Rule(value = "Clients that fail together do not retry together", mutant = "NoJitter"),
+                @Rule(value = "The pause is drawn at random during outages, too", mutant = "CapsLast"),
+                @Rule(value = "The ceiling is at least 100 ms", mutant = "LowCeiling")})
 public final class RetryBudgetExercise implements Exercise {
 
     private static final int BURST = 20, REQUESTS_PER_RETRY = 5;
@@ -53,7 +73,8 @@ public final class RetryBudgetExercise implements Exercise {
                 label("Refused", "refused {query.request}"));
         Description plain = Description.NONE;
         return new Description(null, "n0 is the database, and serves a query in 200 ms. A client waits for 1 s.", plain.cards(),
-                new Description.Messages(labels, List.of(), List.of(), List.of(), null), plain.places(), plain.focus(), List.of());
+                new Description.Messages(labels, List.of(), List.of(), List.of(), null),
+                new Description.Places(List.of(), Map.of(), List.of(), Map.of("n0", "database")), plain.focus(), List.of());
     }
 
     private static Description.Rule label(String message, String words) {
@@ -83,9 +104,10 @@ public final class RetryBudgetExercise implements Exercise {
             for (Spells.Losses losses : run.losses) {
                 lost.accept(losses.count());
                 if (losses.count() <= 1) continue;
-                throw broken("Rare failures reach the users.", losses.when() + ", at least " + Spells.CALM + " requests in a row "
+                var wrong = broken("Rare failures reach the users.", losses.when() + ", at least " + Spells.CALM + " requests in a row "
                         + "succeeded. Then " + 2 * Spells.BLOCKS + " of " + Spells.BLOCKS * Spells.BLOCK + " failed at the first attempt, "
                         + "and your client gave up on " + losses.count() + " of them.").expected("at most 1", losses.count());
+                throw RetryStory.gaveUp(wrong, losses);
             }
         });
         if (lost.getCount() > 0) {
@@ -111,28 +133,31 @@ public final class RetryBudgetExercise implements Exercise {
     @DisplayName("Any n requests in a row get at most 20 + n / 5 retries, and none gets more than three attempts")
     void budget(Trials<OverloadPolicy> trials) {
         var bursts = new LongSummaryStatistics();
-        onEachClient(trials.ifNever("did your client retry"), (trial, run) -> {
-            // Of the stretches that end here, the one from `first` is furthest over its allowance.
-            int first = 0, retries = 0;
-            for (int last = 0; last < run.requests.size(); last++) {
-                Spells.Request request = run.requests.get(last);
-                retries += request.pauses().size();
-                if (retries > 0) trial.acted();
-                int count = last - first + 1, allowed = allowedRetries(count);
-                bursts.accept(retries - count / REQUESTS_PER_RETRY);
-                if (retries > allowed) {
-                    throw broken("The client retries too much.", "For " + count + " requests in a row, your client made " + retries
-                            + " retries. This stretch ended in a spell in which " + request.spell() + ".")
-                            .expected("at most " + allowed, retries);
-                }
-                if (retries * REQUESTS_PER_RETRY <= count) {
-                    first = last + 1;
-                    retries = 0;
-                }
-            }
-        });
+        onEachClient(trials.ifNever("did your client retry"), (trial, run) -> withinBudget(trial, run, bursts));
         if (bursts.getCount() > 0) {
             trials.note("Your worst result: " + bursts.getMax() + " + n / 5 retries; the limit is " + BURST + " + n / 5.");
+        }
+    }
+
+    static void withinBudget(Trial<OverloadPolicy> trial, Spells run, LongSummaryStatistics bursts) {
+        // Of the stretches that end here, the one from `first` is furthest over its allowance.
+        int first = 0, retries = 0;
+        for (int last = 0; last < run.requests.size(); last++) {
+            Spells.Request request = run.requests.get(last);
+            retries += request.pauses().size();
+            if (retries > 0) trial.acted();
+            int count = last - first + 1, allowed = allowedRetries(count);
+            bursts.accept(retries - count / REQUESTS_PER_RETRY);
+            if (retries > allowed) {
+                var wrong = broken("The client retries too much.", "For " + count + " requests in a row, your client made " + retries
+                        + " retries. This stretch ended in a spell in which " + request.spell() + ".")
+                        .expected("at most " + allowed, retries);
+                throw RetryStory.tooMany(wrong, run.requests.subList(first, last + 1));
+            }
+            if (retries * REQUESTS_PER_RETRY <= count) {
+                first = last + 1;
+                retries = 0;
+            }
         }
     }
 
@@ -161,9 +186,11 @@ public final class RetryBudgetExercise implements Exercise {
                     long least = pauses.get(i), most = pauses.get(i + half);
                     ranges.accept(most - least);
                     if (most - least > WINDOW) continue;
-                    throw broken("Retries would arrive together.", "Of " + pauses.size() + " pauses after attempt " + attempt
+                    var wrong = broken("Retries would arrive together.", "Of " + pauses.size() + " pauses after attempt " + attempt
                             + ", more than half lasted " + (least == most ? "exactly " : least + " to ") + most
-                            + " ms. Clients that fail together would come back together.");
+                            + " ms. Clients that fail together would come back together.")
+                            .expected("a spread of over " + WINDOW + " ms", most - least + " ms");
+                    throw RetryStory.bunched(wrong, run, attempt, least, most);
                 }
             }
         });
@@ -198,7 +225,13 @@ public final class RetryBudgetExercise implements Exercise {
                 int ahead = draws.pick(List.of(0, 1, draws.nextInt(50), draws.nextInt(10_001)));
                 long service = draws.pick(List.of(1, 1 + draws.nextInt(20), 1 + draws.nextInt(1_000))), needed = (ahead + 1) * service;
                 List<Long> times = List.of(needed - 1, needed / 2, 0L, -1L, -2 * needed, 2 * needed, 2 * needed + draws.nextInt(5_000));
-                for (long left : draws.shuffled(times)) judge(server.admit(ahead, service, left), ahead, service, left);
+                for (long left : draws.shuffled(times)) {
+                    try {
+                        judge(server.admit(ahead, service, left), ahead, service, left);
+                    } catch (Violation wrong) {
+                        throw wrong.becauseOfCall(trial.lastCall(), "This query needed " + needed + " ms, and had " + left + " ms.");
+                    }
+                }
             }
         });
     }
@@ -208,7 +241,8 @@ public final class RetryBudgetExercise implements Exercise {
         if (admitted == needed <= left) return;
         throw broken(admitted ? "The server does useless work." : "The server refuses useful work.", "admit(" + ahead + ", " + service
                 + ", " + left + ") returned " + admitted + ". This query would be finished in " + needed + " ms, and its deadline "
-                + (left < 0 ? "passed " + -left + " ms ago." : "is in " + left + " ms."));
+                + (left < 0 ? "passed " + -left + " ms ago." : "is in " + left + " ms."))
+                .expected(!admitted, admitted);
     }
 
     @Order(5)
@@ -228,9 +262,12 @@ public final class RetryBudgetExercise implements Exercise {
             var storm = new Storm(trial);
             if (storm.requests > 0) percent.accept(100L * storm.successes / storm.requests);
             if (storm.successes * 10 >= storm.requests * 9) return;
-            throw broken("The outage outlives its cause.", "Of the " + storm.requests + " requests that began 2 to 5 s after the repair, "
+            var wrong = broken("The outage outlives its cause.",
+                    "Of the " + storm.requests + " requests that began 2 to 5 s after the repair, "
                     + storm.successes + " succeeded. Of all the queries that your server admitted, it finished " + storm.wasted
                     + " too late.").expected("at least 90%", 100 * storm.successes / storm.requests + "%");
+            throw storm.firstWasted == null ? wrong
+                    : wrong.becauseOfCall(storm.firstWasted, "This was the first query that was admitted and finished too late.");
         });
         if (percent.getCount() > 0) {
             trials.note("Your worst result: " + percent.getMin() + "% of the requests succeeded; the goal is 90%.");

@@ -16,6 +16,7 @@ import distsys.run.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.DisplayName;
@@ -59,8 +60,9 @@ final class RetryBudgetStages {
             var outcome = run(trial, new Fault.Crash(Duration.ofMillis(480), null, 0),
                     List.of(() -> new Client(afterSuccesses(trial, 0.5), requests)));
             if (outcome.nodes().get(1) instanceof Client client && client.retries > allowed) {
-                throw broken("The client retries too much.", "The database crashed, and your client made " + client.retries
+                var wrong = broken("The client retries too much.", "The database crashed, and your client made " + client.retries
                         + " retries for " + requests + " requests.").expected("at most " + allowed, client.retries).in(outcome.trace());
+                throw RetryStory.retries(wrong, allowed + 1, requests + " requests allow only " + allowed + ".");
             }
         });
     }
@@ -77,9 +79,55 @@ final class RetryBudgetStages {
             var pauses = outcome.nodes().stream().mapToLong(node -> node instanceof Client client ? client.firstPause : -1)
                     .filter(pause -> pause >= 0).summaryStatistics();
             if (pauses.getCount() > 2 && pauses.getMax() - pauses.getMin() <= RetryBudgetExercise.WINDOW) {
-                throw broken("The retries arrive together.", pauses.getCount() + " clients timed out at the same moment, and all "
-                        + "paused for about " + pauses.getMin() + " ms.").in(outcome.trace());
+                var wrong = broken("The retries arrive together.", pauses.getCount() + " clients timed out at the same moment, and all "
+                        + "paused for about " + pauses.getMin() + " ms.").in(outcome.trace())
+                        .expected("a spread of over " + RetryBudgetExercise.WINDOW + " ms", pauses.getMax() - pauses.getMin() + " ms");
+                throw RetryStory.retries(wrong, (int) pauses.getCount(), "Every first pause was about " + pauses.getMin() + " ms.");
             }
         });
+    }
+
+    @Property(kind = Kind.BUDGET, points = 0, hints = {
+            "How much does each success add to your savings? Does anything else refill them?",
+            "Five requests may earn at most one retry, however successes and failures alternate.",
+            "In `succeeded`, add a tenth of a retry, up to about ten retries. In `failed`, pay for every retry."})
+    @DisplayName("The budget holds over thousands of requests, and when outages come and go")
+    void longRun(Trials<OverloadPolicy> trials) {
+        trials.each(trial -> {
+            for (Spells run : Spells.scripted(trial)) RetryBudgetExercise.withinBudget(trial, run, new LongSummaryStatistics());
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "What does `failed` return when it allows a retry?",
+            "The result is the pause in milliseconds, so 0 retries immediately.",
+            "Return 100 from `failed`. If you already use `random`, multiply first, and cast to `long` afterwards."})
+    @DisplayName("A retry comes after a pause")
+    void pauses(Trials<OverloadPolicy> trials) {
+        trials.each(trial -> canPause(trial, 1, "The client retries without a pause."));
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "What does `failed` return after attempt 1, when `random` is nearly 1?",
+            "A narrow range leaves the retries close together. The ceiling must be between 100 and 1,000 ms.",
+            "In `failed`, multiply a ceiling such as `100 << attempt` by `random`."})
+    @DisplayName("The ceiling of a pause is at least 100 ms")
+    void ceiling(Trials<OverloadPolicy> trials) {
+        // A little below 100, since random never reaches 1 and an answer may round down.
+        trials.each(trial -> canPause(trial, 95, "The pauses are too short."));
+    }
+
+    /** Tries both ends of the range, because an answer may just as well use {@code 1 - random}. */
+    private static void canPause(Trial<OverloadPolicy> trial, long millis, String headline) {
+        long longest = 0;
+        for (double random : new double[] {0.001, 0.5, 0.999}) {
+            OverloadPolicy policy = trial.make();
+            for (int i = 0; i < Spells.CALM; i++) policy.succeeded();
+            long pause = policy.failed(1, random);
+            if (pause < 0 || pause >= millis) return;               // giving up is judged by another check
+            longest = Math.max(longest, pause);
+        }
+        String detail = "With random near 0, at 0.5 and near 1, the longest pause after attempt 1 was " + longest + " ms.";
+        throw broken(headline, detail).expected("about 100 ms or more", longest + " ms").becauseOfCall(trial.lastCall(), detail);
     }
 }

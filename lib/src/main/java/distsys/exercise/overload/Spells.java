@@ -18,21 +18,34 @@ final class Spells {
     /**
      * What became of a request.
      *
-     * @param spell  what was going on, as the end of a sentence
-     * @param pauses before each of its retries
+     * @param spell      what was going on, as the end of a sentence
+     * @param pauses     before each of its retries
+     * @param retryCalls the calls that returned these pauses
      */
-    record Request(String spell, List<Long> pauses) {}
+    record Request(String spell, List<Long> pauses, List<Long> retryCalls) {}
 
-    /** How many requests the client gave up in a spell of rare failures. */
-    record Losses(String when, int count) {}
+    /**
+     * The requests that the client gave up in a spell of rare failures.
+     *
+     * @param outage a few calls from the outage before it, if there was one
+     * @param calm   the last call before the spell
+     * @param calls  those that gave up
+     */
+    record Losses(String when, List<Long> outage, long calm, List<Long> calls) {
+        int count() {
+            return calls.size();
+        }
+    }
 
     final List<Request> requests = new ArrayList<>();
     final List<Losses> losses = new ArrayList<>();
 
+    private final Trial<OverloadPolicy> trial;
     private final Keyed draws;
     private final Caller caller;
 
     private Spells(Trial<OverloadPolicy> trial) {
+        this.trial = trial;
         draws = trial.draws(1);
         caller = new Caller(trial.make(), draws.nextDouble());
     }
@@ -74,33 +87,40 @@ final class Spells {
     }
 
     private Spells aroundOutage(int calm, int outage) {
-        rareFailures(calm, "Before any outage");
-        for (int i = 0; i < outage; i++) request("every attempt failed", _ -> true);
-        rareFailures(CALM, "After an outage of " + outage + " requests");
+        rareFailures(calm, "Before any outage", List.of());
+        var calls = new ArrayList<Long>();
+        for (int i = 0; i < outage; i++) {
+            request("every attempt failed", _ -> true);
+            if (i == 0 || i == outage - 1) calls.add(trial.lastCall());
+        }
+        rareFailures(CALM, "After an outage of " + outage + " requests", calls);
         return this;
     }
 
-    private void rareFailures(int calm, String when) {
+    private void rareFailures(int calm, String when, List<Long> outage) {
         for (int i = 0; i < calm; i++) request("no attempt failed", _ -> false);
-        int lost = 0;
+        long lastCalm = trial.lastCall();
+        var lost = new ArrayList<Long>();
         for (int block = 0; block < BLOCKS; block++) {
             int first = draws.nextInt(BLOCK / 5), second = first + (block % 2 == 0 ? 1 : BLOCK / 2);
             for (int i = 0; i < BLOCK; i++) {
                 boolean unlucky = i == first || i == second;
-                if (!request("few attempts failed", attempt -> unlucky && attempt == 1)) lost++;
+                if (!request("few attempts failed", attempt -> unlucky && attempt == 1)) lost.add(trial.lastCall());
             }
         }
-        losses.add(new Losses(when, lost));
+        losses.add(new Losses(when, outage, lastCalm, lost));
     }
 
     /** Whether the request succeeds. */
     private boolean request(String spell, IntPredicate fails) {
         var pauses = new ArrayList<Long>();
-        requests.add(new Request(spell, pauses));
+        var calls = new ArrayList<Long>();
+        requests.add(new Request(spell, pauses, calls));
         for (int attempt = 1; fails.test(attempt); attempt++) {
             long pause = caller.failed(attempt);
             if (pause < 0) return false;
             pauses.add(pause);
+            calls.add(trial.lastCall());
         }
         caller.succeeded();
         return true;

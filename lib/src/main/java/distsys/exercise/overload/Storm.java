@@ -18,14 +18,18 @@ final class Storm {
     int requests, successes;
     /** Queries that the server admitted, and finished after their deadline. */
     int wasted;
+    /** The call that admitted the first of those; null if there is none. */
+    Long firstWasted;
 
     private final PriorityQueue<Step> steps = new PriorityQueue<>(Comparator.comparingLong(Step::at).thenComparingInt(Step::order));
+    private final Trial<OverloadPolicy> trial;
     private final Caller client;
     private final OverloadPolicy server;
     private long now, busyUntil;
     private int scheduled;
 
     Storm(Trial<OverloadPolicy> trial) {
+        this.trial = trial;
         Keyed draws = trial.draws(2);
         client = new Caller(trial.make(), draws.nextDouble());
         server = trial.make();
@@ -56,6 +60,7 @@ final class Storm {
         boolean admitted = server.admit(ahead, SERVICE, deadline - now);
         if (admitted) busyUntil = Math.max(now, busyUntil) + SERVICE;
         if (admitted && busyUntil > deadline) wasted++;
+        if (wasted > 0 && firstWasted == null) firstWasted = trial.lastCall();
         if (now > deadline) return;                                             // the client has already timed out
         if (!admitted) fail(attempt, judged);
         else if (busyUntil > deadline) at(deadline, () -> fail(attempt, judged));

@@ -304,4 +304,18 @@ final class RetryBudgetMutants {
             return Math.round(random * 1_000);
         }
     }
+
+    // Each of the following breaks one rule of a stage.
+
+    static final class IgnoresQueue extends Base {
+        @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
+            return serviceTime <= timeLeft;
+        }
+    }
+
+    static final class LowCeiling extends Base {
+        @Override long pause(int attempt, double random) {
+            return (long) (random * (20 << attempt));
+        }
+    }
 }
