@@ -149,18 +149,22 @@ class MyCommit extends Party {
     @Override protected void begin() {
         // BEGIN SOLUTION
         tell(new Prepare());
+        // A lost Prepare or vote must not keep the transaction open forever.
         patience(ms(100));
         // END SOLUTION
     }
 
     @Override protected void prepare() {
         // BEGIN SOLUTION
+        // One no decides the outcome, so this node need not wait to abort.
         if (finished() == null && !possible()) finish(false);
         if (finished() == null) {
             disk().write("prepared", true);
+            // A yes is binding even after a crash, which erases unsynced writes.
             disk().sync();
             patience(ms(50));
         }
+        // Prepare may be late or repeated, so the vote must agree with any outcome.
         send(coordinator(), new Vote(finished() == null || finished()));
         // END SOLUTION
     }
@@ -169,7 +173,9 @@ class MyCommit extends Party {
         // BEGIN SOLUTION
         if (finished() != null) return;
         if (vote) yes.add(from);
+        // Commit takes every yes, but a single no is enough to abort.
         if (vote && yes.size() < participants().size()) return;
+        // Save the decision first, so that a crash cannot erase what others have heard.
         finish(vote);
         tell(new Decision(vote));
         // END SOLUTION
@@ -177,25 +183,31 @@ class MyCommit extends Party {
 
     @Override protected void decision(boolean commit) {
         // BEGIN SOLUTION
+        // The decision may arrive more than once.
         if (finished() == null) finish(commit);
         // END SOLUTION
     }
 
     @Override protected void question(NodeId from) {
         // BEGIN SOLUTION
+        // No node can have committed without this participant's yes.
         boolean free = !coordinates() && !disk().read("prepared", false);
         if (finished() == null && free) finish(false);
+        // An undecided node stays silent, because a guess could be wrong.
         if (finished() != null) send(from, new Decision(finished()));
         // END SOLUTION
     }
 
     @Override protected void late() {
         // BEGIN SOLUTION
+        // An undecided coordinator is free to abort. A participant that voted yes can
+        // only ask, again and again, since questions and answers may be lost.
         if (coordinates()) {
             finish(false);
             tell(new Decision(false));
         } else {
             send(coordinator(), new Question());
+            // The coordinator may be gone, and another participant may know.
             tell(new Question());
             patience(ms(50));
         }
@@ -204,6 +216,8 @@ class MyCommit extends Party {
 
     @Override protected void recover() {
         // BEGIN SOLUTION
+        // The crash may have cut the announcement short, so repeat it. It also erased
+        // the timer, so a node that was waiting acts as if that had expired.
         if (coordinates() && finished() != null) tell(new Decision(finished()));
         else if (coordinates() || finished() == null && disk().read("prepared", false)) late();
         // END SOLUTION

@@ -25,11 +25,13 @@ import distsys.see.StateTimeline;
 import distsys.see.view.Description;
 import distsys.see.view.Template;
 import distsys.trace.Event;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -47,7 +49,7 @@ import org.junit.jupiter.api.Order;
                 + "coordinator knew more; then waiting is the only right answer.",
         visible = @Runs(seeds = 40, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 10, nodes = {2, 3, 4}))
 @Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 4,
-        checks = {"allCommit", "allAbort", "repeatedVotes", "works"},
+        checks = {"allCommit", "allAbort", "repeatedVotes", "works", "lateCopies"},
         task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
                 + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
                 + "twice.",
@@ -56,30 +58,58 @@ import org.junit.jupiter.api.Order;
                 "possible(): whether this participant can vote yes",
                 "participants(): all nodes except the coordinator, which does not vote",
                 "finish(commit): commits or aborts this node's part, and saves the outcome on its disk",
-                "finished(): true if committed, false if aborted, null while the part is open"})
+                "finished(): true if committed, false if aborted, null while the part is open"},
+        rules = {@Rule(value = "The coordinator asks for votes", mutant = "NeverPrepares"),
+                @Rule(value = "It tells the participants its decision", mutant = "NeverTells"),
+                @Rule(value = "It finishes, too", mutant = "OnlyTells"),
+                @Rule(value = "Commit takes a yes from every participant", mutant = "VotesItself"),
+                @Rule(value = "That is enough, even if there is only one", mutant = "NeedsTwo"),
+                @Rule(value = "Otherwise all nodes abort", mutant = "IgnoresNo"),
+                @Rule(value = "A vote may arrive twice", mutant = "CountsVotes"),
+                @Rule(value = "So may Prepare", mutant = "AbortsOnACopy")})
 @Stage(id = "timeouts", title = "Timeouts", in = CommitStages.class, seeds = 2,
-        checks = {"lostDecision", "lostVote", "safeTimeouts"},
+        checks = {"lostDecision", "lostVote", "safeTimeouts", "lateVotes", "longOutage"},
         task = "Messages get lost or delayed. Set timers in `begin` and `prepare`; write `late` and `question`. A coordinator that "
                 + "times out aborts, and ignores later votes. A participant that voted yes never decides alone: it keeps asking the "
                 + "coordinator.",
         calls = {"patience(ms(50)): calls late() once after that time, unless this node has finished",
                 "coordinates(): whether this node is the coordinator",
                 "send(coordinator(), new Question()): asks for the outcome",
-                "send(from, new Decision(finished())): answers a question, once finished() is not null"})
+                "send(from, new Decision(finished())): answers a question, once finished() is not null"},
+        rules = {@Rule(value = "A coordinator that times out aborts", mutant = "WaitsForVotes"),
+                @Rule(value = "It ignores later votes", mutant = "ChangesItsMind"),
+                @Rule(value = "It announces no commit after them", mutant = "AnnouncesLateCommit"),
+                @Rule(value = "It answers a question only once it has decided", mutant = "GuessesAbort"),
+                @Rule(value = "A participant that voted yes never decides alone", mutant = "Impatient"),
+                @Rule(value = "That holds however long it has waited", mutant = "GivesUpInTheEnd"),
+                @Rule(value = "It keeps asking the coordinator", mutant = "AsksOnce"),
+                @Rule(value = "It does so without a limit", mutant = "StopsAsking")})
 @Stage(id = "restarts", title = "Restarts", in = CommitStages.class, seeds = 4,
-        checks = {"coordinatorRestarts", "participantRestarts", "agree", "veto", "ends"},
+        checks = {"coordinatorRestarts", "participantRestarts", "safeRestarts", "veto", "ends"},
         task = "Nodes crash, even mid-method, and lose their fields and timers. Save a yes vote before sending it, and `finish` "
                 + "before announcing a decision. Write `recover`: an undecided coordinator aborts, and a participant in doubt resumes "
                 + "asking.",
         calls = {"disk().write(\"prepared\", true): writes a value, which a crash can still erase",
                 "disk().sync(): makes all writes so far survive a crash",
                 "disk().read(\"prepared\", false): the saved value, or false if there is none",
-                "finished(): still has the outcome after a restart"})
+                "finished(): still has the outcome after a restart"},
+        rules = {@Rule(value = "A yes vote is saved", mutant = "NeverSyncs"),
+                @Rule(value = "It is saved before it is sent", mutant = "VotesThenWrites"),
+                @Rule(value = "A node finishes before it announces a decision", mutant = "TellsThenWrites"),
+                @Rule(value = "An undecided coordinator does not stay undecided after a restart", mutant = "CoordinatorForgets"),
+                @Rule(value = "It does not presume commit", mutant = "PresumesCommit"),
+                @Rule(value = "A participant in doubt resumes asking", mutant = "Sleeps"),
+                @Rule(value = "It then keeps asking", mutant = "AsksOnceAfterRestart")})
 @Stage(id = "ask-the-others", title = "Ask the others", in = CommitStages.class, seeds = 4,
-        checks = {"othersKnow", "oneHasNotVoted", "together"},
+        checks = {"othersKnow", "oneHasNotVoted", "together", "agree"},
         task = "The coordinator may never return. In `late`, ask the other participants too. In `question`, one that knows the "
                 + "outcome answers. One that has not voted yes aborts first, then answers, and votes no if `Prepare` arrives later.",
-        calls = {"tell(new Question()): asks all other participants"})
+        calls = {"tell(new Question()): asks all other participants"},
+        rules = {@Rule(value = "A participant asks the other participants too", mutant = "AsksTheTop"),
+                @Rule(value = "One that knows the outcome answers", mutant = "ParticipantForgetsOutcome"),
+                @Rule(value = "One that has not voted yes aborts and answers", mutant = "Shy"),
+                @Rule(value = "It aborts before it answers", mutant = "SaysAbortThenWrites"),
+                @Rule(value = "It votes no if Prepare arrives later", mutant = "YesAfterAbort")})
 public final class CommitExercise implements Exercise {
 
     private static final String VOTED = "did a participant vote yes";
@@ -88,8 +118,9 @@ public final class CommitExercise implements Exercise {
         List<String> nodes = IntStream.rangeClosed(0, Transaction.CROWD).mapToObj(i -> NodeId.of(i).name()).toList();
         // A card shows its role only until the node has finished, so the lasting labels are regions.
         var regions = new TreeMap<>(Map.of("coordinator", nodes.subList(0, 1), "participants", nodes.subList(1, nodes.size())));
-        Map<String, String> roles = nodes.stream().collect(Collectors.toMap(node -> node, _ -> "undecided"));
-        return new Description(null, "n0 is the coordinator. A client appears in some runs, to force a participant to vote no.",
+        Map<String, String> roles = nodes.stream().collect(Collectors.toMap(node -> node,
+                node -> node.equals(nodes.getFirst()) ? "coordinator" : "participant"));
+        return new Description(null, "n0 is the coordinator. A client appears in some runs, to force a no vote or to repeat a message.",
                 new Description.Cards(Template.of("{finished?committed:aborted}"), null, null, null), Description.NONE.messages(),
                 new Description.Places(List.of(), regions, List.of(), roles), Description.NONE.focus(), List.of());
     }
@@ -141,8 +172,9 @@ public final class CommitExercise implements Exercise {
             if (finish.commit() == commit) continue;
             String parts = commit ? "Every part was possible"
                     : "The client had made the part of " + all.trace.nodes().get(all.impossible.first()) + " impossible";
-            throw broken("The wrong outcome.", parts + ", but " + Call.name(node) + " " + all.describe(finish) + ".")
+            var wrong = broken("The wrong outcome.", parts + ", but " + Call.name(node) + " " + all.describe(finish) + ".")
                     .expected(expected, finish.commit() ? "commit" : "abort").upTo(all.trace, finish.event());
+            throw CommitStory.outcome(wrong, finish).because(finish.event(), parts + ".");
         }
     }
 
@@ -168,13 +200,16 @@ public final class CommitExercise implements Exercise {
                     + "finish only in `decision`."})
     @DisplayName("It is all or nothing, whichever nodes crash and whatever is lost or late")
     void agree(Trials<Party> trials) {
-        trials.ifNever(VOTED).andOnce(trial -> agree(trial, Transaction.of(trial, Weather.EXILE))).each(trial -> {
-            for (Weather weather : List.of(Weather.ROUGH, Weather.ALONE, Weather.LATE, Weather.DEAF, Weather.extra(trial), Weather.CALM,
-                    Weather.RELAPSE)) {
-                agree(trial, Transaction.of(trial, weather));
-            }
-            for (Transaction all : Transaction.underDenseFaults(trial)) agree(trial, all);
-        });
+        trials.ifNever(VOTED).andOnce(trial -> agree(trial, Transaction.of(trial, Weather.EXILE)))
+                .each(trial -> inAllWeathers(trial, all -> agree(trial, all)));
+    }
+
+    static void inAllWeathers(Trial<Party> trial, Consumer<Transaction> check) {
+        for (Weather weather : List.of(Weather.ROUGH, Weather.ALONE, Weather.LATE, Weather.DEAF, Weather.extra(trial), Weather.CALM,
+                Weather.RELAPSE)) {
+            check.accept(Transaction.of(trial, weather));
+        }
+        Transaction.underDenseFaults(trial).forEach(check);
     }
 
     static void agree(Trial<Party> trial, Transaction all) {
@@ -184,8 +219,9 @@ public final class CommitExercise implements Exercise {
         for (Finish other : all.finishes) {
             if (other.commit() == first.commit()) continue;
             Transaction.Cause cause = all.cause(first, other);
-            Violation torn = broken(cause.headline(), cause.sentence()).upTo(all.trace, cause.step(), other.event());
-            throw torn.in(torn.trace(), cause.step());
+            Violation torn = broken(cause.headline(), cause.sentence()).upTo(all.trace, cause.step(), other.event())
+                    .expected("one outcome", "both commit and abort");
+            throw CommitStory.torn(torn.in(torn.trace(), cause.step()), all, cause.step(), first, other);
         }
     }
 
@@ -215,12 +251,15 @@ public final class CommitExercise implements Exercise {
                 Event vote = all.yes.get(node);
                 if (vote == null || vote.seq() > finish.event().seq()) {
                     throw broken("A commit without all votes.", Call.name(finish.node()) + " " + all.describe(finish)
-                            + ", although " + node + " had not voted yes.").upTo(all.trace, finish.event());
+                            + ", although " + node + " had not voted yes.").upTo(all.trace, finish.event())
+                            .expected("a yes from every participant", "none from " + node)
+                            .because(finish.event(), node + " had not voted yes.");
                 }
                 if (!all.impossible.contains(node.index())) continue;
                 throw broken("An impossible part gets a yes vote.", "The client had made the part of " + node + " impossible, but " + node
                         + " voted yes" + all.where(vote) + ". Then " + Call.name(finish.node()) + " " + all.describe(finish) + ".")
-                        .upTo(all.trace, vote, finish.event());
+                        .upTo(all.trace, vote, finish.event())
+                        .expected("a no vote", "yes").because(vote, "The part of " + node + " was impossible.");
             }
         }
     }
@@ -304,7 +343,10 @@ public final class CommitExercise implements Exercise {
 
     private static void inTime(Transaction all, Finish finish) {
         if (!all.isOverdue(finish)) return;
-        throw broken("A node takes more than three seconds.", Call.name(finish.node()) + " " + all.describe(finish)
-                + ", although nothing new had failed since " + all.whole() + ".").upTo(all.trace, finish.event());
+        var wrong = broken("A node takes more than three seconds.", Call.name(finish.node()) + " " + all.describe(finish)
+                + ", although nothing new had failed since " + all.whole() + ".").upTo(all.trace, finish.event())
+                .expected("at most 3 s", Times.text(finish.event().time() - all.healedAt()))
+                .overdue(all.healedAt(), finish.event().time(), "nothing new failed, but " + finish.node() + " was still waiting");
+        throw CommitStory.past(wrong, all, finish.node(), finish.event().seq());
     }
 }

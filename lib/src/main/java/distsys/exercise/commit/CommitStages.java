@@ -1,10 +1,15 @@
 package distsys.exercise.commit;
 
+import static distsys.judge.grade.Violation.broken;
+
 import distsys.algo.commit.Party;
+import distsys.exercise.commit.Transaction.Finish;
+import distsys.exercise.commit.Transaction.Weather;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.trace.Event;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 
@@ -35,7 +40,10 @@ final class CommitStages {
                     + "voters; once you have all `participants()`, `finish(true)` and tell the `Decision`. In `decision`, finish."})
     @DisplayName("If every part is possible, all participants vote yes, and then all nodes commit")
     void allCommit(Trials<Party> trials) {
-        on(trials, CommitStages::calm, Scene.SMOOTH);
+        trials.each(trial -> {
+            calm(trial, Transaction.of(trial, Scene.SMOOTH));
+            calm(trial, Transaction.of(trial, Weather.WILLING, 1));
+        });
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -57,6 +65,15 @@ final class CommitStages {
     @DisplayName("A vote that arrives twice counts only once")
     void repeatedVotes(Trials<Party> trials) {
         on(trials, CommitStages::safe, Scene.REPEATED_VOTES);
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "The client plays a network that delivers Prepare a second time. Had n1 already finished by then?",
+            "An outcome is final, whatever arrives afterwards.",
+            "In `prepare`, `vote` and `decision`, call `finish` only if `finished() == null`."})
+    @DisplayName("A copy that arrives after the decision changes nothing")
+    void lateCopies(Trials<Party> trials) {
+        on(trials, CommitStages::safe, Scene.LATE_COPIES);
     }
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
@@ -87,7 +104,38 @@ final class CommitStages {
                     + "send a `Decision` only if `finished() != null`, and send exactly that outcome."})
     @DisplayName("It is still all or nothing when messages are lost or late")
     void safeTimeouts(Trials<Party> trials) {
-        on(trials, CommitStages::safe, Scene.LATE_VOTE, Scene.LOST_VOTE, Scene.LOST_DECISION, Scene.LOST_ANSWERS);
+        on(trials, CommitStages::safe, Scene.LATE_VOTE, Scene.LOST_VOTE, Scene.LOST_DECISION, Scene.LOST_ANSWERS, Scene.SLOW_VOTE);
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "The last vote arrives after the coordinator has aborted. What does `vote` send?",
+            "A participant that missed the abort would obey this decision.",
+            "Start `vote` with `if (finished() != null) return;`."})
+    @DisplayName("A coordinator that has aborted ignores later votes")
+    void lateVotes(Trials<Party> trials) {
+        on(trials, (_, all) -> {
+            Finish decided = all.of(all.machines().getFirst());
+            if (decided == null || decided.commit()) return;
+            for (Event sent : all.trace.keptOfKind(distsys.trace.Kind.SEND)) {
+                if (!sent.node().equals(decided.node()) || !sent.payload().equals("Decision(commit=true)")) continue;
+                var wrong = broken("The coordinator contradicts its decision.", "It " + all.describe(decided)
+                        + ", but sent Decision(true)" + all.where(sent) + ".").expected("only Decision(false)", "Decision(true)");
+                throw CommitStory.outcome(wrong.upTo(all.trace, decided.event(), sent), decided).because(sent, "It announced a commit.");
+            }
+        }, Scene.LATE_VOTE);
+    }
+
+    @Property(kind = Kind.LIVENESS, points = 0, hints = {
+            "One participant is cut off for 11 seconds. What does it do during that time, and afterwards?",
+            "No number of unanswered questions lets it decide alone, or stop asking.",
+            "In a participant's `late`, always ask and call `patience(ms(50))` again."})
+    @DisplayName("A participant in doubt keeps asking, however long it takes")
+    void longOutage(Trials<Party> trials) {
+        trials.each(trial -> {
+            var all = Transaction.of(trial, Weather.OUTAGE);
+            safe(trial, all);
+            if (!all.cutShort) CommitExercise.ends(trial, all);             // asking very often breaks no rule
+        });
     }
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {
@@ -110,7 +158,21 @@ final class CommitStages {
         on(trials, (trial, all) -> {
             safe(trial, all);
             CommitExercise.ends(trial, all);
-        }, Scene.PARTICIPANT_RESTARTS);
+        }, Scene.PARTICIPANT_RESTARTS, Scene.CRASH_WHILE_VOTING);
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at the node that went wrong. What had it already promised or decided, and was that on its disk?",
+            "Votes and decisions are binding, so each must be on the disk before it is sent. A finished node never contradicts its "
+                    + "outcome, and a participant that has voted yes never decides alone.",
+            "Call `finish` only while `finished() == null`, and send a `Decision` only after `finish`. Sync \"prepared\" before a "
+                    + "yes vote, and vote no after an abort. In `recover`, an undecided coordinator aborts."})
+    @DisplayName("It is still all or nothing when nodes crash")
+    void safeRestarts(Trials<Party> trials) {
+        trials.each(trial -> CommitExercise.inAllWeathers(trial, all -> {
+            // The next stage states the rules for such answers, so half of its task must not turn this stage red.
+            if (!all.hasEarlyAnswer()) CommitExercise.agree(trial, all);
+        }));
     }
 
     @Property(kind = Kind.LIVENESS, points = 0, hints = {

@@ -10,6 +10,12 @@ import java.util.stream.IntStream;
 /** A short run for a stage, with faults at fixed times, aimed at the coordinator or at the last participant. */
 enum Scene {
     SMOOTH, IMPOSSIBLE_PART, LOST_VOTE, LATE_VOTE, LOST_DECISION, LOST_ANSWERS, COORDINATOR_RESTARTS, PARTICIPANT_RESTARTS,
+    /** A copy of Prepare arrives after the decision. */
+    LATE_COPIES,
+    /** A vote arrives after the first questions, but before the usual timeout of the coordinator. */
+    SLOW_VOTE,
+    /** A participant crashes between its record and its vote, in whichever order they come. */
+    CRASH_WHILE_VOTING,
     /** The yes votes arrive twice before the last participant's no. */
     REPEATED_VOTES,
     /** The coordinator is gone, and one participant has missed its decision. */
@@ -23,11 +29,13 @@ enum Scene {
     List<Fault> faults(int participants) {
         List<Integer> coordinator = List.of(0), last = List.of(participants);
         return switch (this) {
-            case SMOOTH, IMPOSSIBLE_PART -> List.of();
+            case SMOOTH, IMPOSSIBLE_PART, LATE_COPIES -> List.of();
             case REPEATED_VOTES -> List.of(new Fault.Weather(ofMillis(12), ofMillis(15), 0, 0.9, ofMillis(0)),
                     new Fault.Lag(ofMillis(12), ofMillis(15), last, coordinator, ofMillis(2)));
             case LOST_VOTE -> List.of(cut(12, 19, last, coordinator));
             case LATE_VOTE -> List.of(new Fault.Lag(ofMillis(12), ofMillis(15), last, coordinator, ofMillis(850)));
+            case SLOW_VOTE -> List.of(new Fault.Lag(ofMillis(12), ofMillis(15), last, coordinator, ofMillis(70)));
+            case CRASH_WHILE_VOTING -> List.of(new Fault.CrashInside(ofMillis(8), ofMillis(40), participants, 1));
             case LOST_DECISION -> List.of(cut(15, 23, coordinator, last));
             case LOST_ANSWERS -> List.of(cut(15, 850, IntStream.range(0, participants).boxed().toList(), last));
             case COORDINATOR_RESTARTS -> List.of(new Fault.Crash(ofMillis(15), ofMillis(40), 0));

@@ -89,6 +89,8 @@ final class Stall {
     }
 
     private Violation at(Call call, String what) {
-        return broken(headline, call.opening() + " " + what + ".").in(all.trace, call.trigger());
+        var wrong = broken(headline, call.opening() + " " + what + ".").in(all.trace, call.trigger())
+                .expected("an outcome at " + stuck, "none");
+        return CommitStory.stalled(wrong, all, stuck, call, what);
     }
 }

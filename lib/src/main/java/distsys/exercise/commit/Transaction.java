@@ -95,6 +95,17 @@ final class Transaction {
         @Override protected void receive(NodeId from, Object message) {}
     }
 
+    /** Stands in for a very late duplicate. A network that slow would also fire timers, which the first stage must not need. */
+    private static final class Echo extends Node<Object> {
+        @Override protected void start() {
+            after(Duration.ofMillis(25), new Party.Prepare());
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof Party.Prepare) send(members().get(1), message);
+        }
+    }
+
     final Trace trace;
     final List<Finish> finishes = new ArrayList<>();
     /** Participants that have voted yes, and when first. */
@@ -136,6 +147,7 @@ final class Transaction {
             impossible.add(trial.size());
             nodes.add(() -> new Client(impossible));
         }
+        if (scene == Scene.LATE_COPIES) nodes.add(Echo::new);
         Settings settings = trial.settings().withUntil(end).withLatency(Scene.LATENCY);
         Outcome<Node<?>> outcome = trial.run(machines, with(settings, scene.faults(trial.size())), nodes);
         trace = outcome.trace();
@@ -351,6 +363,11 @@ final class Transaction {
         return finish.event().time() > whole.plus(IN_TIME).toNanos();
     }
 
+    /** When the faults were over, in nanoseconds. */
+    long healedAt() {
+        return whole.toNanos();
+    }
+
     /** Whether the faults were over when this happened. */
     boolean isHealed(Event event) {
         return event.time() >= whole.toNanos();
@@ -419,5 +436,16 @@ final class Transaction {
     /** Whether a participant has finished, or is still free to abort. */
     boolean canEnd() {
         return yes.size() < machines - 1 || finishes.stream().anyMatch(f -> f.node().index() > 0);
+    }
+
+    /** Whether a participant that had not voted yes acted on a question. */
+    boolean hasEarlyAnswer() {
+        for (NodeId node : machines().subList(1, machines)) {
+            for (Call call : Call.at(node, trace)) {
+                if (yes.containsKey(node) && yes.get(node).seq() < call.trigger().seq()) break;
+                if (call.is("question") && !call.effects().isEmpty()) return true;
+            }
+        }
+        return false;
     }
 }
