@@ -34,16 +34,30 @@ import org.junit.jupiter.api.Order;
         task = "In `leader`, return the highest index that a majority of all servers has stored, counting the leader. The commit index "
                 + "never decreases. For now, the leader created every entry in its log.",
         calls = {"now.lastIndex(): the length of the leader's log", "now.commitIndex(): the commit index so far",
-                "now.matchIndex(): a read-only list of how far each other server has the leader's log"})
+                "now.matchIndex(): a read-only list of how far each other server has the leader's log"},
+        rules = {
+            @Rule(value = "The result is the highest index that a majority has", mutant = "OneByOne"),
+            @Rule(value = "A majority is more than half of all servers", mutant = "Half"),
+            @Rule(value = "A majority is enough", mutant = "Least"),
+            @Rule(value = "The leader counts", mutant = "ForgetsItself"),
+            @Rule(value = "The commit index never decreases", mutant = "CountsAfresh")})
 @Stage(id = "follower", title = "The follower", in = CommitStages.class, seeds = 1, checks = {"follow"},
         task = "In `follower`, commit every entry that the leader has committed and that is known to match the leader's log. The "
                 + "request may be an old one, but the commit index never decreases.",
         calls = {"now.leaderCommit(): the leader's commit index, from the request",
-                "now.lastNewEntry(): the index up to which this request shows the logs to match"})
+                "now.lastNewEntry(): the index up to which this request shows the logs to match"},
+        rules = {
+            @Rule(value = "Every entry that can be committed is committed", mutant = "AllOrNothing"),
+            @Rule(value = "The leader must have committed it", mutant = "AllThatCame"),
+            @Rule(value = "It must be known to match the leader's log", mutant = "NoMin"),
+            @Rule(value = "The commit index never decreases", mutant = "FollowerGoesBack")})
 @Stage(id = "inherited", title = "Inherited entries", in = CommitStages.class, seeds = 1, checks = {"inherit"},
         task = "The log may now hold entries of earlier leaders. In `leader`, count copies only for entries from the leader's own term. "
                 + "Committing one of those commits everything before it.",
-        calls = {"now.currentTerm(): the leader's term", "now.termAt(i): the term of entry i, counted from 1; 0 for index 0"})
+        calls = {"now.currentTerm(): the leader's term", "now.termAt(i): the term of entry i, counted from 1; 0 for index 0"},
+        rules = {
+            @Rule(value = "Copies are counted only for entries of the leader's term", mutant = "CountsOldTerms"),
+            @Rule(value = "Committing one of those commits everything before it", mutant = "StopsAtOldTerms")})
 public final class CommitExercise implements Exercise {
 
     /** The terms of longer logs are not listed. */

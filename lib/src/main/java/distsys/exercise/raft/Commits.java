@@ -46,7 +46,7 @@ final class Commits {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), server));
         nodes.add(() -> new Elections.Writer(trial.size()));
         var settings = trial.settings().withFaults(Swarm.plan(trial.seed(), trial.size(), faults)).withUntil(faults.plusMillis(600));
-        trial.run(trial.size(), settings, nodes);
+        RuleStory.around(() -> trial.run(trial.size(), settings, nodes));
     }
 
     /** The learner's rule under the eyes of the check; where it errs in what is not judged now, the right index counts. */
@@ -73,6 +73,19 @@ final class Commits {
         trial.acted();
     }
 
+    /** A single call, outside a run. Its row in the table cannot show a long log, so a remark says what matters in it. */
+    private static void ask(Trial<CommitRule> trial, CommitRule rule, Leader now, Breach breach) {
+        try {
+            see(trial, breach.of(now, rule.leader(now)));
+        } catch (Violation wrong) {
+            int stored = onMajority(now), servers = now.matchIndex().size() + 1;
+            String entry = stored == 0 ? "No entry is known to be on that many."
+                    : "The last entry known to be on that many is entry " + stored + ", of term " + now.termAt(stored) + ".";
+            throw wrong.becauseOfCall(trial.lastCall(),
+                    "A majority is " + (servers / 2 + 1) + " of the " + servers + " servers, counting the leader. " + entry);
+        }
+    }
+
     /** Small logs and small numbers, all of them, and some long logs: a case that runs of a cluster seldom show is not overlooked. */
     static void everyCase(Trial<CommitRule> trial, Breach breach) {
         everyCase(trial, trial.make(), breach);
@@ -84,7 +97,7 @@ final class Commits {
                 for (List<Integer> matches : matches(servers - 1, terms.size())) {
                     for (int commitIndex = 0; commitIndex <= terms.size(); commitIndex++) {
                         var now = new Leader(3, commitIndex, terms, matches);
-                        see(trial, breach.of(now, rule.leader(now)));
+                        ask(trial, rule, now, breach);
                     }
                 }
             }
@@ -92,7 +105,7 @@ final class Commits {
         for (List<Integer> terms : LOGS) {
             for (List<Integer> matches : matches(3, terms.size())) {
                 var now = longer(new Leader(3, 0, terms, matches));
-                see(trial, breach.of(now, rule.leader(now)));
+                ask(trial, rule, now, breach);
             }
         }
         for (int commitIndex = 0; commitIndex <= 3; commitIndex++) {
@@ -113,7 +126,7 @@ final class Commits {
             Follower follower = extremes.follower();
             see(trial, breach.of(follower, rule.follower(follower)));
             Leader leader = extremes.leader(i % LONGEST_EVERY == 0 ? LONGEST : extremes.number(1, USUAL));
-            see(trial, breach.of(leader, rule.leader(leader)));
+            ask(trial, rule, leader, breach);
         }
     }
 

@@ -44,6 +44,14 @@ final class Elections {
                     + ". According to your rule, " + voter + " is then in term " + next.term() + " and has " + who(next) + ".";
         }
 
+        /** The two comparisons on which the vote depends. */
+        String comparison() {
+            String term = asked.term() == mine.term() ? "the same" : asked.term() > mine.term() ? "later" : "earlier";
+            String log = asked.last().equals(last) ? "equally" : VoteExercise.isUpToDate(asked.last(), last) ? "more" : "less";
+            return "The server had " + who(mine) + " in term " + mine.term() + ". The candidate's term is " + term
+                    + ", and its log is " + log + " up to date.";
+        }
+
         static String who(Ballot ballot) {
             return ballot.votedFor() == null ? "not voted" : "voted for " + ballot.votedFor().name();
         }
@@ -132,7 +140,8 @@ final class Elections {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), server));
         nodes.add(() -> new Writer(trial.size()));
         var plan = Swarm.plan(trial.seed(), trial.size(), faults);
-        trial.run(trial.size(), trial.settings().withFaults(plan).withUntil(faults.plusMillis(400)), nodes);
+        var settings = trial.settings().withFaults(plan).withUntil(faults.plusMillis(400));
+        RuleStory.around(() -> trial.run(trial.size(), settings, nodes));
     }
 
     private static void see(Trial<VoteRule> trial, Vote vote) {
@@ -144,6 +153,10 @@ final class Elections {
 
     /** Every request with small numbers, and the same in later terms: a case that runs of a cluster seldom show is not overlooked. */
     static void everyRequest(Trial<VoteRule> trial, Function<Vote, Violation> breach) {
+        Function<Vote, Violation> explained = vote -> {
+            Violation found = breach.apply(vote);
+            return found == null ? null : found.becauseOfCall(trial.lastCall(), vote.comparison());
+        };
         VoteRule rule = trial.make();
         NodeId voter = NodeId.of(0), candidate = NodeId.of(1);
         for (int base : new int[] {0, 1_000}) {                             // terms are no small numbers in a cluster that has run for long
@@ -155,13 +168,13 @@ final class Elections {
                     for (Last last : logs) {
                         for (Last other : logs) {
                             var asked = new Request(candidate, term, other);
-                            checked(new Vote(voter, mine, last, asked, rule.vote(mine, last, asked)), breach);
+                            checked(new Vote(voter, mine, last, asked, rule.vote(mine, last, asked)), explained);
                         }
                     }
                 }
             }
         }
-        extremeRequests(trial.draws(1), rule, breach);
+        extremeRequests(trial.draws(1), rule, explained);
     }
 
     /** The very first term, terms and logs that are far apart, and large ones that differ by one. */

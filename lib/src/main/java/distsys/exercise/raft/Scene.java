@@ -57,6 +57,7 @@ record Scene(Trial<?> trial, Supplier<Node<?>> server, boolean hasWriter) {
     private List<Node<?>> run(Duration until, List<Fault> faults) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(SERVERS, server));
         if (hasWriter) nodes.add(() -> new Elections.Writer(SERVERS));
-        return trial.<Node<?>>run(SERVERS, trial.settings().withFaults(faults).withUntil(until), nodes).nodes();
+        var settings = trial.settings().withFaults(faults).withUntil(until);
+        return RuleStory.around(() -> trial.<Node<?>>run(SERVERS, settings, nodes)).nodes();
     }
 }

@@ -36,16 +36,31 @@ import org.junit.jupiter.api.Order;
         task = "In `vote`, return the server's ballot after the request. A later term is adopted, and the old vote does not carry over. "
                 + "An earlier term changes nothing. You need not grant votes yet.",
         calls = {"mine.term(), mine.votedFor(): the server's term, and its vote in that term or null",
-                "asked.term(): the candidate's term", "new Ballot(term, votedFor): a ballot"})
+                "asked.term(): the candidate's term", "new Ballot(term, votedFor): a ballot"},
+        rules = {
+            @Rule(value = "A later term is adopted", mutant = "DistrustsJumps"),
+            @Rule(value = "That holds even if the candidate is refused", mutant = "StaysBehind"),
+            @Rule(value = "The old vote does not carry over", mutant = "KeepsVote"),
+            @Rule(value = "An earlier term does not change the server's term", mutant = "GoesBack"),
+            @Rule(value = "A request from an earlier term gets no vote", mutant = "VotesLate")})
 @Stage(id = "one-vote", title = "One vote per term", in = VoteStages.class, seeds = 1, checks = {"firstCandidate"},
         task = "Grant votes, by returning a ballot that names the candidate. The first candidate to ask in a term gets the vote, which "
                 + "is final for that term. A request from an earlier term gets none.",
-        calls = "asked.candidate(): the server that asks")
+        calls = "asked.candidate(): the server that asks",
+        rules = {
+            @Rule(value = "The first candidate to ask in a term gets the vote", mutant = "WantsLaterTerm"),
+            @Rule(value = "A second candidate does not", mutant = "VotesTwice"),
+            @Rule(value = "The vote is final for that term", mutant = "ThinksAgain")})
 @Stage(id = "logs", title = "Compare logs", in = VoteStages.class, seeds = 1, checks = {"logs"},
         task = "Refuse a candidate whose log is less up to date than the server's: compare the last entries' terms, and then the lengths. "
                 + "A later term is adopted even if you refuse.",
         calls = {"last.term(), last.index(): the term and position of the server's last entry; both 0 for an empty log",
-                "asked.last(): the same for the candidate"})
+                "asked.last(): the same for the candidate"},
+        rules = {
+            @Rule(value = "A candidate whose log is less up to date is refused", mutant = "NoLogCheck"),
+            @Rule(value = "The terms of the last entries are compared first", mutant = "LengthOnly"),
+            @Rule(value = "If they are equal, the lengths decide", mutant = "TermOnly"),
+            @Rule(value = "Otherwise the lengths do not matter", mutant = "WantsBoth")})
 public final class VoteExercise implements Exercise {
 
     private static final String VOTED = "did your rule give a vote";

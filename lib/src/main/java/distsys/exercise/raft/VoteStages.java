@@ -36,7 +36,7 @@ final class VoteStages {
         check(trials, false, scene -> {
             scene.voteSplits();
             scene.leaderCrashes();
-        }, v -> VoteExercise.isUpToDate(v.asked().last(), v.last()) ? wrongVote(v) : wrongTerm(v));
+        }, v -> dependsOnLogs(v) ? wrongTerm(v) : wrongVote(v));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -56,14 +56,24 @@ final class VoteStages {
         });
     }
 
+    /** A vote that has been given is final whatever the logs are. Weighing one log against another is left to the last stage. */
+    private static boolean dependsOnLogs(Vote v) {
+        boolean hasVoted = v.asked().term() == v.mine().term() && v.mine().votedFor() != null;
+        return !hasVoted && (v.asked().last().term() < v.last().term() || v.asked().last().index() < v.last().index());
+    }
+
     private static Violation wrongTerm(Vote v) {
         int later = Math.max(v.mine().term(), v.asked().term());
         if (v.next().term() != later) {
             return broken("The server is in the wrong term.", v.words()).expected("term " + later, "term " + v.next().term());
         }
-        if (v.asked().term() < later && !v.next().equals(v.mine())) return broken("An outdated request changed the vote.", v.words());
+        if (v.asked().term() < later && !v.next().equals(v.mine())) {
+            return broken("An outdated request changed the vote.", v.words()).expected(Vote.who(v.mine()), Vote.who(v.next()));
+        }
         boolean carriesOver = v.mine().term() < later && v.next().votedFor() != null && !v.isGranted();
-        return carriesOver ? broken("An old vote was carried into a new term.", v.words()) : null;
+        if (!carriesOver) return null;
+        return broken("An old vote was carried into a new term.", v.words())
+                .expected("no vote, or one for " + v.asked().candidate(), "a vote for " + v.next().votedFor());
     }
 
     private static Violation wrongVote(Vote v) {

@@ -229,4 +229,11 @@ final class CommitMutants {
             return now.commitIndex() + Math.min(super.follower(now) - now.commitIndex(), 1_000);
         }
     }
+
+    /** For the first stage: ignores what the leader has already committed. */
+    static final class CountsAfresh extends Base {
+        @Override public int leader(Leader now) {
+            return super.leader(new Leader(now.currentTerm(), 0, now.terms(), now.matchIndex()));
+        }
+    }
 }
