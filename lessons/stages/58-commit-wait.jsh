@@ -11,15 +11,19 @@ class MyLeader extends GroupLeader {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from several-groups before reference
+        // Later than all that is visible here; more would only prolong the wait.
         return latest();
         //: always
     }
 
     @Override protected void commit(String transaction, List<Long> prepared) {
+        // The start rule: only latest() is never behind the true time.
         long stamp = latest();
+        // Each participant relies on a timestamp no smaller than its promise.  //: from several-groups
         for (long promise : prepared) stamp = Math.max(stamp, promise);  //: from several-groups
         coming.put(transaction, stamp);
         mine.add(transaction);
+        // Time passing does not call look(), so ask for a call when the wait ends.
         lookAgain(stamp - earliest());
     }
 
@@ -28,6 +32,7 @@ class MyLeader extends GroupLeader {
         // YOUR CODE HERE
         throw new UnsupportedOperationException("not written yet");
         //: from several-groups
+        // The coordinator has already waited for this timestamp to pass.
         release(transaction, stamp);
         //: always
     }
@@ -41,6 +46,8 @@ class MyLeader extends GroupLeader {
         for (String transaction : List.copyOf(mine)) {
             long stamp = coming.get(transaction);
             if (earliest() <= stamp) continue;     // the commit wait
+            // The timestamp has certainly passed, so any transaction that begins
+            // after a client learns of this one gets a larger timestamp.
             mine.remove(transaction);
             coming.remove(transaction);
             release(transaction, stamp);

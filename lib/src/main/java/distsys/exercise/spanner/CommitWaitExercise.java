@@ -14,10 +14,12 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -34,27 +36,50 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 40, length = 6, nodes = {2, 3}),
         submission = @Runs(seeds = 507, length = Day.CROWDED, nodes = {2, 3, 4}))
 @Stage(id = "commit-wait", title = "Commit wait", in = CommitWaitStages.class, seeds = 8,
-        checks = {"localCommits", "localOrder"},
+        checks = {"localCommits", "localOrder", "localTiming"},
         task = "Write `commit` and `look` for transactions within one group. Choose a timestamp that cannot be in the past. Release and "
                 + "reply as soon as it has certainly passed. Several transactions may be waiting at the same time.",
         calls = {"earliest(), latest(): the true time is between them, in microseconds",
                 "lookAgain(micros): calls look() just after that delay; each request gets its call",
                 "release(transaction, stamp): makes the writes visible in this group, and releases the locks",
-                "reply(transaction, stamp): tells the client and any participants that the transaction has committed"})
+                "reply(transaction, stamp): tells the client and any participants that the transaction has committed"},
+        rules = {
+            @Rule(value = "The timestamp cannot be in the past", mutant = "Earliest"),
+            @Rule(value = "The release waits until it has certainly passed", mutant = "ReleasesEarly"),
+            @Rule(value = "So does the reply", mutant = "RepliesEarly"),
+            @Rule(value = "The time that messages take is no part of the wait", mutant = "CountsOnTheNetwork"),
+            @Rule(value = "Neither waits any longer", mutant = "WaitsTwice"),
+            @Rule(value = "Every transaction is released", mutant = "NeverReleases"),
+            @Rule(value = "Every transaction gets a reply", mutant = "Sleeps"),
+            @Rule(value = "Several transactions may be waiting", mutant = "KeepsOneTransaction")})
 @Stage(id = "several-groups", title = "Several groups", in = CommitWaitStages.class, seeds = 8,
-        checks = {"sharedCommits", "sharedOrder"},
+        checks = {"sharedCommits", "sharedOrder", "manyGroups"},
         task = "Write `prepare`, which returns a participant's prepare timestamp (its promise), and `committed`, which applies the "
                 + "outcome without waiting. The coordinator's timestamp must respect every promise in `prepared`, and be the same in "
-                + "all groups.")
+                + "all groups.",
+        rules = {
+            @Rule(value = "A promise does not prolong the commit wait needlessly", mutant = "FarPromise"),
+            @Rule(value = "A participant applies the outcome without waiting", mutant = "ParticipantWaits"),
+            @Rule(value = "The timestamp respects a promise", mutant = "BelowPromise"),
+            @Rule(value = "It respects every promise", mutant = "FirstPromise"),
+            @Rule(value = "It still cannot be in the past", mutant = "OnlyPromises"),
+            @Rule(value = "It is the same in all groups", mutant = "OwnStamp")})
 @Stage(id = "safe-reads", title = "Safe reads", checks = {"answers", "past", "quickly"},
         task = "Write `read`; extend `look`, `prepare` and `committed`. Answer each read as soon as nothing more can appear here at or "
                 + "before its timestamp. Consider transactions that are yet to arrive, prepared, or in their commit wait.",
         calls = {"read.at(): the read's timestamp, which may be in the future",
-                "answer(read): sends the reader all that has been released here with a timestamp up to read.at()"})
+                "answer(read): sends the reader all that has been released here with a timestamp up to read.at()"},
+        rules = {
+            @Rule(value = "Each read is answered", mutant = "Forgets"),
+            @Rule(value = "It is answered as soon as that is safe", mutant = "BlocksReads"),
+            @Rule(value = "It waits for transactions that are yet to arrive", mutant = "OnlyOpen"),
+            @Rule(value = "It waits for those that are prepared", mutant = "ForgetsPromise"),
+            @Rule(value = "It waits for those in their commit wait", mutant = "IgnoresItsOwn"),
+            @Rule(value = "That includes one at exactly the read's timestamp", mutant = "ExactPromise")})
 public final class CommitWaitExercise implements Exercise {
 
     /** Between the moment from which a leader may answer and its answer: it need not look at its clock all the time. */
-    private static final Duration SLACK = Duration.ofMillis(3);
+    static final Duration SLACK = Duration.ofMillis(3);
     private static final String ANSWERED = "did your leader answer a client";
     private static final String WRITERS_WAIT = "Your leader answered a read at a future time, so later commits had to wait for that time. "
             + "This costs no points, but it is better to hold such a read until latest() has reached its time.";
@@ -82,12 +107,20 @@ public final class CommitWaitExercise implements Exercise {
         for (Sale sale : market.sales.values()) {
             if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
             if (sale.answered != null) continue;
-            throw broken("A client waits forever.", sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
-                    + " at " + at(sale.asked) + ", and heard nothing.").in(market.trace, sale.asked);
+            Violation wrong = broken("A client waits forever.",
+                    sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
+                    + " at " + at(sale.asked) + ", and heard nothing.")
+                    .expected("a reply", "none")
+                    .in(market.trace, sale.asked);
+            throw new MarketStory(market, wrong).stamp(sale).unanswered(sale.asked, sale.name + " still got no reply").told();
         }
         for (Event asked : market.unanswered) {
-            throw broken("A reader waits forever.", asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
-                    + at(asked) + ", and heard nothing.").in(market.trace, asked);
+            Violation wrong = broken("A reader waits forever.",
+                    asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
+                    + at(asked) + ", and heard nothing.")
+                    .expected("an answer", "none")
+                    .in(market.trace, asked);
+            throw new MarketStory(market, wrong).promiseBelow(asked).unanswered(asked, asked.payload() + " still got no answer").told();
         }
     }
 
@@ -112,9 +145,13 @@ public final class CommitWaitExercise implements Exercise {
                 if (first.answered == null || second.answered == null || second.asked.seq() < first.answered.seq()) continue;
                 trial.acted();
                 if (second.stamp > first.stamp) continue;
-                throw broken("Time runs backwards.", first.name + " had ended when " + second.name + " began at " + at(second.asked)
+                Violation wrong = broken("Time runs backwards.",
+                        first.name + " had ended when " + second.name + " began at " + at(second.asked)
                         + ". But the timestamp of " + first.name + " is " + time(first.stamp) + ", that of " + second.name + " "
-                        + time(second.stamp) + ".").upTo(market.trace, first.answered, second.answered);
+                        + time(second.stamp) + ".")
+                        .expected("a timestamp after " + time(first.stamp), time(second.stamp))
+                        .upTo(market.trace, first.answered, second.answered);
+                throw new MarketStory(market, wrong).stamp(first).reply(first).stamp(second).reply(second).told();
             }
         }
     }
@@ -149,9 +186,13 @@ public final class CommitWaitExercise implements Exercise {
         if (seen.answered == null || next.answered == null) return;
         trial.acted();
         if (next.stamp > seen.stamp) return;
-        throw broken("A client saw the future.", report.answered().to() + " saw " + seen.name + " at " + at(report.answered()) + ", and "
+        Violation wrong = broken("A client saw the future.",
+                report.answered().to() + " saw " + seen.name + " at " + at(report.answered()) + ", and "
                 + next.name + " began after that. But the timestamp of " + seen.name + " is " + time(seen.stamp) + ", that of " + next.name
-                + " " + time(next.stamp) + ".").upTo(market.trace, report.answered(), seen.answered, next.answered);
+                + " " + time(next.stamp) + ".")
+                .expected("a timestamp after " + time(seen.stamp), time(next.stamp))
+                .upTo(market.trace, report.answered(), seen.answered, next.answered);
+        throw new MarketStory(market, wrong).stamp(seen).release(seen, report.group()).read(report).stamp(next).told();
     }
 
     @Order(4)
@@ -189,9 +230,13 @@ public final class CommitWaitExercise implements Exercise {
     static void promised(Market market, Sale sale) {
         for (var promise : sale.least.entrySet()) {
             if (sale.stamp >= promise.getValue()) continue;
-            throw broken("A promise was broken.", market.trace.nodes().get(promise.getKey()) + " had promised that the timestamp of "
+            Violation wrong = broken("A promise was broken.",
+                    market.trace.nodes().get(promise.getKey()) + " had promised that the timestamp of "
                     + sale.name + " would be at least " + time(promise.getValue()) + ", but " + sale.asked.to() + " chose "
-                    + time(sale.stamp) + ".").upTo(market.trace, sale.answered);
+                    + time(sale.stamp) + ".")
+                    .expected("at least " + time(promise.getValue()), time(sale.stamp))
+                    .upTo(market.trace, sale.answered);
+            throw new MarketStory(market, wrong).promise(sale, promise.getKey()).stamp(sale).reply(sale).told();
         }
     }
 
@@ -199,9 +244,14 @@ public final class CommitWaitExercise implements Exercise {
         Event told = report.answered();
         if (sale.asked.seq() < told.seq() && told.seq() < sale.answered.seq()) trial.saw("a read while a transaction is open");
         if (report.found().contains(sale.name) == sale.stamp <= report.at()) return;
-        throw broken("The past has changed.", "At " + at(told) + " " + told.from() + " said what there was at " + time(report.at()) + ": "
+        Violation wrong = broken("The past has changed.",
+                "At " + at(told) + " " + told.from() + " said what there was at " + time(report.at()) + ": "
                 + (report.found().isEmpty() ? "nothing" : String.join(", ", report.found())) + ". But " + sale.name + " has the timestamp "
-                + time(sale.stamp) + ".").upTo(market.trace, told, sale.answered);
+                + time(sale.stamp) + ".")
+                .expected("an answer " + (sale.stamp <= report.at() ? "with " : "without ") + sale.name, report.found())
+                .upTo(market.trace, told, sale.answered);
+        throw new MarketStory(market, wrong).promise(sale, report.group()).stamp(sale).read(report)
+                .release(sale, report.group()).told();
     }
 
     @Order(5)
@@ -234,7 +284,8 @@ public final class CommitWaitExercise implements Exercise {
             long fastestClock = ready + market.apart.toNanos();
             long stamp = Math.min(1_000 * sale.stamp, Math.max(fastestClock, 1_000 * market.readBefore(sale.ready)));
             if (stamp > fastestClock + SLACK.toNanos()) trials.note(WRITERS_WAIT);
-            late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered");
+            late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered",
+                    story -> story.largestPromise(sale).stamp(sale).reply(sale));
         }
         for (Report report : market.reports) {
             if (report.at() == null) {
@@ -247,7 +298,8 @@ public final class CommitWaitExercise implements Exercise {
                 if (decided == null || decided.seq() > report.answered().seq()) continue;
                 if (market.least(sale, report.group()) <= report.at()) from = Math.max(from, decided.time());
             }
-            late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered");
+            late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered",
+                    story -> story.read(report).releasedWith(report));
         }
     }
 
@@ -257,14 +309,18 @@ public final class CommitWaitExercise implements Exercise {
             Event told = sale.told.get(report.group()), released = sale.released.get(report.group());
             if (told == null || released == null || released.seq() > report.answered().seq()) continue;
             late(market, released, Math.max(told.time(), report.asked().time()), "While a client waited to read the newest state, "
-                    + released.node() + " held the locks of " + sale.name + ". It released them");
+                    + released.node() + " held the locks of " + sale.name + ". It released them",
+                    story -> story.outcome(sale, report.group()).release(sale, report.group()).read(report));
         }
     }
 
-    private static void late(Market market, Event answer, long from, String what) {
+    private static void late(Market market, Event answer, long from, String what, UnaryOperator<MarketStory> steps) {
         if (answer.time() <= from + SLACK.toNanos()) return;
-        throw broken("A client waited for nothing.", what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on.")
-                .upTo(market.trace, answer);
+        Violation wrong = broken("A client waited for nothing.",
+                what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on.")
+                .expected("by " + Times.text(from + SLACK.toNanos()), at(answer))
+                .upTo(market.trace, answer).overdue(from, answer.time(), "the wait was no longer necessary");
+        throw steps.apply(new MarketStory(market, wrong)).told();
     }
 
     private static String at(Event event) {

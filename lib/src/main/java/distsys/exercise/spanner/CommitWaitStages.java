@@ -8,6 +8,7 @@ import distsys.exercise.spanner.Market.Sale;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.LogLine;
 import org.junit.jupiter.api.DisplayName;
@@ -58,6 +59,36 @@ final class CommitWaitStages {
         ordered(trials, Traffic.WRITES);
     }
 
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Compare the timestamp with the true time when it was chosen, at the release, and at the reply.",
+            "A timestamp must not be in the past when it is chosen. It must be in the past before any client can learn of it.",
+            "In `commit`, choose a timestamp of at least `latest()`. In `look`, release and reply only once `earliest()` is greater."})
+    @DisplayName("Every transaction follows the start rule and the commit wait")
+    void localTiming(Trials<GroupLeader> trials) {
+        timed(trials, Traffic.LOCAL_WRITES);
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Compare the timestamp with each promise and with the true time. When does each group release the transaction?",
+            "The start rule and the commit wait of stage 1 still apply, and every promise counts. Only the coordinator waits.",
+            "In `commit`, take the maximum of `latest()` and all of `prepared`, and wait for that. A participant releases in `committed`."})
+    @DisplayName("With many participants, every promise counts, and only the coordinator waits")
+    void manyGroups(Trials<GroupLeader> trials) {
+        timed(trials, Traffic.WIDE_WRITES);
+    }
+
+    private static void timed(Trials<GroupLeader> trials, Traffic traffic) {
+        trials.untestedIf("no transaction was answered").each(trial -> {
+            var market = Market.of(trial, traffic);
+            for (Sale sale : market.sales.values()) {
+                if (sale.answered == null || sale.ready == null) continue;
+                trial.tested();
+                CommitWaitExercise.promised(market, sale);
+                Timing.check(market, sale);
+            }
+        });
+    }
+
     private static void commits(Trials<GroupLeader> trials, Traffic traffic) {
         trials.each(trial -> {
             var market = Market.of(trial, traffic);
@@ -86,10 +117,20 @@ final class CommitWaitStages {
             Event release = sale.released.get(group);
             String told = "The client was told that " + sale.name + " committed with timestamp " + sale.stamp + ", but "
                     + market.trace.nodes().get(group);
-            if (release == null) throw broken("A write stays invisible.", told + " never releases it.").in(market.trace, sale.answered);
+            if (release == null) {
+                Violation wrong = broken("A write stays invisible.",
+                        told + " never releases it.")
+                        .expected("a release in each of its groups", "none at " + market.trace.nodes().get(group))
+                        .in(market.trace, sale.answered);
+                throw new MarketStory(market, wrong).stamp(sale).reply(sale).outcome(sale, group).told();
+            }
             String line = LogLine.of(release).text();
             if (!line.endsWith(" " + sale.stamp)) {
-                throw broken("One transaction has two timestamps.", told + " " + line + ".").in(market.trace, release);
+                Violation wrong = broken("One transaction has two timestamps.",
+                        told + " " + line + ".")
+                        .expected(sale.stamp, line.substring(line.lastIndexOf(' ') + 1))
+                        .in(market.trace, release).because(release, "It is released with a different timestamp here.");
+                throw new MarketStory(market, wrong).promise(sale, group).stamp(sale).reply(sale).told();
             }
         }
     }

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 final class Day {
 
     /** What the clients ask for. The early stages leave out reads at a timestamp, and the first also transactions that span groups. */
-    enum Traffic { LOCAL_WRITES, WRITES, ALL }
+    enum Traffic { LOCAL_WRITES, WRITES, WIDE_WRITES, ALL }
 
     static final int ORDINARY = 10, FAST = 11, SLOW = 12, CROWDED = 13;
 
     private static final List<Integer> APART = List.of(3, 8, 8, 15);
     /** Before that the earliest time that it can be is 0, the beginning of the run, however long the clock needs. */
     private static final Duration OPENS = Duration.ofMillis(17);
-    private static final Duration END = Duration.ofSeconds(2);
+    static final Duration END = Duration.ofSeconds(2);
     /** More microseconds than an int can count. */
     private static final Duration AGES = Duration.ofHours(2);
     private static final Duration MICROSECOND = Duration.ofNanos(1_000);
@@ -33,6 +33,8 @@ final class Day {
     /** Each waiting client costs a reading of the clock in each look(), which is slow in another process: large crowds are rare. */
     private static final int FEW = 18, MANY = 105;
     private static final int WIDE = 12;
+    /** Enough groups for a coordinator to get several promises in most runs. */
+    private static final int SEVERAL = 5;
 
     final boolean isOrdinary;
     /** Whether each purchase touches only one group, and so gets its timestamp without waiting for a participant. */
@@ -51,7 +53,7 @@ final class Day {
 
     Day(Trial<?> trial, Traffic traffic) {
         isOrdinary = trial.length() <= ORDINARY;
-        groups = trial.size();
+        groups = traffic == Traffic.WIDE_WRITES ? SEVERAL : trial.size();
         apart = Duration.ofMillis(trial.draws(2).pick(APART));
         Draws draws = trial.draws(3);
         switch (trial.length()) {

@@ -433,4 +433,44 @@ final class CommitWaitMutants {
             return latest() >= at && coming.values().stream().allMatch(least -> least > at);
         }
     }
+
+    // ------------------------------------------------------------------ only for the rules of stages
+
+    static final class RepliesEarly extends Base {
+        @Override protected void commit(String transaction, List<Long> prepared) {
+            super.commit(transaction, prepared);
+            reply(transaction, coming.get(transaction));
+        }
+
+        @Override void finish(String transaction) {
+            mine.remove(transaction);
+            release(transaction, coming.remove(transaction));
+        }
+    }
+
+    static final class NeverReleases extends Base {
+        @Override void finish(String transaction) {
+            mine.remove(transaction);
+            reply(transaction, coming.remove(transaction));
+        }
+    }
+
+    static final class KeepsOneTransaction extends Base {
+        @Override protected void commit(String transaction, List<Long> prepared) {
+            mine.clear();
+            super.commit(transaction, prepared);
+        }
+    }
+
+    static final class OnlyPromises extends Base {
+        @Override long stamp(List<Long> prepared) {
+            return prepared.stream().max(Long::compare).orElse(latest());
+        }
+    }
+
+    static final class IgnoresItsOwn extends Base {
+        @Override boolean isSafe(long at) {
+            return latest() > at && coming.keySet().stream().allMatch(name -> mine.contains(name) || coming.get(name) > at);
+        }
+    }
 }
