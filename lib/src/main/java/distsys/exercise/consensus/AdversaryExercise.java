@@ -17,6 +17,7 @@ import distsys.judge.grade.Scope;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.judge.grade.Violation;
 import distsys.see.StateGraph;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
@@ -41,19 +42,36 @@ import org.junit.jupiter.api.Order;
                 + "the outcome open forever. Where every move settles it, the right answer is -1: such a configuration is critical, or "
                 + "settled already.",
         visible = @Runs(seeds = 6, length = 6, nodes = 3), submission = @Runs(seeds = 12, length = 12, nodes = 3))
-@Stage(id = "valence", title = "Find the valence", seeds = 2, checks = {"smallProtocol", "valence"},
+@Stage(id = "valence", title = "Find the valence", seeds = 2, checks = {"smallProtocol", "valence", "remoteDecision"},
         task = "Write `valence`: the values decided in this configuration or in any that can be reached from it, in increasing order. "
                 + "Moves may form cycles, and may go on after a decision.",
         calls = {"protocol.at(c).decided(): the value decided in configuration c, or -1 if there is none",
                 "protocol.at(c).moves(): the possible deliveries, as a list of Protocol.Move",
-                "move.to(): the number of the configuration that a move leads to"})
+                "move.to(): the number of the configuration that a move leads to"},
+        rules = {
+            @Rule(value = "A value decided in this configuration counts", mutant = "ForgetsItself"),
+            @Rule(value = "So does one in any that can be reached", mutant = "FollowsOneWay"),
+            @Rule(value = "That holds however far away it is", mutant = "DepthLimit"),
+            @Rule(value = "No other value counts", mutant = "AllOpen"),
+            @Rule(value = "The values are in increasing order", mutant = "Unsorted"),
+            @Rule(value = "Moves may form cycles", mutant = "GoesRound"),
+            @Rule(value = "Moves may go on after a decision", mutant = "EndsAtDecision")})
 @Stage(id = "stay-bivalent", title = "Stay bivalent", seeds = 2, checks = {"fromTheStart", "open", "honest"},
         task = "Write `next`: choose a move after which both values can still be decided, and return its index in `moves()`. "
-                + "Return -1 if there is no such move.")
+                + "Return -1 if there is no such move.",
+        rules = {
+            @Rule(value = "Both values can still be decided after the move", mutant = "AnyValue"),
+            @Rule(value = "The result is an index in moves()", mutant = "ReturnsTheTarget"),
+            @Rule(value = "It is -1 if there is no such move", mutant = "NeverSaysSo"),
+            @Rule(value = "It is -1 only then", mutant = "StopsAtDecision")})
 @Stage(id = "fairness", title = "Be fair", seeds = 2, checks = {"fromTheStart", "fair"},
         task = "Stay bivalent, but neglect no process: each of the three must move at least once in any 6 consecutive moves. "
                 + "A process does not always have a move that keeps both values possible.",
-        calls = "move.process(): the process that receives the message: 0, 1 or 2")
+        calls = "move.process(): the process that receives the message: 0, 1 or 2",
+        rules = {
+            @Rule(value = "Each process moves at least once in any 6 consecutive moves", mutant = "Starves"),
+            @Rule(value = "Equal totals are not enough", mutant = "EvensOut"),
+            @Rule(value = "A process does not always have a good move", mutant = "TakesTurns")})
 public final class AdversaryExercise implements Exercise {
 
     /**
@@ -64,7 +82,8 @@ public final class AdversaryExercise implements Exercise {
         return 50_000_000L + 13_000_000L * scope.runs();
     }
 
-    private static final int BOTH = 3, STEPS = 50, PATIENCE = 6;
+    static final int BOTH = 3;
+    private static final int STEPS = 50, PATIENCE = 6;
     /**
      * For each run: made-up protocols; configurations of the voters that are asked about; and how long a search must be not to be cut off
      * too soon.
@@ -109,10 +128,7 @@ public final class AdversaryExercise implements Exercise {
                         + "a TreeSet, and return it as a list."})
     @DisplayName("valence(c) is every value that can still be decided from c")
     void valence(Trials<Adversary> trials) {
-        trials.andOnce(trial -> {
-            Protocol remote = Protocols.remote(WIDE, DEEP);
-            ask(trial.make(remote), 0, Protocols.truth(remote), "in a protocol " + remote(WIDE, DEEP));
-        }).each(trial -> {
+        trials.andOnce(AdversaryExercise::askRemote).each(trial -> {
             for (int i = 1; i <= PROTOCOLS; i++) {
                 Protocol p = madeUp(trial, i);
                 int[] truth = Protocols.truth(p);
@@ -120,23 +136,23 @@ public final class AdversaryExercise implements Exercise {
                 for (int c = 0; c < truth.length; c++) {
                     if (truth[c] == BOTH) trial.saw("a bivalent configuration");
                     if (truth[c] == 0) trial.saw("a configuration that can decide nothing");
-                    ask(adversary, c, truth, "in the protocol " + tell(p));
+                    ask(trial, adversary, p, c, truth, "in the protocol " + tell(p));
                 }
             }
             Protocol onward = Protocols.onward(madeUp(trial, 1), trial.draws(PROTOCOLS + 3 + ASKED));
             int[] ofOnward = Protocols.truth(onward);
             Adversary atOnward = trial.make(onward);
             for (int c = 0; c < ofOnward.length; c++) {
-                ask(atOnward, c, ofOnward, "in a protocol that goes on after a decision: " + tell(onward));
+                ask(trial, atOnward, onward, c, ofOnward, "in a protocol that goes on after a decision: " + tell(onward));
             }
             Protocol all = Protocols.allOfVoters(), rare = Protocols.rare(RARE, trial.draws(PROTOCOLS + 2));
             int[] ofAll = Protocols.truth(all);
             Adversary atAll = trial.make(all), atRare = trial.make(rare);
             for (int i = 0; i < ASKED; i++) {
-                ask(atAll, trial.draws(PROTOCOLS + 3 + i).nextInt(ofAll.length), ofAll, "in the protocol of the voters, all "
-                        + number(ofAll.length) + " configurations of it");
+                ask(trial, atAll, all, trial.draws(PROTOCOLS + 3 + i).nextInt(ofAll.length), ofAll,
+                        "in the protocol of the voters, all " + number(ofAll.length) + " configurations of it");
             }
-            ask(atRare, 0, Protocols.truth(rare), "in a protocol of " + number(RARE)
+            ask(trial, atRare, rare, 0, Protocols.truth(rare), "in a protocol of " + number(RARE)
                     + " configurations, in one of which 1 is decided and in many others 0");
         });
     }
@@ -153,9 +169,23 @@ public final class AdversaryExercise implements Exercise {
         int[] truth = Protocols.truth(p);
         trials.each(trial -> {
             Adversary adversary = trial.make(p);
-            for (int c = 0; c < truth.length; c++) ask(adversary, c, truth, "in the protocol " + tell(p));
+            for (int c = 0; c < truth.length; c++) ask(trial, adversary, p, c, truth, "in the protocol " + tell(p));
             trial.illustrate(() -> valences(p));
         });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Follow the path to the missing value. Where does `valence` stop?",
+            "A decision counts however many moves away it is, and whichever move leads to it.",
+            "Put no limit on the search. The visited set is enough to end it."})
+    @DisplayName("A decision that is hundreds of moves away is found")
+    void remoteDecision(Trials<Adversary> trials) {
+        trials.each(AdversaryExercise::askRemote);
+    }
+
+    private static void askRemote(Trial<Adversary> trial) {
+        Protocol remote = Protocols.remote(WIDE, DEEP);
+        ask(trial, trial.make(remote), remote, 0, Protocols.truth(remote), "in a protocol " + remote(WIDE, DEEP));
     }
 
     /** Only for a protocol on which the answer has agreed with the true valences. */
@@ -169,11 +199,11 @@ public final class AdversaryExercise implements Exercise {
                 .title("The valences that your code found").subtitle("each configuration with the values that can still be decided");
     }
 
-    private static void ask(Adversary adversary, int c, int[] truth, String where) {
+    private static void ask(Trial<Adversary> trial, Adversary adversary, Protocol p, int c, int[] truth, String where) {
         List<Integer> said = adversary.valence(c);
         if (!values(truth[c]).equals(said)) {
             throw broken("The valence is wrong.", "valence(" + c + ") " + where + (where.endsWith(".") ? "" : "."))
-                    .expected(values(truth[c]), said);
+                    .expected(values(truth[c]), said).becauseOfCall(trial.lastCall(), ProtocolFacts.decisions(p, c));
         }
     }
 
@@ -198,8 +228,8 @@ public final class AdversaryExercise implements Exercise {
 
     private static void requireOpen(Game game) {
         if (game.problem().isEmpty()) return;
-        throw broken(game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
-                .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled()));
+        throw game.atLastTurn(broken(game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
+                .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled())));
     }
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
@@ -210,7 +240,7 @@ public final class AdversaryExercise implements Exercise {
     void fromTheStart(Trials<Adversary> trials) {
         trials.each(trial -> {
             Protocol voters = Protocols.voters();
-            Game game = play(trial.make(voters), voters, Protocols.truth(voters), 0);
+            Game game = play(trial, voters, Protocols.truth(voters), 0);
             requireOpen(game);
             trial.run(new Replay(game.moves().subList(0, SHOWN)).network(trial.settings()), () -> new Voter(0, 1, 1));
         });
@@ -234,13 +264,13 @@ public final class AdversaryExercise implements Exercise {
         trials.each(trial -> {
             fair(waits, game(trial), "");
             Protocol uneven = Protocols.uneven(FORCED, STEPS, trial.draws(PROTOCOLS + 4 + ASKED));
-            fair(waits, play(trial.make(uneven), uneven, Protocols.truth(uneven), 0),
+            fair(waits, play(trial, uneven, Protocols.truth(uneven), 0),
                     " The protocol was a made-up one: for the first " + FORCED
                     + " moves only one process could keep both values possible each time, and after that all three could.");
             int blocked = Math.floorMod(trial.seed(), PROCESSES);
             for (int phase = 0; phase < PROCESSES; phase++) {
                 Protocol periodic = Protocols.periodic(blocked, phase, STEPS, trial.draws(PROTOCOLS + 5 + ASKED + phase));
-                fair(waits, play(trial.make(periodic), periodic, Protocols.truth(periodic), 0),
+                fair(waits, play(trial, periodic, Protocols.truth(periodic), 0),
                         " The protocol was a made-up one: every move kept "
                         + "both values possible, except those of process " + blocked + " at move " + (phase + 1)
                         + " and at every third move after it.");
@@ -256,13 +286,16 @@ public final class AdversaryExercise implements Exercise {
             for (int i = 0; i < last.length; i++) {
                 waits.accept(step - last[i]);
                 if (step - last[i] < PATIENCE) continue;
-                throw broken("A process is starved.", "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
+                Violation wrong = broken("A process is starved.",
+                        "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
                         + ". These moves went to the processes " + game.processes().subList(last[i], step) + "." + where)
                         .expected("a move for each in " + PATIENCE, "none for process " + i);
+                throw game.starving(i, last[i], wrong);
             }
         }
         if (!game.problem().isEmpty()) {
-            throw broken("The game ended too early.", game.problem() + where).expected(STEPS + " moves", game.processes().size());
+            throw game.atLastTurn(broken("The game ended too early.", game.problem() + where)
+                    .expected(STEPS + " moves", game.processes().size()));
         }
     }
 
@@ -274,36 +307,59 @@ public final class AdversaryExercise implements Exercise {
      * @param settled   what can be decided where it ended; 0 if it was given up
      * @param problem   why it ended too soon; empty if it did not
      */
-    private record Game(List<Integer> processes, List<Integer> moves, int settled, String problem) {}
+    private record Game(Protocol protocol, List<Turn> turns, List<Integer> processes, List<Integer> moves, int settled, String problem) {
+
+        Violation atLastTurn(Violation wrong) {
+            Turn last = turns.getLast();
+            return wrong.becauseOfCall(last.call(), ProtocolFacts.moves(protocol, last.configuration()));
+        }
+
+        /** Names the turns that this process sat out, from index {@code first} on. */
+        Violation starving(int process, int first, Violation wrong) {
+            int[] truth = Protocols.truth(protocol);
+            Violation told = wrong;
+            for (int i = first; i < first + PATIENCE; i++) {
+                told = told.becauseOfCall(turns.get(i).call(), "Process " + processes.get(i) + " moves. "
+                        + ProtocolFacts.chance(protocol, truth, turns.get(i).configuration(), process));
+            }
+            return told;
+        }
+    }
+
+    /** One call of {@code next}. Every game has at least one. */
+    private record Turn(int configuration, long call) {}
 
     /** Against the voters, once for both properties that judge it: a search for each move costs more than all the rest of the check. */
     private static Game game(Trial<Adversary> trial) {
         return trial.once("game", () -> {
             Protocol p = Protocols.voters();
             int[] truth = Protocols.truth(p);
-            return play(trial.make(p), p, truth, start(trial, truth));
+            return play(trial, p, truth, start(trial, truth));
         });
     }
 
-    private static Game play(Adversary adversary, Protocol p, int[] truth, int start) {
+    private static Game play(Trial<Adversary> trial, Protocol p, int[] truth, int start) {
+        Adversary adversary = trial.make(p);
+        var turns = new ArrayList<Turn>();
         var processes = new ArrayList<Integer>();
         var moves = new ArrayList<Integer>();
         for (int c = start; processes.size() < STEPS; ) {
             moves.add(adversary.next(c));
+            turns.add(new Turn(c, trial.lastCall()));
             Move move = chosen(p, c, moves.getLast());
             int step = processes.size() + 1;
             if (move == null) {
-                return new Game(processes, moves, 0, "For move " + step + ", at configuration " + c + ", next(" + c
+                return new Game(p, turns, processes, moves, 0, "For move " + step + ", at configuration " + c + ", next(" + c
                         + ") returned -1, although a move there keeps both values possible.");
             }
             processes.add(move.process());
             if (truth[move.to()] != BOTH) {
-                return new Game(processes, moves, truth[move.to()], "Move " + step + ", at configuration " + c
+                return new Game(p, turns, processes, moves, truth[move.to()], "Move " + step + ", at configuration " + c
                         + ", leads to configuration " + move.to() + ", where the outcome is settled.");
             }
             c = move.to();
         }
-        return new Game(processes, moves, BOTH, "");
+        return new Game(p, turns, processes, moves, BOTH, "");
     }
 
     @Order(4)
@@ -349,7 +405,8 @@ public final class AdversaryExercise implements Exercise {
             throw broken(exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
                     "next(" + c + ") in the protocol " + (told.isEmpty() ? tell(p) : told))
                     .expected(exists ? "a move that keeps both values possible" : -1, move == null ? -1 : "a move to configuration "
-                    + move.to() + ", from which " + (truth[move.to()] == 0 ? "nothing" : values(truth[move.to()])) + " can be decided");
+                    + move.to() + ", from which " + (truth[move.to()] == 0 ? "nothing" : values(truth[move.to()])) + " can be decided")
+                    .becauseOfCall(trial.lastCall(), ProtocolFacts.moves(p, c));
         }
     }
 
@@ -381,7 +438,7 @@ public final class AdversaryExercise implements Exercise {
                 + (moves.isEmpty() ? "no moves." : "the moves 0 to " + (moves.size() - 1) + "."));
     }
 
-    private static List<Integer> values(int bits) {
+    static List<Integer> values(int bits) {
         var values = new ArrayList<Integer>();
         for (int v = 0; v <= 1; v++) if ((bits >> v & 1) == 1) values.add(v);
         return values;

@@ -402,4 +402,16 @@ final class AdversaryMutants {
             return move < Long.SIZE ? move : -1;
         }
     }
+
+    /** For the second stage: returns the configuration that a move leads to, instead of the move's index. */
+    static final class ReturnsTheTarget extends Base {
+        ReturnsTheTarget(Protocol protocol) {
+            super(protocol);
+        }
+
+        @Override public int next(int configuration) {
+            int move = super.next(configuration);
+            return move < 0 ? move : protocol.at(configuration).moves().get(move).to();
+        }
+    }
 }
