@@ -161,13 +161,24 @@ class MySeparations implements Separations {
     public String history(String keeps, String breaks) {
         // BEGIN SOLUTION
         return switch (keeps + ", not " + breaks) {
+            // The stale read can be ordered first, but only against real time.
             case "sequential, not linearizable" -> "a: write x 1\nb: read x nothing\nb: read x 1";
+            // Neither write depends on the other, so clients may disagree about
+            // their order. No single order explains all the reads.
             case "causal, not sequential" -> "a: write x 1\nb: write x 2\nc: read x 1\nc: read x 2\nd: read x 2\nd: read x 1";
+            // c sees an effect without its cause. PRAM allows that, because the
+            // two writes come from different clients.
             case "pram, not causal" -> "a: write x 1\nb: read x 1\nb: write y 2\nc: read y 2\nc: read x nothing";
+            // b reads no key twice, but sees a's writes out of order.
             case "monotonic-reads, not pram" -> "a: write x 1\na: write y 2\nb: read y 2\nb: read x nothing";
+            // b goes back in time, but has no writes of its own to miss.
             case "read-your-writes, not monotonic-reads" -> "a: write x 1\nb: read x 1\nb: read x nothing";
+            // The order b, a explains the read, but contradicts real time.
             case "serializable, not strict-serializable" -> "a: append x 1\nb: read x []";
+            // Write skew: the writes do not conflict, so both commit. In a serial
+            // order, one of the two would have seen the other.
             case "snapshot-isolation, not serializable" -> "a: read x [], append y 1 | b: read y [], append x 2\nc: read x [2], read y [1]";
+            // b sees only committed data, but no snapshot has half of a's writes.
             case "read-committed, not snapshot-isolation" -> "a: append x 1, append y 2 | b: read x [], read y [2]";
             default -> "";
         };

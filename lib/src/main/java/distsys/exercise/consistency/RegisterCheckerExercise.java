@@ -41,12 +41,26 @@ import org.junit.jupiter.api.Order;
         task = "Write `explains` for calls that don't overlap. Could a single register that now holds `value` have produced the calls in "
                 + "`left`? An empty register holds `null`.",
         calls = {"call.write(): true for a write, false for a read", "call.value(): what was written or read, as a Long",
-            "Objects.equals(a, b): compares two values that may be null"})
+            "Objects.equals(a, b): compares two values that may be null"},
+        rules = {
+            @Rule(value = "A read may return the latest value that was written", mutant = "ByIdentity"),
+            @Rule(value = "It may not return an older one", mutant = "NoClock"),
+            @Rule(value = "An empty register holds null", mutant = "ZeroIsNothing")})
 @Stage(id = "overlap", title = "Concurrent calls", checks = {"overlap", "noResponse"}, in = RegisterCheckerStages.class, seeds = 1,
         task = "Calls may now overlap. Search for one order that explains every read and respects real time. A write without a response "
                 + "may take effect once, at any time after its call, or never.",
         calls = {"call.called(): when it began", "call.returned(): when it ended; later than all other times if it got no response",
-            "call.isAnswered(): whether it got a response"})
+            "call.isAnswered(): whether it got a response"},
+        rules = {
+            @Rule(value = "Overlapping calls may take effect in either order", mutant = "ByCall"),
+            @Rule(value = "The search finds an order if there is one", mutant = "FirstThatFits"),
+            @Rule(value = "One order explains every read", mutant = "ReadByRead"),
+            @Rule(value = "That order respects real time", mutant = "AnyOrderIfConcurrent"),
+            @Rule(value = "A write without a response may take effect", mutant = "UnansweredFailed"),
+            @Rule(value = "It does so at most once", mutant = "UnansweredOften"),
+            @Rule(value = "It may do so at any time after its call", mutant = "UnansweredDone"),
+            @Rule(value = "It cannot do so before its call", mutant = "UnansweredEarly"),
+            @Rule(value = "It may never take effect", mutant = "UnansweredMust")})
 public final class RegisterCheckerExercise implements Exercise {
 
     /** Histories of up to so many calls are asked about twice: longer ones would take time, and show no more. */
@@ -157,19 +171,27 @@ public final class RegisterCheckerExercise implements Exercise {
         RegisterChecker answer = trial.make();
         // Each time a copy: a search may remove calls from the list that it gets, and put them back.
         boolean said = answer.linearizable(new ArrayList<>(calls));
+        long first = trial.lastCall();
         if (said == truth && calls.size() <= FEW && answer.linearizable(new ArrayList<>(calls)) != said) {
             throw broken("The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
-                    + " when it was asked about the same calls again.").expected(truth, !said);
+                    + " when it was asked about the same calls again.").expected(truth, !said)
+                    .becauseOfCall(first, "This result is right.")
+                    .becauseOfCall(trial.lastCall(), "The same checker is asked about the same calls.");
         }
         if (said == truth) return;
-        throw broken(truth ? "This is linearizable." : "This is not linearizable.", text(calls) + ". " + (truth
-                ? "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + "."
-                : why(calls, checker.check(history).part()))).expected(truth, said);
+        if (truth) {
+            String order = "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + ".";
+            throw broken("This is linearizable.", text(calls) + ". " + order).expected(true, false)
+                    .becauseOfCall(trial.lastCall(), order);
+        }
+        List<Call> few = checker.check(history).part().stream().map(o -> calls.get(o.index())).toList();
+        throw broken("This is not linearizable.", text(calls) + ". " + why(calls, few)).expected(false, true)
+                .becauseOfCall(trial.lastCall(), "No order that respects real time explains these calls: " + text(few) + ".");
     }
 
-    private static String why(List<Call> calls, List<Operation> few) {
+    private static String why(List<Call> calls, List<Call> few) {
         if (few.size() == calls.size()) return "No order explains that.";
-        return "No order explains even these alone: " + text(few.stream().map(o -> calls.get(o.index())).toList()) + ".";
+        return "No order explains even these alone: " + text(few) + ".";
     }
 
     private static String text(List<Call> calls) {

@@ -53,6 +53,8 @@ final class RegisterCheckerStages {
         trials.each(trial -> {
             judge(trial, write("Ann", 31, 1, Call.NEVER), read("Bob", null, 2, 3));
             judge(trial, write("Ann", 31, 1, Call.NEVER), read("Bob", 31L, 2, 3), read("Bob", null, 4, 5));
+            judge(trial, read("Bob", 31L, 1, 2), write("Ann", 31, 3, Call.NEVER));
+            judge(trial, write("Ann", 31, 1, Call.NEVER), read("Eve", 31L, 2, 3), write("Bob", 12, 4, 5), read("Eve", 31L, 6, 7));
             judge(trial, write("Ann", 31, 1, Call.NEVER), write("Bob", 12, 2, 3), read("Eve", 31L, 4, 5));
         });
     }

@@ -8,16 +8,18 @@ import distsys.judge.check.Verdict;
 import distsys.judge.check.drawing.HistoryDrawing;
 import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Model;
-import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Asks;
+import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
-import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Property;
+import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Stage;
+import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.trace.History;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -32,17 +34,40 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 1, length = 1, nodes = 1), submission = @Runs(seeds = 1, length = 1, nodes = 1))
 @Stage(id = "real-time", title = "Real time", checks = "serializable", seeds = 1,
         task = "When `keeps` is `serializable`, return a history that is serializable, but not strictly serializable.",
-        calls = "modelMap(Story.of(text)): shows which models a history satisfies")
+        calls = "modelMap(Story.of(text)): shows which models a history satisfies",
+        rules = {
+            @Rule(value = "The history is serializable", mutant = "HalfSeen"),
+            @Rule(value = "It is not strictly serializable", mutant = "Concurrent")})
 @Stage(id = "snapshots", title = "Snapshots", checks = "committed", seeds = 1,
-        task = "When `keeps` is `read-committed`, return a history that read committed allows and snapshot isolation forbids.")
+        task = "When `keeps` is `read-committed`, return a history that read committed allows and snapshot isolation forbids.",
+        rules = {
+            @Rule(value = "Read committed allows the history", mutant = "Aborted"),
+            @Rule(value = "Snapshot isolation forbids it", mutant = "AllSeen")})
 @Stage(id = "write-skew", title = "Beyond snapshots", checks = "snapshot", seeds = 1,
-        task = "When `keeps` is `snapshot-isolation`, return a history that snapshot isolation allows, but that is not serializable.")
-@Stage(id = "orders", title = "Weaker orders", checks = {"pram", "causal", "sequential"}, seeds = 1,
+        task = "When `keeps` is `snapshot-isolation`, return a history that snapshot isolation allows, but that is not serializable.",
+        rules = {
+            @Rule(value = "Snapshot isolation allows the history", mutant = "LostUpdate"),
+            @Rule(value = "It is not serializable", mutant = "InTurn")})
+@Stage(id = "orders", title = "Weaker orders", checks = {"pram", "causal", "sequential", "plainOrders"}, seeds = 1,
         task = "Add three histories of single reads and writes, without commas: `pram` but not causal; `causal` but not sequential; "
-                + "`sequential` but not linearizable.")
-@Stage(id = "sessions", title = "Session guarantees", checks = {"monotonicReads", "readYourWrites"}, seeds = 1,
+                + "`sequential` but not linearizable.",
+        rules = {
+            @Rule(value = "The histories have only single reads and writes", mutant = "CommasInOrders"),
+            @Rule(value = "The first keeps PRAM", mutant = "OneWriter"),
+            @Rule(value = "It is not causal", mutant = "NoQuestion"),
+            @Rule(value = "The second is causal", mutant = "AnswerFirst"),
+            @Rule(value = "It is not sequential", mutant = "SameOrder"),
+            @Rule(value = "The third is sequential", mutant = "OwnStale"),
+            @Rule(value = "It is not linearizable", mutant = "StaleMeanwhile")})
+@Stage(id = "sessions", title = "Session guarantees", checks = {"monotonicReads", "readYourWrites", "plainSessions"}, seeds = 1,
         task = "Add two more histories of single reads and writes: one keeps `monotonic-reads` but breaks PRAM, and one keeps "
-                + "`read-your-writes` but breaks monotonic reads.")
+                + "`read-your-writes` but breaks monotonic reads.",
+        rules = {
+            @Rule(value = "The histories have only single reads and writes", mutant = "CommasInSessions"),
+            @Rule(value = "The first keeps monotonic reads", mutant = "BackOnOneKey"),
+            @Rule(value = "It breaks PRAM", mutant = "FirstOnly"),
+            @Rule(value = "The second keeps read your writes", mutant = "OwnForgotten"),
+            @Rule(value = "It breaks monotonic reads", mutant = "Forth")})
 public final class SeparationsExercise implements Exercise {
 
     /** Operations in a history. */
@@ -50,6 +75,9 @@ public final class SeparationsExercise implements Exercise {
     private static final List<Model> OF_TRANSACTIONS = List.of(Model.SERIALIZABLE, Model.SNAPSHOT_ISOLATION, Model.READ_COMMITTED);
     private static final String LOOK = "Try your history for this pair in modelMap(Story.of(…)), with one operation per line, such as "
             + "a: write x 1. What does the map say about each of the two models?";
+    private static final String SPLIT = "A comma joins operations into a transaction. In `history`, give each its own line instead.";
+    /** A comma inside a list of values joins nothing. */
+    private static final Pattern JOINED = Pattern.compile(",\\s*(read|write|append)\\b");
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 1, rules = {
@@ -164,6 +192,33 @@ public final class SeparationsExercise implements Exercise {
         judge(trials, Model.READ_COMMITTED, Model.SNAPSHOT_ISOLATION);
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = SPLIT)
+    @DisplayName("The three histories have only single reads and writes")
+    void plainOrders(Trials<Separations> trials) {
+        trials.each(trial -> {
+            plain(trial, Model.PRAM, Model.CAUSAL);
+            plain(trial, Model.CAUSAL, Model.SEQUENTIAL);
+            plain(trial, Model.SEQUENTIAL, Model.LINEARIZABLE);
+        });
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = SPLIT)
+    @DisplayName("The two histories have only single reads and writes")
+    void plainSessions(Trials<Separations> trials) {
+        trials.each(trial -> {
+            plain(trial, Model.MONOTONIC_READS, Model.PRAM);
+            plain(trial, Model.READ_YOUR_WRITES, Model.MONOTONIC_READS);
+        });
+    }
+
+    private static void plain(Trial<Separations> trial, Model keeps, Model breaks) {
+        String text = trial.make().history(keeps.word(), breaks.word());
+        if (text == null || !JOINED.matcher(text).find()) return;
+        throw broken("The history has a transaction.", "The one for " + keeps.word() + " joins operations with a comma.")
+                .expected("single reads and writes", "a transaction")
+                .becauseOfCall(trial.lastCall(), "A comma joins operations into a transaction.");
+    }
+
     private static void judge(Trials<Separations> trials, Model keeps, Model breaks) {
         trials.each(trial -> {
             String asked = "history(\"" + keeps.word() + "\", \"" + breaks.word() + "\")";
@@ -176,14 +231,18 @@ public final class SeparationsExercise implements Exercise {
             String told = asked + " returned “" + text.strip().replaceAll("\\s*\n\\s*", "; ") + "”. ";
             if (map.verdict(keeps) == Verdict.FAIL) {
                 throw broken("It breaks the model that it should keep.", told + sentence(map.mark(keeps).why()))
-                        .expected(keeps.word() + " kept", "broken");
+                        .expected(keeps.word() + " kept", "broken")
+                        .becauseOfCall(trial.lastCall(), sentence(map.mark(keeps).why()));
             }
             if (map.verdict(breaks) == Verdict.PASS) {
                 throw broken("It keeps the model that it should break.", told + "Nothing in it breaks " + breaks.word() + ".")
-                        .expected(breaks.word() + " broken", "kept");
+                        .expected(breaks.word() + " broken", "kept")
+                        .becauseOfCall(trial.lastCall(), "This history satisfies " + breaks.word() + ".");
             }
             for (Model m : List.of(keeps, breaks)) {
-                if (map.verdict(m) == Verdict.UNKNOWN) throw broken("It proves nothing.", told + sentence(map.mark(m).why()));
+                if (map.verdict(m) != Verdict.UNKNOWN) continue;
+                String why = sentence(map.mark(m).why());
+                throw broken("It proves nothing.", told + why).becauseOfCall(trial.lastCall(), why);
             }
         });
     }

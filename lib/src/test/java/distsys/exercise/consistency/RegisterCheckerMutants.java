@@ -303,4 +303,12 @@ final class RegisterCheckerMutants {
             return found;
         }
     }
+
+    /** For the second stage: ignores real time as soon as two calls could come next. */
+    static final class AnyOrderIfConcurrent extends Search {
+        @Override boolean goesOn(List<Call> left, Long held, long end) {
+            boolean hasChoice = left.stream().filter(c -> mayBeNext(c, end)).count() > 1;
+            return super.goesOn(left, held, hasChoice ? Call.NEVER : end);
+        }
+    }
 }

@@ -177,4 +177,18 @@ final class SeparationsMutants {
             super("read-committed, not snapshot-isolation", "a: append x 1, append y 2\nb: read x [1], read y [2]");
         }
     }
+
+    // ------------------------------------------------------------------ only for the rules of stages
+
+    static final class CommasInOrders extends Wrong {
+        CommasInOrders() {
+            super("pram, not causal", "a: write x 1\nb: read x 1, write y 2\nc: read y 2, read x nothing");
+        }
+    }
+
+    static final class CommasInSessions extends Wrong {
+        CommasInSessions() {
+            super("monotonic-reads, not pram", "a: write x 1, write y 2\nb: read y 2, read x nothing");
+        }
+    }
 }
