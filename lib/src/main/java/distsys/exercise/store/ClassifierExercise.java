@@ -14,7 +14,6 @@ import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -23,20 +22,39 @@ import org.junit.jupiter.api.Order;
         explanation = "The two halves look at different times, and only the first one counts requests without a response. If you look at "
                 + "responses alone, every store is available.",
         visible = @Runs(seeds = 60, length = 12, nodes = 1), submission = @Runs(seeds = 600, length = 40, nodes = 1))
-@Stage(id = "partition", title = "During the partition", checks = {"exampleCut", "cut"}, seeds = 30,
+@Stage(id = "partition", title = "During the partition", checks = {"exampleCut", "cut", "rareCuts"}, seeds = 30,
         task = "Start the label with `PC` if a request sent during the partition was never answered, and otherwise with `PA`. "
                 + "For now, end it with `/EL`.",
         calls = {
                 "request.at(): when it was sent; the partition lasts from cut, inclusive, to healed, exclusive",
                 "request.took(): how long the response took, or null if none came",
-                "duration.toNanos(): a Duration as a long"})
+                "duration.toNanos(): a Duration as a long"},
+        rules = {
+            @Rule(value = "An unanswered request during the partition means PC", mutant = "AnswersOnly"),
+            @Rule(value = "One is enough", mutant = "ThreeNines"),
+            @Rule(value = "The partition includes the moment of the cut", mutant = "AfterTheCut"),
+            @Rule(value = "Requests sent outside it do not count", mutant = "AlwaysCut"),
+            @Rule(value = "Otherwise the label starts with PA", mutant = "NeedsARequest"),
+            @Rule(value = "The label has both halves", mutant = "FirstHalfOnly")})
 @Stage(id = "latency", title = "The latency", checks = {"exampleCalm", "calm"}, seeds = 30,
         task = "End the label with `/EL` if the answered requests that were sent outside the partition took less than `far` on average, "
                 + "and otherwise with `/EC`. Don't round to milliseconds.",
-        calls = "far: the shortest round trip to another region")
+        calls = "far: the shortest round trip to another region",
+        rules = {
+            @Rule(value = "The average decides", mutant = "Median"),
+            @Rule(value = "Only answered requests count", mutant = "DividesByAll"),
+            @Rule(value = "Only those sent outside the partition count", mutant = "AllTimes"),
+            @Rule(value = "That includes those sent after it", mutant = "BeforeOnly"),
+            @Rule(value = "EL needs an average of less than far", mutant = "AtMost"),
+            @Rule(value = "Times are not rounded to milliseconds", mutant = "WholeMillis")})
 public final class ClassifierExercise implements Exercise {
 
     private static final Set<String> QUADRANTS = Set.of("PA/EL", "PA/EC", "PC/EL", "PC/EC");
+
+    /** Judges one half of the label. */
+    private interface Half {
+        void check(Trial<Classifier> trial, Classifier sorter, Watched it);
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
@@ -59,17 +77,17 @@ public final class ClassifierExercise implements Exercise {
         trials.andOnce(trial -> edges(trial, ClassifierExercise::firstHalf)).each(trial -> {
             var it = Watched.of(trial, 1);
             trial.saw(it.isAvailable() ? "an available store" : "a store that leaves requests open");
-            firstHalf(trial.make(), it);
-            firstHalf(trial.make(), CloseCalls.of(trial, 3));
+            firstHalf(trial, trial.make(), it);
+            firstHalf(trial, trial.make(), CloseCalls.of(trial, 3));
         });
     }
 
-    private static void firstHalf(Classifier sorter, Watched it) {
+    private static void firstHalf(Trial<Classifier> trial, Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isAvailable() ? "PA" : "PC";
         if (letters.startsWith(expected)) return;
         throw broken("The first half, PA or PC, is wrong.", "The cable was cut from " + it.text(it.cut()) + " to "
                 + it.text(it.healed()) + ". Requests sent during the cut:" + it.lines(true))
-                .expected(expected, letters.substring(0, 2));
+                .expected(expected, letters.substring(0, 2)).becauseOfCall(trial.lastCall(), it.availability());
     }
 
     @Order(2)
@@ -91,18 +109,18 @@ public final class ClassifierExercise implements Exercise {
         trials.andOnce(trial -> edges(trial, ClassifierExercise::secondHalf)).each(trial -> {
             var it = Watched.of(trial, 2);
             trial.saw(it.isQuick() ? "a quick store" : "a slow store");
-            secondHalf(trial.make(), it);
-            secondHalf(trial.make(), CloseCalls.of(trial, 4));
+            secondHalf(trial, trial.make(), it);
+            secondHalf(trial, trial.make(), CloseCalls.of(trial, 4));
         });
     }
 
-    private static void secondHalf(Classifier sorter, Watched it) {
+    private static void secondHalf(Trial<Classifier> trial, Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isQuick() ? "EL" : "EC";
         if (letters.endsWith(expected)) return;
         throw broken("The second half, EL or EC, is wrong.", "A round trip to another region takes at least " + it.text(it.far())
                 + ". The cable was cut from " + it.text(it.cut()) + " to " + it.text(it.healed())
                 + ". The responses to other requests took " + it.text(it.mean()) + " on average:" + it.lines(false))
-                .expected(expected, letters.substring(3));
+                .expected(expected, letters.substring(3)).becauseOfCall(trial.lastCall(), it.latency());
     }
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
@@ -124,22 +142,35 @@ public final class ClassifierExercise implements Exercise {
         trials.each(trial -> example(trial, ClassifierExercise::secondHalf, "EC: the average is above far"));
     }
 
-    private static void example(Trial<Classifier> trial, BiConsumer<Classifier, Watched> half, String finding) {
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Which request decides the result, if any? Does `letters` keep anything from an earlier call?",
+            "One unanswered request that was sent during the partition is enough, however many others were answered.",
+            "Compare `at()` with `cut` and `healed` without rounding, look at every request, and use only local variables."})
+    @DisplayName("A single request can decide, and earlier calls don't matter")
+    void rareCuts(Trials<Classifier> trials) {
+        // A stage skips andOnce, and these cases are too large to repeat for every seed.
+        trials.each(trial -> {
+            if (trial.seed() == 1) edges(trial, ClassifierExercise::firstHalf);
+        });
+    }
+
+    private static void example(Trial<Classifier> trial, Half half, String finding) {
         Watched it = Watched.example();
         trial.illustrate(() -> it.picture("The requests that your classifier must judge"));
-        half.accept(trial.make(), it);
+        half.check(trial, trial.make(), it);
         trial.illustrate(() -> it.picture("Your classifier says " + finding));
     }
 
-    private static void edges(Trial<Classifier> trial, BiConsumer<Classifier, Watched> half) {
-        for (Watched it : Watched.edges()) half.accept(trial.make(), it);
-        for (Watched it : CloseCalls.rare(trial)) half.accept(trial.make(), it);
+    private static void edges(Trial<Classifier> trial, Half half) {
+        for (Watched it : Watched.edges()) half.check(trial, trial.make(), it);
+        for (Watched it : CloseCalls.rare(trial)) half.check(trial, trial.make(), it);
         Classifier used = trial.make();
         try {
-            for (Watched it : Watched.edges().reversed()) half.accept(used, it);
+            for (Watched it : Watched.edges().reversed()) half.check(trial, used, it);
         } catch (Violation wrong) {
             throw broken("The result depends on an earlier call.", "Your classifier was right about this store when it was new, and "
-                    + "wrong after it had been asked about others. " + wrong.detail()).expected(wrong.expected(), wrong.got());
+                    + "wrong after it had been asked about others. " + wrong.detail()).expected(wrong.expected(), wrong.got())
+                    .becauseOfCall(trial.lastCall(), "A new classifier gave the right result for these arguments.");
         }
     }
 

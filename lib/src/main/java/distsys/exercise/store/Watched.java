@@ -160,6 +160,29 @@ final class Watched {
         return Duration.ofNanos(total() / answered().size());
     }
 
+    /** The facts that decide between PA and PC, for the table of calls. */
+    String availability() {
+        List<Asked> during = all.stream().filter(a -> isIn(a.at())).toList();
+        List<Asked> open = during.stream().filter(a -> a.took() == null).toList();
+        String facts = "Sent during the partition, from " + text(cut) + " to " + text(healed) + ": "
+                + Plural.of(during.size(), "request") + ", " + open.size() + " unanswered.";
+        if (open.isEmpty()) return facts + " Unanswered outside it: " + unansweredOutside() + ".";
+        Asked first = open.getFirst();
+        return facts + " The " + (first.read() ? "read" : "write") + " sent at " + text(first.at()) + " got no response.";
+    }
+
+    /** The same for EL and EC. */
+    String latency() {
+        return "Outside the partition, " + Plural.of(answered().size(), "answered request") + " took " + text(mean())
+                + " on average, which is " + (isQuick() ? "" : "not ") + "less than far, " + text(far) + ". Not counted: "
+                + all.stream().filter(a -> isIn(a.at())).count() + " during the partition, and " + unansweredOutside()
+                + " unanswered outside it.";
+    }
+
+    private long unansweredOutside() {
+        return all.stream().filter(a -> !isIn(a.at()) && a.took() == null).count();
+    }
+
     /** The requests of one part of the run, a line for each. */
     String lines(boolean during) {
         List<Asked> part = all.stream().filter(a -> during == isIn(a.at())).toList();

@@ -240,4 +240,11 @@ final class ClassifierMutants {
             return super.letters(all, cut, healed, far);
         }
     }
+
+    /** For the first stage: leaves out the second half. */
+    static final class FirstHalfOnly extends Base {
+        @Override public String letters(List<Asked> all, Duration cut, Duration healed, Duration far) {
+            return super.letters(all, cut, healed, far).substring(0, 2);
+        }
+    }
 }
