@@ -9,21 +9,28 @@ class MyStore extends RaftReplica {
     @Override protected void request(NodeId client, Object request) {
         if (!(request instanceof ClientRequest(int number, Call what))) return;
         //: before reference
+        // Only propose: the entry may still be lost with its leader. Reads go through
+        // the log too, because a leader may have been deposed without knowing it.
         int index = propose(new Wanted(client, number, what));
+        // A refusal lets the client try another server without a timeout.
         if (index == 0) send(client, new NotLeader(number));
         //: always
     }
 
     @Override protected void applied(int index, Object command) {
         if (!(command instanceof Wanted(NodeId client, int number, Call what))) return;
+        // The entry is committed, so every server executes it in the same order.  //: before once/duplicates
         send(client, new ClientReply(number, execute(what)));  //: before once/duplicates
         //: from once/duplicates before reference
+        // A retry can put a request into the log twice. Filtering here gives every
+        // server the same sessions. A lower number is a late copy.
         ClientReply latest = sessions.get(client);
         if (latest == null || number > latest.number()) {
             latest = new ClientReply(number, execute(what));
             sessions.put(client, latest);
         //: from once/duplicates
         }
+        // A duplicate needs a reply too, because the first one may have been lost.
         if (number == latest.number()) send(client, latest);  //: from once/duplicates before reference
         //: always
     }

@@ -60,9 +60,11 @@ final class Claims {
             for (Told one : customer.told()) {
                 if (Customer.isFit(one)) continue;
                 String detail = "A client sent " + Customer.words(one.what()) + " at " + at(one.asked()) + ".";
-                throw broken("The reply does not fit the request.", detail)
+                Event heard = run.heard(customer, one);
+                Violation wrong = broken("The reply does not fit the request.", detail)
                         .expected(one.what() instanceof Get ? "a Value with a text" : "Done", Canon.text(one.answer()))
-                        .upTo(run.trace(), run.heard(customer, one));
+                        .upTo(run.trace(), heard);
+                throw new StoreStory(run, heard, wrong).unfit(customer, customer.told().indexOf(one) + 1);
             }
         }
         return run;
@@ -102,8 +104,10 @@ final class Claims {
     /** The last of these requests has read this value. */
     private static Violation wrongRead(Serving run, Customer customer, List<Told> told, String value) {
         String wanted = Customer.valueAfter(told);
-        return broken(headline(wanted, value), story(run, told))
-                .expected(Canon.text(wanted), Canon.text(value)).upTo(run.trace(), run.heard(customer, told.getLast()));
+        Event heard = run.heard(customer, told.getLast());
+        Violation wrong = broken(headline(wanted, value), story(run, told))
+                .expected(Canon.text(wanted), Canon.text(value)).upTo(run.trace(), heard);
+        return new StoreStory(run, heard, wrong).wrongValue(customer, told.size(), value);
     }
 
     /** Nothing is written after a customer's last read, so every server that replies to it must say the same. */
@@ -112,9 +116,14 @@ final class Claims {
         Answer first = told.getLast().answer();
         for (Heard heard : run.customers().get(customer).heard()) {
             if (!(heard.message() instanceof ClientReply reply) || reply.number() != told.size() || first.equals(reply.answer())) continue;
-            throw broken("The servers disagree.", story(run, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
+            Event arrival = run.heard(customer, heard.at().toNanos());
+            Violation wrong = broken("The servers disagree.", story(run, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
                     + " gave a different reply to the last request.").expected(Canon.text(first), Canon.text(reply.answer()))
-                    .upTo(run.trace(), run.heard(customer, heard.at().toNanos()));
+                    .upTo(run.trace(), arrival);
+            var steps = new StoreStory(run, arrival, wrong);
+            throw reply.answer() instanceof Value(String value) && value != null
+                    ? steps.wrongValue(run.customers().get(customer), told.size(), value)
+                    : steps.unfit(run.customers().get(customer), told.size());
         }
     }
 
@@ -144,9 +153,10 @@ final class Claims {
         boolean isSilent = heard.isEmpty() || heard.getFirst().at().compareTo(Serving.WAITS[0]) > 0;
         Object message = isSilent ? null : heard.getFirst().message();
         if (new NotLeader(1).equals(message) || message instanceof ClientReply reply && reply.number() == 1) return;
-        throw broken("A server that does not lead must say so.", "A client sent request 1 to n0 before there was a leader.")
+        Violation wrong = broken("A server that does not lead must say so.", "A client sent request 1 to n0 before there was a leader.")
                 .expected("NotLeader(number=1)", isSilent ? "no reply within " + at(Serving.WAITS[0]) : Canon.text(message))
                 .beginning(run.trace(), BEGINNING);
+        throw new StoreStory(run, run.trace().events().getLast(), wrong).notRefused(run.customers().getFirst());
     }
 
     /** Every operation seems to happen at one moment between its question and its answer. */
@@ -160,7 +170,9 @@ final class Claims {
         int customer = 0;
         while (culprit != null && !run.name(customer).equals(culprit.process())) customer++;
         Event heard = run.heard(customer, culprit == null ? -1 : culprit.returnedAt());
-        throw broken("The history is not linearizable.", run.setting() + ruling.why() + lines(lines)).upTo(run.trace(), heard);
+        Violation wrong = broken("The history is not linearizable.", run.setting() + ruling.why() + lines(lines))
+                .upTo(run.trace(), heard);
+        throw new StoreStory(run, heard, wrong).unexplained(run.customers().get(customer));
     }
 
     /** When a majority is there, everybody is answered soon. */
@@ -171,9 +183,10 @@ final class Claims {
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
             String calm = run.setting().isEmpty() ? "All faults were over by " + at(Weather.CALM) : run.setting() + "A majority was up";
-            throw broken("A client waits forever.", "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
+            Violation wrong = broken("A client waits forever.", "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
                     + ", and kept asking one server after another. " + calm + ", but at "
-                    + Times.text(run.trace().end()) + " it still had no answer.").in(run.trace());
+                    + Times.text(run.trace().end()) + " it still had no answer.").expected("a reply", "none").in(run.trace());
+            throw new StoreStory(run, run.trace().events().getLast(), wrong).unanswered(customer);
         }
     }
 }

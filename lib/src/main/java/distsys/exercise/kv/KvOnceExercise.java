@@ -26,10 +26,23 @@ import org.junit.jupiter.api.Order;
                 + "executes it and replies. A missing key counts as the empty string.",
         calls = {"propose(command): returns the command's log index, or 0 if this server is not the leader",
             "new NotLeader(number): tells the client to try another server",
-            "new ClientReply(number, answer): the answer is new Done(), or new Value(text) for a Get"})
+            "new ClientReply(number, answer): the answer is new Done(), or new Value(text) for a Get"},
+        rules = {
+            @Rule(value = "A server that cannot propose replies NotLeader", mutant = "KeepsQuiet"),
+            @Rule(value = "A request is executed only when it is applied", mutant = "CannotWait"),
+            @Rule(value = "A write is answered only then", mutant = "AnswersAtOnce"),
+            @Rule(value = "Every request gets a reply", mutant = "NeverReplies"),
+            @Rule(value = "A missing key counts as the empty string", mutant = "AnswersNull")})
 @Stage(id = "duplicates", title = "Filter duplicates", checks = {"lostReply", "once", "answered"}, in = KvStages.class, seeds = 2,
         task = "Now servers crash, and messages are lost, late or duplicated. Keep a session for each client, so that every request is "
-                + "executed once, however late a copy arrives, and every waiting client gets its reply.")
+                + "executed once, however late a copy arrives, and every waiting client gets its reply.",
+        rules = {
+            @Rule(value = "Every request is executed once", mutant = "HasNoTable"),
+            @Rule(value = "Each client has a session of its own", mutant = "OneSession"),
+            @Rule(value = "A copy may arrive after later requests", mutant = "KnowsTheLastOnly"),
+            @Rule(value = "It may be arbitrarily late", mutant = "ForgetsAfterAMinute"),
+            @Rule(value = "A restart executes nothing twice", mutant = "AppliesAgain"),
+            @Rule(value = "Every waiting client gets its reply", mutant = "AnswersOnce")})
 public final class KvOnceExercise implements Exercise {
 
     @Order(1)

@@ -1,14 +1,19 @@
 package distsys.exercise.kv;
 
+import static distsys.judge.grade.Violation.broken;
+import static distsys.trace.Kind.SEND;
+
 import distsys.algo.replica.Calls.Append;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.exercise.kv.Customer.Errand;
+import distsys.exercise.kv.Requests.Request;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.run.Fault;
+import distsys.trace.Event;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,6 +37,7 @@ final class KvStages {
             Claims.refused(run);
             Claims.once(trial, run);
             Claims.served(trial, run);
+            appliedFirst(run);
         });
     }
 
@@ -53,5 +59,19 @@ final class KvStages {
             Claims.once(trial, run);
             Claims.served(trial, run);
         });
+    }
+
+    /** An early reply does no harm while nothing fails, so only the order of the steps shows it. Reads are part B's concern. */
+    private static void appliedFirst(Serving run) {
+        var steps = new Requests(run, run.trace().events().getLast());
+        for (Request request : Requests.of(run, run.customers().getFirst())) {
+            Event sent = steps.first(Requests.isCopy(request, SEND)), reply = steps.reply(request);
+            if (!request.isWrite() || sent == null || reply == null) continue;
+            if (steps.lastBefore(reply, e -> e.seq() > sent.seq() && Requests.isApply(e)) != null) continue;
+            throw broken("A write was acknowledged before it was applied.", reply.node() + " answered "
+                    + Customer.words(request.told().what()) + ", which a change of leader could still have erased.")
+                    .expected("a reply from applied(…)", "an earlier one").upTo(run.trace(), reply)
+                    .because(sent, "").because(reply, "No server has applied an entry since the client sent this write.");
+        }
     }
 }

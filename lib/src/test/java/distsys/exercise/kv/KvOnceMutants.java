@@ -291,4 +291,17 @@ final class KvOnceMutants {
             return null;
         }
     }
+
+    // ------------------------------------------------------------------ only for the rules of stages
+
+    static class NeverReplies extends RightStore {
+        @Override void reply(Wanted done) {}
+    }
+
+    static class OneSession extends RightStore {
+        @Override boolean isNew(Wanted wanted) {
+            last.keySet().retainAll(Set.of(wanted.client()));
+            return super.isNew(wanted);
+        }
+    }
 }
