@@ -65,8 +65,8 @@ final class Issuing {
     private static final List<Integer> READINGS = List.of(10, 10, 10, 20, 10, 11, 20, 5, 12, 11, 2_000, 10, 0, 5, 21, 2_000, 0);
     /** Milliseconds from one of those restarts to the next. */
     private static final int BETWEEN_STARTS = 3;
-    /** Events of a long run, and how many of them are shown. */
-    private static final int EVENTS = 60_000, SHOWN = 25;
+    /** Events of a long run. */
+    private static final int EVENTS = 60_000;
 
     /** Clients and machines are next to each other. */
     private static final Distribution NEAR = Distribution.constant(Duration.ofNanos(500_000));
@@ -183,18 +183,12 @@ final class Issuing {
         return trace;
     }
 
-    /** The end of the trace, up to this event. */
-    Trace ending(Event last) {
-        var events = trace.events().stream().filter(e -> e.seq() <= last.seq() && e.seq() > last.seq() - SHOWN).toList();
-        return new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), last.seq() + 1);
-    }
-
     /** The responses that hold an id, in order. */
     List<Event> given() {
         return trace.ofKind(Kind.SEND).stream().filter(this::gives).toList();
     }
 
-    private boolean gives(Event e) {
+    boolean gives(Event e) {
         return e.kind() == Kind.SEND && isMachine(e.node()) && e.type().equals("GenerateOk") && e.message().has("id");
     }
 
@@ -224,7 +218,7 @@ final class Issuing {
         return ids;
     }
 
-    private static boolean isStart(Event e) {
+    static boolean isStart(Event e) {
         return e.kind() == Kind.START || e.kind() == Kind.RESTART;
     }
 
@@ -307,8 +301,14 @@ final class Issuing {
         return false;
     }
 
+    /** Whether the clock of the event's machine was set back at that moment. */
+    boolean isSetBackAt(Event e) {
+        return faults.stream().anyMatch(f -> f instanceof Fault.ClockJump jump && jump.node() == e.node().index()
+                && jump.at().toNanos() == e.time() && jump.by().isNegative());
+    }
+
     /** What the clock of the event's machine showed, in nanoseconds. */
-    private long clock(Event e) {
+    long clock(Event e) {
         long shows = e.time();
         for (Fault f : faults) if (f instanceof Fault.ClockJump jump && jump.node() == e.node().index()
                 && jump.at().toNanos() <= e.time()) shows += jump.by().toNanos();

@@ -70,9 +70,10 @@ public final class UniqueIdsExercise implements Exercise {
     private static void apart(Issuing issuing) {
         Issuing.Twice twice = issuing.twiceByTwo();
         if (twice == null) return;
-        throw broken("After many crashes, two machines gave out the same id.", twice.first().node() + " gave out " + twice.id()
+        var found = broken("After many crashes, two machines gave out the same id.", twice.first().node() + " gave out " + twice.id()
                 + " after start number " + issuing.starts(twice.first()) + ", and " + twice.second().node()
                 + " gave it out after start number " + issuing.starts(twice.second()) + ".").expected("another id", twice.id());
+        throw new IdStory(issuing).repeated(found, twice);
     }
 
     @Order(2)
@@ -110,11 +111,12 @@ public final class UniqueIdsExercise implements Exercise {
         Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
         int first = issuing.idsOfLife(twice.first()), second = issuing.idsOfLife(twice.second());
-        throw broken(first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
+        var found = broken(first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
                 twice.second().node() + " gave out " + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + first
                 + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())
-                + ", as id number " + second + " after start number " + issuing.starts(twice.second()) + ". This is how the run ends.")
-                .expected("another id", twice.id()).in(issuing.ending(twice.second()), twice.second());
+                + ", as id number " + second + " after start number " + issuing.starts(twice.second()) + ".")
+                .expected("another id", twice.id());
+        throw new IdStory(issuing).repeated(found, twice);
     }
 
     @Order(3)
@@ -156,11 +158,12 @@ public final class UniqueIdsExercise implements Exercise {
     private static void rewound(Issuing issuing) {
         Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
-        throw broken("When its clock showed the same time again, a machine repeated an id.", twice.second().node() + " gave out "
+        var found = broken("When its clock showed the same time again, a machine repeated an id.", twice.second().node() + " gave out "
                 + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + issuing.idsOfLife(twice.first())
                 + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())
                 + ", as id number " + issuing.idsOfLife(twice.second()) + " after start number " + issuing.starts(twice.second()) + ".")
                 .expected("another id", twice.id());
+        throw new IdStory(issuing).repeated(found, twice);
     }
 
     /** The expensive runs that are made in this trial. */
@@ -184,16 +187,13 @@ public final class UniqueIdsExercise implements Exercise {
         trials.each(trial -> {
             available(Issuing.of(trial, World.CLOCKS));
             available(Issuing.of(trial, World.ALL));
-            for (Issuing large : largeRuns(trial)) {
-                Event wish = large.unanswered();
-                if (wish != null) throw noId(wish).in(large.ending(wish), wish);
-            }
+            for (Issuing large : largeRuns(trial)) available(large);
         });
     }
 
     private static void available(Issuing issuing) {
         Event wish = issuing.unanswered();
-        if (wish != null) throw noId(wish).upTo(issuing.trace(), wish);
+        if (wish != null) throw new IdStory(issuing).refused(noId(wish), wish);
     }
 
     private static Violation noId(Event wish) {
@@ -220,12 +220,12 @@ public final class UniqueIdsExercise implements Exercise {
                     + " for " + Plural.of(issuing.given().size(), "id") + ".");
             for (Issuing run : List.of(issuing, Issuing.of(trial, World.CLOCKS), Issuing.of(trial, World.ALL))) {
                 Issuing.Waste waste = run.wasteful();
-                if (waste != null) throw tooOften(waste).upTo(run.trace(), waste.sync());
+                if (waste != null) throw new IdStory(run).wasteful(tooOften(waste), waste);
             }
             // In a short life, the two syncs of the start hide a rate that is a little too high.
             for (Issuing large : largeRuns(trial)) {
                 Issuing.Waste slow = large.wasteful();
-                if (slow != null) throw tooOften(slow).in(large.ending(slow.sync()), slow.sync());
+                if (slow != null) throw new IdStory(large).wasteful(tooOften(slow), slow);
             }
         });
     }
@@ -259,7 +259,8 @@ public final class UniqueIdsExercise implements Exercise {
                 if (id.equals(other)) continue;
                 throw broken("The same run gave other ids.", given.get(i).node() + " gave out " + id + " at "
                         + Times.text(given.get(i).time()) + ", and " + other + " when the same run was made again.")
-                        .expected(id, other).upTo(first.trace(), given.get(i));
+                        .expected(id, other).upTo(first.trace(), given.get(i))
+                        .because(given.get(i), "When the same run was made again, this step gave out another id.");
             }
         });
     }
@@ -277,9 +278,9 @@ public final class UniqueIdsExercise implements Exercise {
 
     private static Violation told(Issuing issuing, Issuing.Twice twice) {
         String first = twice.first().node().name(), second = twice.second().node().name();
-        return broken("An id was given out twice.", first + " gave out " + twice.id() + " at " + Times.text(twice.first().time())
+        var found = broken("An id was given out twice.", first + " gave out " + twice.id() + " at " + Times.text(twice.first().time())
                 + ", and " + (first.equals(second) ? "again" : second + " gave it out")
-                + " at " + Times.text(twice.second().time()) + ".").expected("another id", twice.id())
-                .upTo(issuing.trace(), twice.first(), twice.second());
+                + " at " + Times.text(twice.second().time()) + ".").expected("another id", twice.id());
+        return new IdStory(issuing).repeated(found, twice);
     }
 }
