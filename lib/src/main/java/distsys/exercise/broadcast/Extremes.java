@@ -20,6 +20,8 @@ final class Extremes {
 
     /** More values than a buffer of 1,024 holds, and more values or nodes than a byte can count. */
     private static final int MANY = 1_030, SOME = 130;
+    /** More nodes than a {@code long} has bits, but few enough to draw. */
+    private static final int CROWD = 66;
     /** These include every odd value. */
     private static final int FEW = 10;
     /** The drawn runs try each small size only by chance. */
@@ -48,6 +50,17 @@ final class Extremes {
         Scenario run = afterAPause(trial);
         run.none(run.sent(Outage.SILENT, ofMinutes(6)));
         run.none(run.sent(ofMinutes(6).plus(Outage.SILENT), ofMinutes(8)));
+    }
+
+    /** A short form of the two above, for a stage, which has to be quick. */
+    static void floodsAndFallsSilent(Trial<Node<?>> trial) {
+        new Scenario(Overlay.tree(CROWD, 4), "The cluster has " + CROWD + " nodes.").tell(BEGIN, 0, 0, 1)
+                .run(trial, ofSeconds(20)).isComplete(MISSING);
+        Duration end = ofMinutes(3);
+        Scenario run = new Scenario(Overlay.complete(3), "Two of three nodes get the same " + FEW + " values at 1 s.")
+                .tell(BEGIN, 1, 0, FEW).tell(BEGIN, 2, 0, FEW).run(trial, end);
+        run.isComplete(MISSING);
+        run.none(run.sent(Outage.SILENT, end));
     }
 
     private static Scenario afterAPause(Trial<Node<?>> trial) {
@@ -90,8 +103,9 @@ final class Extremes {
         for (Event e : gossip(sent)) {
             for (Object value : Outage.carried(e)) {
                 if (crossed.add(List.of(e.from(), e.to(), value))) continue;
-                throw broken("In a long run, too much is sent.", run.story() + " At " + Times.text(e.time()) + " " + e.from()
+                var found = broken("In a long run, too much is sent.", run.story() + " At " + Times.text(e.time()) + " " + e.from()
                         + " sends value " + value + " to " + e.to() + " for the second time.").expected("once", "twice");
+                throw new TrafficStory(run.trace()).repeated(found, e, value.toString());
             }
         }
     }
@@ -107,10 +121,11 @@ final class Extremes {
     static void sparesTheDead(Trial<Node<?>> trial, int most) {
         Scenario run = new Scenario(Overlay.line(2), "n1 has been gone since 1 s, and n0 gets " + 2 * SOME + " values at 2 s.")
                 .with(new Fault.Crash(BEGIN, null, 1)).tell(ofSeconds(2), 0, 0, 2 * SOME).run(trial, MINUTE);
-        long sent = run.sent(MINUTE.dividedBy(2), MINUTE).stream().filter(e -> e.to().index() == 1).count();
-        if (sent <= most) return;
-        throw broken("With many values, a dead neighbour is flooded.", run.story() + " From 30 s to 60 s n0 sends n1 " + sent
-                + " messages.").expected("at most " + most, sent);
+        List<Event> sent = run.sent(MINUTE.dividedBy(2), MINUTE).stream().filter(e -> e.to().index() == 1).toList();
+        if (sent.size() <= most) return;
+        var found = broken("With many values, a dead neighbour is flooded.", run.story() + " From 30 s to 60 s n0 sends n1 " + sent.size()
+                + " messages.").expected("at most " + most, sent.size());
+        throw new TrafficStory(run.trace()).overLimit(found, sent, most);
     }
 
     /** Cuts a node off from those with the indexes {@code from} up to {@code to}, exclusive. */

@@ -12,6 +12,7 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.HashSet;
@@ -34,6 +35,10 @@ public final class KeeperExercise implements Exercise {
 
     /** A run with many crashes is made for a single client's longest runs: about twenty times in the check that counts. */
     private static final int MARATHON_FROM = 11;
+
+    @Override public Description view() {
+        return Views.withRoutineTopology();
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2,
@@ -72,16 +77,18 @@ public final class KeeperExercise implements Exercise {
             nothingGone(run);
             Event waits = run.unanswered();
             if (waits == null) return;
-            throw broken("A request is not answered.", waits.node() + " sent " + waits.payload() + " at " + Times.text(waits.time())
+            var found = broken("A request is not answered.", waits.node() + " sent " + waits.payload() + " at " + Times.text(waits.time())
                     + " and gets no response with that number, although no message is lost.")
-                    .expected("a response with its number", "none").upTo(run.trace(), waits);
+                    .expected("a response with its number", "none");
+            throw new KeeperStory(run.trace()).unanswered(found, waits);
         });
     }
 
     private static distsys.judge.grade.Violation missing(Keeping run, Answered a, int value, Event safe) {
-        return broken("A value is gone.", value + " was acknowledged to " + safe.node() + " at " + Times.text(safe.time())
+        var found = broken("A value is gone.", value + " was acknowledged to " + safe.node() + " at " + Times.text(safe.time())
                 + ". A later read returns " + a.values() + " (at " + Times.text(a.heard().time()) + ").")
-                .expected(value + " among the values", a.values()).upTo(run.trace(), safe, a.heard());
+                .expected(value + " among the values", a.values());
+        return new KeeperStory(run.trace()).gone(found, value, run.sending(a));
     }
 
     @Order(3)
@@ -98,15 +105,17 @@ public final class KeeperExercise implements Exercise {
             if (run.changedUnderWay()) trial.saw("a value that comes while an answer is under way");
             for (Answered a : run.answers()) {
                 if (!a.values().isEmpty()) trial.acted();
-                Event sent = run.trace().event(a.heard().cause());
+                Event sent = run.sending(a);
                 String said = sent.message().text("messages");
                 boolean arrived = said.equals(a.text());
                 if (arrived && said.equals(a.later())) continue;
                 String changed = arrived ? a.later() : a.text();
-                throw broken("A response has changed.", "Your node still writes to a list that it has sent. At " + Times.text(sent.time())
-                        + " it sends " + said + "; " + (arrived ? "at the end of the run " + a.heard().node() + " holds "
+                var found = broken("A response has changed.", "Your node still writes to a list that it has sent. At "
+                        + Times.text(sent.time()) + " it sends " + said + "; "
+                        + (arrived ? "at the end of the run " + a.heard().node() + " holds "
                         : "at " + Times.text(a.heard().time()) + " " + a.heard().node() + " gets ") + changed + ".")
-                        .expected(said, changed).upTo(run.trace(), sent, a.heard());
+                        .expected(said, changed);
+                throw new KeeperStory(run.trace()).changed(found, sent, a.heard(), changed);
             }
         });
     }
@@ -161,9 +170,10 @@ public final class KeeperExercise implements Exercise {
             var seen = new HashSet<Integer>();
             for (int value : a.values()) {
                 if (seen.add(value)) continue;
-                throw broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
+                var found = broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
                         + " gets the response " + a.values() + ", which contains " + value + " twice.")
-                        .expected("each value once", value + " twice").upTo(run.trace(), a.heard());
+                        .expected("each value once", value + " twice");
+                throw new KeeperStory(run.trace()).twice(found, value, run.sending(a));
             }
         }
     }
@@ -173,9 +183,10 @@ public final class KeeperExercise implements Exercise {
             Set<Integer> sent = run.sentBefore(a.heard().seq());
             for (int value : a.values()) {
                 if (sent.contains(value)) continue;
-                throw broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
+                var found = broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
                         + a.heard().node() + " gets the response " + a.values() + "; no client has sent " + value + ".")
-                        .expected("values that were sent", value).upTo(run.trace(), a.heard());
+                        .expected("values that were sent", value);
+                throw new KeeperStory(run.trace()).madeUp(found, value, run.sending(a));
             }
         }
     }

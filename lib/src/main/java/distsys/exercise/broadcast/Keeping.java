@@ -71,7 +71,7 @@ final class Keeping {
         private record Again(int step) {}
 
         /** What was heard, by the number of messages heard from the node so far: the trace has the events in the same order. */
-        private final List<Object> heard = new ArrayList<>();
+        private final transient List<Object> heard = new ArrayList<>();
         private final Map<Integer, Integer> values = new HashMap<>();
         private final List<Object> plan;
         private final Duration gap, patience;
@@ -210,8 +210,8 @@ final class Keeping {
     }
 
     private static Settings settings(Trial<Node<?>> trial, World world, Draws draws) {
-        // Without fields: with them the simulator itself refuses a message that changes, and says so of the client, which is ours.
-        Settings settings = trial.settings().withKeep(Settings.KEEP, false).withChanging(true)
+        // The simulator itself would refuse a message that changes, and blame the client, which is ours.
+        Settings settings = trial.settings().withChanging(true)
                 .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(15)));
         if (world == World.CALM) return settings.withDuplication(0.2);
         var crashes = new ArrayList<Fault>();
@@ -264,6 +264,11 @@ final class Keeping {
     /** What the clients were told, in the order in which they heard it. */
     List<Answered> answers() {
         return answers;
+    }
+
+    /** The event at which the node sent this answer. */
+    Event sending(Answered answer) {
+        return trace().event(answer.heard().cause());
     }
 
     /** Which values a client knew to be safe before the event with this number, and the events that told it. */

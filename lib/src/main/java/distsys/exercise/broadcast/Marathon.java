@@ -19,8 +19,11 @@ import distsys.run.Distribution;
 import distsys.run.Fault;
 import distsys.run.Settings;
 import distsys.trace.Canon;
+import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,16 +33,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A long life of one keeper, in rounds: many values, many crashes, long pauses. The client judges each response as it arrives, and tells
- * what is wrong in words alone, because the run is too long for a picture.
+ * A long life of one keeper, in rounds: many values, many crashes, long pauses. The client judges each response as it arrives.
  */
 final class Marathon {
 
     /** @param mustAnswer false if a crash may come in between */
     private record Round(Duration at, List<Request> requests, boolean mustAnswer) {}
+
+    /** One of the stories about a wrong read. */
+    private interface Telling {
+        Violation tell(KeeperStory story, Violation found, int value, Event read);
+    }
 
     /** A node that collects values before it syncs has this long to respond. */
     private static final Duration ROUND = Duration.ofSeconds(3);
@@ -157,11 +165,11 @@ final class Marathon {
         Settings settings = trial.settings().withKeep(Settings.KEEP, false).withChanging(true).withFaults(faults).withEvents(EVENTS)
                 .withLatency(Distribution.constant(HOP)).withUntil(time);
         var client = new ArrayList<Client>();
-        trial.run(1, settings, List.<Supplier<? extends Node<?>>>of(trial.nodes(), () -> {
+        Trace trace = trial.run(1, settings, List.<Supplier<? extends Node<?>>>of(trial.nodes(), () -> {
             client.add(new Client(rounds));
             return client.getLast();
-        }));
-        if (client.getLast().wrong != null) throw client.getLast().wrong;
+        })).trace();
+        if (client.getLast().wrong != null) throw client.getLast().wrong.apply(trace);
     }
 
     private static final class Client extends Node<Object> {
@@ -171,7 +179,8 @@ final class Marathon {
         private final List<Round> rounds;
         private final Map<Integer, Request> open = new HashMap<>();
         private final Set<Integer> sent = new HashSet<>(), safe = new LinkedHashSet<>();
-        private Violation wrong;
+        /** Makes the first violation once the run is over, since its story needs the trace. */
+        private Function<Trace, Violation> wrong;
 
         Client(List<Round> rounds) {
             this.rounds = rounds;
@@ -189,8 +198,7 @@ final class Marathon {
 
         private void begin(int round) {
             if (!open.isEmpty() && rounds.get(round - 1).mustAnswer()) {
-                fail("In a long run, a request is not answered.", Canon.text(open.get(new TreeSet<>(open.keySet()).first()))
-                        + " gets no response, although your node is running and no message is lost.");
+                failRequest(open.get(new TreeSet<>(open.keySet()).first()));
                 return;
             }
             open.clear();
@@ -222,19 +230,46 @@ final class Marathon {
         private void judge(List<Integer> read) {
             var once = new HashSet<Integer>();
             for (int value : read) {
-                if (!once.add(value)) fail("In a long run, a value is there twice.", "A read contains " + value + " twice.");
-                if (!sent.contains(value)) fail("In a long run, a value is made up.", "No client has sent " + value + ".");
+                if (!once.add(value)) {
+                    failRead(violation("In a long run, a value is there twice.", "A read contains " + value + " twice.")
+                            .expected("each value once", value + " twice"), value, KeeperStory::twice);
+                }
+                if (!sent.contains(value)) {
+                    failRead(violation("In a long run, a value is made up.", "No client has sent " + value + ".")
+                            .expected("values that were sent", value), value, KeeperStory::madeUp);
+                }
             }
             for (int value : safe) {
                 if (once.contains(value)) continue;
-                fail("In a long run, a value is gone.", "The acknowledged value " + value + " is missing from a read, which returns "
-                        + (read.isEmpty() ? "nothing" : Plural.of(read.size(), "other value")) + ".");
+                String others = read.isEmpty() ? "nothing" : Plural.of(read.size(), "other value");
+                failRead(violation("In a long run, a value is gone.", "The acknowledged value " + value
+                        + " is missing from a read, which returns " + others + ".")
+                        .expected(value + " among the values", others), value, KeeperStory::gone);
             }
         }
 
-        private void fail(String headline, String detail) {
+        private void failRequest(Request request) {
+            String text = Canon.text(request);
+            Violation found = violation("In a long run, a request is not answered.",
+                    text + " gets no response, although your node is running and no message is lost.")
+                    .expected("a response with its number", "none");
+            wrong = trace -> {
+                Event asked = Events.of(trace).ofKind(Kind.SEND).where(e -> e.payload().equals(text)).first();
+                return asked == null ? found : new KeeperStory(trace).unanswered(found, asked);
+            };
+        }
+
+        private void failRead(Violation found, int value, Telling telling) {
             if (wrong != null) return;
-            wrong = broken(headline, "By " + Times.text(now().toNanos()) + ", your node has acknowledged "
+            long heardAt = now().toNanos();
+            wrong = trace -> {
+                Event read = Events.of(trace).sent("ReadOk").where(e -> e.time() < heardAt).last();
+                return read == null ? found : telling.tell(new KeeperStory(trace), found, value, read);
+            };
+        }
+
+        private Violation violation(String headline, String detail) {
+            return broken(headline, "By " + Times.text(now().toNanos()) + ", your node has acknowledged "
                     + Plural.of(safe.size(), "value") + " in a run with crashes. " + detail);
         }
     }

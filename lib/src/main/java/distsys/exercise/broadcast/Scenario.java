@@ -9,6 +9,7 @@ import distsys.algo.broadcast.Talk.Read;
 import distsys.algo.broadcast.Talk.ReadOk;
 import distsys.algo.broadcast.Talk.Topology;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -19,6 +20,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,10 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * A run that is written down step by step, for the sizes and times that the drawn runs of {@link Outage} do not reach. What goes wrong is
- * told in words alone: the run is too large for a picture.
- */
+/** A run that is written down step by step, for the sizes and times that the drawn runs of {@link Outage} do not reach. */
 final class Scenario {
 
     /** The values with the numbers {@code from} up to {@code to}, exclusive, which a client sends one node at the same time. */
@@ -82,22 +81,34 @@ final class Scenario {
         if (outcome.ending() == Outcome.Ending.BUDGET) return;
         var client = (Client) outcome.nodes().getLast();
         if (!client.open.isEmpty()) {
-            throw broken("A client gets no answer.", story + " No node answers the Broadcast of "
-                    + client.open.get(Collections.min(client.open.keySet())) + ".").expected("BroadcastOk", "nothing");
+            int value = client.open.get(Collections.min(client.open.keySet()));
+            var found = broken("A client gets no answer.", story + " No node answers the Broadcast of " + value + ".");
+            throw new MissingStory(trace()).unansweredBroadcast(found.expected("BroadcastOk", "nothing"), value);
         }
         for (NodeId node : outcome.trace().nodes().subList(0, overlay.size())) {
             Set<Integer> had = client.had.get(node);
-            if (had == null) throw broken("A client gets no answer.", story + " " + node + " does not answer Read.");
+            if (had == null) {
+                var found = broken("A client gets no answer.", story + " " + node + " does not answer Read.");
+                throw new MissingStory(trace()).unansweredRead(found.expected("ReadOk", "nothing"), node);
+            }
             for (Batch batch : batches) {
                 for (int i = batch.from(); i < batch.to(); i++) {
                     int value = Values.nth(i);
                     if (had.contains(value)) continue;
-                    throw broken(headline, story + " A client sent " + value + " to n" + batch.node() + " at " + Times.text(batch.at())
+                    var found = broken(headline,
+                            story + " A client sent " + value + " to n" + batch.node() + " at " + Times.text(batch.at())
                             + ". At " + Times.text(asked) + " " + node + " lacks it: it has " + Plural.of(had.size(), "value") + ".")
                             .expected(value + " on every node", value + " missing on " + node);
+                    throw missing(found, node, value);
                 }
             }
         }
+    }
+
+    private Violation missing(Violation found, NodeId node, int value) {
+        var trail = new MissingStory(trace());
+        Event healed = Events.of(trace()).ofKind(Kind.HEAL).last();
+        return healed == null ? trail.lacks(found, node, value) : trail.late(found, node, value, Duration.ofNanos(healed.time()));
     }
 
     /** The messages that nodes sent one another from {@code from} until just before {@code to}. */
@@ -110,8 +121,14 @@ final class Scenario {
     void none(List<Event> sent) {
         if (sent.isEmpty()) return;
         Event first = sent.getFirst();
-        throw broken("In a long run, it never ends.", story + " At " + Times.text(first.time()) + " " + first.from() + " still sends a "
+        var found = broken("In a long run, it never ends.",
+                story + " At " + Times.text(first.time()) + " " + first.from() + " still sends a "
                 + first.type() + " to " + first.to() + ".").expected("silence", Plural.of(sent.size(), "message"));
+        throw new TrafficStory(trace()).late(found, first);
+    }
+
+    Trace trace() {
+        return outcome.trace();
     }
 
     String story() {

@@ -20,6 +20,7 @@ import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import distsys.trace.Trace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.DisplayName;
@@ -36,27 +37,45 @@ import org.junit.jupiter.api.Order;
                 + "that is what the next lesson pays for a network that loses messages.",
         visible = @Runs(seeds = 6, length = 2, nodes = {1, 2, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {1, 2, 5, 9, 16}))
 // Batching comes before the targets because full marks end the exercise, and a star can earn them without it.
-@Stage(id = "flood", title = "Flood", in = SpreaderStages.class, seeds = 2, checks = {"spreads", "everywhere", "quiet"},
+@Stage(id = "flood", title = "Flood", in = SpreaderStages.class, seeds = 2, checks = {"spreads", "everywhere", "quiet", "extremes"},
         task = "Write `choose` and `spread`, so that every value reaches every node and the nodes then stop sending. For now, use the "
                 + "neighbours that the topology suggests.",
-        calls = "send(neighbour, new Gossip(List.of(value))): passes a value on")
+        calls = "send(neighbour, new Gossip(List.of(value))): passes a value on",
+        // The suggested neighbours are advice, not a rule: the last stage replaces them.
+        rules = {
+            @Rule(value = "Every value reaches every node, however many hops away", mutant = "OneHop"),
+            @Rule(value = "That holds for a node without neighbours", mutant = "DropsWhenAlone"),
+            @Rule(value = "That holds for the values after the first", mutant = "OneBatchOnly"),
+            @Rule(value = "That holds for many values at once", mutant = "SmallBatches"),
+            @Rule(value = "That holds for any int", mutant = "SmallestIsNone"),
+            @Rule(value = "That holds in a large cluster", mutant = "NodesInALong"),
+            @Rule(value = "A value does not bounce between two nodes", mutant = "Storm"),
+            @Rule(value = "A value does not go round a cycle forever", mutant = "ForwardsFirst"),
+            @Rule(value = "No timer keeps the nodes sending", mutant = "Repeats"),
+            @Rule(value = "The nodes stay silent", mutant = "SlowHeartbeat")})
 @Stage(id = "batches", title = "Batches", in = SpreaderStages.class, seeds = 1, checks = "batches",
         task = "One of three nodes gets ten values, 2 ms apart. Spread them with at most ten messages between nodes. Collect values in "
                 + "`spread`, and send them together in `sendBatches` when an `Alarm` arrives.",
         calls = {"after(ms(…), new Alarm(0)): delivers an Alarm to this node after that time; setting it again restarts the wait",
                 "case Alarm _ -> sendBatches(): the line in receive that handles the timer",
-                "new Gossip(values): one message with a whole list of values"})
+                "new Gossip(values): one message with a whole list of values"},
+        rules = {
+            @Rule(value = "Ten values take at most ten messages", mutant = "OnTheGrid"),
+            @Rule(value = "The collected values leave together", mutant = "SendsSingly"),
+            @Rule(value = "The wait is long enough to collect several values", mutant = "HardlyWaits")})
 @Stage(id = "targets", title = "Both targets", seeds = 1, checks = {"firstTarget", "secondTarget"},
         task = "Keep batching, on 25 nodes with 100 ms per hop. Choose an overlay and a wait that give fewer than 20 messages per "
                 + "request, a median latency below 400 ms and a maximum below 600 ms.",
         calls = {"members(): all nodes, in the same order on every node", "peers(): all nodes but this one",
-                "id().index(): this node's position in members()"})
+                "id().index(): this node's position in members()"},
+        rules = {
+            @Rule(value = "Fewer than 20 messages per request", mutant = "BatchesToAll"),
+            @Rule(value = "The median latency is below 400 ms", mutant = "Waits"),
+            @Rule(value = "The maximum latency is below 600 ms", mutant = "SomeWaitLong")})
 public final class SpreaderExercise implements Exercise {
 
     /** The large cluster is the same whatever the length, and takes long: it is made for the first length only. */
     private static final int FIRST = 1;
-    /** So much of a run without end is shown. */
-    private static final int SHOWN = 60;
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
@@ -85,8 +104,7 @@ public final class SpreaderExercise implements Exercise {
             if (trial.size() > 1) askEach(Outage.of(trial, World.MANY));
             if (trial.size() == 2) askEach(Outage.of(trial, World.BURST));
             if (!run.isEndless() && run.found().verdict() == Verdict.FAIL) {
-                throw broken("A value is not everywhere.", capital(run.found().why()) + ". (" + Plural.of(trial.size(), "node") + ")")
-                        .in(run.trace());
+                throw incomplete(run, " (" + Plural.of(trial.size(), "node") + ")");
             }
         });
     }
@@ -98,11 +116,13 @@ public final class SpreaderExercise implements Exercise {
             for (int value = 1; value <= run.values(); value++) {
                 List<Integer> had = run.had(node);
                 if (had != null && had.contains(value)) continue;
-                throw broken("A value is not everywhere.", "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
+                var found = broken("A value is not everywhere.",
+                        "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
                         + "value " + value + " to " + run.told(value) + ". At " + Times.text(run.asked()) + " " + node
                         + (had == null ? " does not answer a read." : " lacks it: it has " + had.size() + " of "
                         + Plural.of(run.values(), "value") + "."))
-                        .expected(value + " on every node", value + " missing on " + node).in(run.trace());
+                        .expected(value + " on every node", value + " missing on " + node);
+                throw new MissingStory(run.trace()).lacks(found, node, value);
             }
         }
     }
@@ -128,11 +148,11 @@ public final class SpreaderExercise implements Exercise {
                 return;
             }
             Trace trace = run.trace();
-            throw broken("A broadcast storm.",
+            var found = broken("A broadcast storm.",
                     String.format(Locale.ROOT, "After %,d events, at %s, the %d nodes are still sending each other values that all of them "
                     + "have. This is how it begins.", trace.total(), Times.text(trace.end()), trial.size()))
-                    .expected("silence after the last value has reached every node", "messages without end")
-                    .beginning(trace, SHOWN);
+                    .expected("silence after the last value has reached every node", "messages without end");
+            throw new TrafficStory(trace).storm(found);
         });
     }
 
@@ -146,7 +166,8 @@ public final class SpreaderExercise implements Exercise {
                 : broken("It never ends.", cluster + "at " + Times.text(noise.time()) + " " + noise.from() + " still sends "
                 + noise.payload() + " to " + noise.to() + "."))
                 .expected("silence after the last value has reached every node", "messages without end");
-        throw noise == null ? endless.beginning(run.trace(), SHOWN) : endless.upTo(run.trace(), noise);
+        var story = new TrafficStory(run.trace());
+        throw noise == null ? story.storm(endless) : story.late(endless, noise);
     }
 
     @Order(3)
@@ -184,26 +205,35 @@ public final class SpreaderExercise implements Exercise {
         });
     }
 
-    private static void within(Trials<?> trials, Spreading run, double messages, double median, double slowest) {
+    private static void within(Trials<?> trials, Spreading run, double messages, int median, int slowest) {
         if (run.isEndless()) {
-            throw broken("A broadcast storm.", String.format(Locale.ROOT,
+            var found = broken("A broadcast storm.", String.format(Locale.ROOT,
                     "After %,d events the 25 nodes are still sending messages.", run.trace().total()));
+            throw new TrafficStory(run.trace()).storm(found.expected("silence after the last value", "a run without end"));
         }
         if (run.found().verdict() == Verdict.FAIL) {
             // With its long run, so that a shorter one is told if there is one.
-            throw broken("A value is not everywhere.", capital(run.found().why()) + ".").in(run.trace());
+            throw incomplete(run, "");
         }
+        var story = new TargetStory(run.trace());
         if (!(run.messagesPerRequest() < messages)) {
-            throw tooMuch("Too many messages.", "messages per request", run.messagesPerRequest(), messages, run);
+            throw story.costly(tooMuch("Too many messages.", "messages per request", run.messagesPerRequest(), messages, run));
         }
         if (!(run.medianMillis() < median)) {
-            throw tooMuch("Too slow in the median.", "ms until half of the values are everywhere", run.medianMillis(), median, run);
+            var found = tooMuch("Too slow in the median.", "ms until half of the values are everywhere", run.medianMillis(), median, run);
+            throw story.slow(found, Duration.ofMillis(median));
         }
         if (!(run.slowestMillis() < slowest)) {
-            throw tooMuch("Too slow at worst.", "ms until the slowest value is everywhere", run.slowestMillis(), slowest, run);
+            var found = tooMuch("Too slow at worst.", "ms until the slowest value is everywhere", run.slowestMillis(), slowest, run);
+            throw story.slow(found, Duration.ofMillis(slowest));
         }
         trials.note(String.format(Locale.ROOT, "Last run: %.2f messages per request, median %.0f ms, slowest %.0f ms.",
                 run.messagesPerRequest(), run.medianMillis(), run.slowestMillis()));
+    }
+
+    private static Violation incomplete(Spreading run, String addition) {
+        var found = broken("A value is not everywhere.", capital(run.found().why()) + "." + addition);
+        return new MissingStory(run.trace()).lacksAny(found.expected("every value on every node", "an incomplete broadcast"));
     }
 
     private static Violation tooMuch(String headline, String what, double is, double below, Spreading run) {

@@ -30,7 +30,7 @@ final class SpreaderStages {
     private static final int NODES = 3, BURST = 10;
     /** Half of what the burst takes without batching, on the best overlay. */
     private static final int MESSAGES = BURST * (NODES - 1) / 2;
-    private static final int EVENTS = 5_000, SHOWN = 60;
+    private static final int EVENTS = 5_000;
     private static final Duration HOP = Duration.ofMillis(100), GAP = Duration.ofMillis(2), READ = Duration.ofSeconds(5);
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -42,6 +42,19 @@ final class SpreaderStages {
     @DisplayName("One value reaches all three nodes")
     void spreads(Trials<Node<?>> trials) {
         trials.each(trial -> spread(trial, 1));
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "Follow the value in the report. Where does it stop, or what makes a node send it again?",
+            "Every int is a value, and a cluster can have any size. Nothing is lost, so nothing needs to be repeated, not even rarely.",
+            "Let `seen.add(value)` alone decide whether a value is new. Pass it on once, to every neighbour but the sender, and make "
+                    + "sure that the neighbours connect all of members()."})
+    @DisplayName("Any int reaches every node, in a large cluster too, and the nodes then stay silent for minutes")
+    void extremes(Trials<Node<?>> trials) {
+        trials.each(trial -> {
+            // These runs are scripted, so one of the stage's trials is enough.
+            if (trial.size() == 1) Extremes.floodsAndFallsSilent(trial);
+        });
     }
 
     @Property(kind = Kind.BUDGET, points = 0, hints = {
@@ -56,9 +69,9 @@ final class SpreaderStages {
             Interview run = spread(trial, BURST);
             List<Event> sent = run.sent(Duration.ZERO);
             if (sent.size() <= MESSAGES) return;
-            throw broken("Too few values share a message.", "The nodes sent each other " + sent.size() + " messages for " + BURST
-                    + " values.").expected("at most " + MESSAGES + " messages", sent.size() + " messages")
-                    .in(run.trace(), sent.get(MESSAGES));
+            var found = broken("Too few values share a message.", "The nodes sent each other " + sent.size() + " messages for " + BURST
+                    + " values.").expected("at most " + MESSAGES + " messages", sent.size() + " messages");
+            throw new TrafficStory(run.trace()).overLimit(found, sent, MESSAGES);
         });
     }
 
@@ -75,8 +88,8 @@ final class SpreaderStages {
         Settings settings = trial.settings().withLatency(Distribution.constant(HOP)).withUntil(READ.plusSeconds(1)).withEvents(EVENTS);
         var run = new Interview(trial, NODES, settings, script);
         if (run.isEndless()) {
-            throw broken("The nodes never rest.", "They keep sending messages or setting timers. This is how the run begins.")
-                    .beginning(run.trace(), SHOWN);
+            var found = broken("The nodes never rest.", "They keep sending messages or setting timers. This is how the run begins.");
+            throw new TrafficStory(run.trace()).storm(found.expected("silence after the last value", "a run without end"));
         }
         for (int i = 0; i < NODES; i++) {
             for (int value = 1; value <= values; value++) requireValue(run, NodeId.of(i), value);
@@ -88,7 +101,9 @@ final class SpreaderStages {
         for (Interview.Answer answer : run.answers()) {
             if (answer.from().equals(node) && answer.said() instanceof ReadOk read && read.messages().contains(value)) return;
         }
-        throw broken("A value is not everywhere.", "A client gave " + value + " to n0, but a read at " + node + " after "
-                + Times.text(READ.toNanos()) + " does not return it.").in(run.trace());
+        var found = broken("A value is not everywhere.", "A client gave " + value + " to n0, but a read at " + node + " after "
+                + Times.text(READ.toNanos()) + " does not return it.")
+                .expected(value + " on every node", value + " missing on " + node);
+        throw new MissingStory(run.trace()).lacks(found, node, value);
     }
 }

@@ -12,6 +12,7 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
@@ -41,6 +42,10 @@ public final class SteadfastExercise implements Exercise {
     /** Messages to a neighbour that is gone, in the last half minute of a minute. */
     private static final int IN_VAIN = 10;
     private static final Duration LAST = Outage.END.dividedBy(2);
+
+    @Override public Description view() {
+        return Views.withRoutineTopology();
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 3, rules = {
@@ -133,22 +138,25 @@ public final class SteadfastExercise implements Exercise {
             // A digest can cross a value that is on its way, which is then sent again: with digests only the total counts.
             if (digests == 0) onceEach(run, gossip);
             if (carried > most) {
-                throw broken("Too much is sent.", "Nothing was lost, and with " + Plural.of(run.values(), "value") + " and "
+                var found = broken("Too much is sent.", "Nothing was lost, and with " + Plural.of(run.values(), "value") + " and "
                         + Plural.of(run.overlay().links(), "link") + " the nodes sent a value " + carried + " times.")
-                        .expected("at most " + most, carried).in(run.trace());
+                        .expected("at most " + most, carried);
+                throw new TrafficStory(run.trace()).storm(found);
             }
             int acknowledged = run.sent("GossipOk", Duration.ZERO).size();
             if (acknowledged > gossip.size()) {
-                throw broken("Too many acknowledgements.", gossip.size() + " messages were answered with " + acknowledged + ".")
-                        .expected("at most " + gossip.size(), acknowledged).in(run.trace());
+                var found = broken("Too many acknowledgements.", gossip.size() + " messages were answered with " + acknowledged + ".")
+                        .expected("at most " + gossip.size(), acknowledged);
+                throw new TrafficStory(run.trace()).acknowledgements(found);
             }
             trials.note("Last run: values crossed links " + Plural.of(carried, "time") + " (limit " + most + "), with "
                     + Plural.of(acknowledged, "acknowledgement") + " and " + Plural.of(digests, "digest") + ".");
             long allowed = DIGESTS * run.nodes().size() * (1 + run.trace().end() / 1_000_000_000);
             if (digests > allowed) {
-                throw broken("Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
+                var found = broken("Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
                         + Times.text(run.trace().end()) + ".")
-                        .expected("at most " + allowed, digests).in(run.trace());
+                        .expected("at most " + allowed, digests);
+                throw new TrafficStory(run.trace()).digests(found, run.sent("Digest", Duration.ZERO));
             }
         });
     }
@@ -173,9 +181,10 @@ public final class SteadfastExercise implements Exercise {
             var late = run.sent("Gossip", Outage.WHOLE.plusSeconds(10));
             if (late.isEmpty()) return;
             Event first = late.getFirst();
-            throw broken("It never ends.", "Nothing is lost after " + Times.text(Outage.WHOLE.toNanos()) + ", and at "
+            var found = broken("It never ends.", "Nothing is lost after " + Times.text(Outage.WHOLE.toNanos()) + ", and at "
                     + Times.text(first.time()) + " " + first.from() + " still sends a value to " + first.to() + ".")
-                    .expected("silence", Plural.of(late.size(), "message")).upTo(run.trace(), first);
+                    .expected("silence", Plural.of(late.size(), "message"));
+            throw new TrafficStory(run.trace()).late(found, first);
         });
         if (busy.getCount() > 0) {
             trials.note("The nodes stopped sending values within " + Times.text(busy.getMax()) + " of the last fault.");
@@ -202,10 +211,10 @@ public final class SteadfastExercise implements Exercise {
             sent.accept(run.sentTo(run.gone(), LAST).values().stream().mapToInt(List::size).max().orElse(0));
             run.sentTo(run.gone(), LAST).forEach((sender, messages) -> {
                 if (messages.size() <= IN_VAIN) return;
-                throw broken("A dead neighbour is flooded.", run.gone() + " has been gone since " + Times.text(Outage.GOES.toNanos())
+                var found = broken("A dead neighbour is flooded.", run.gone() + " has been gone since " + Times.text(Outage.GOES.toNanos())
                         + "; from " + Times.text(LAST.toNanos()) + " to " + Times.text(Outage.END.toNanos()) + " "
-                        + sender + " sends it " + messages.size() + " messages.").expected("at most " + IN_VAIN, messages.size())
-                        .upTo(run.trace(), messages.get(IN_VAIN));
+                        + sender + " sends it " + messages.size() + " messages.").expected("at most " + IN_VAIN, messages.size());
+                throw new TrafficStory(run.trace()).overLimit(found, messages, IN_VAIN);
             });
         });
         if (sent.getCount() > 0) {
@@ -218,8 +227,10 @@ public final class SteadfastExercise implements Exercise {
         for (Event e : gossip) {
             for (Object value : Outage.carried(e)) {
                 if (crossed.add(List.of(e.from(), e.to(), value.toString()))) continue;
-                throw broken("Too much is sent.", "Nothing was lost, and at " + Times.text(e.time()) + " " + e.from() + " sends value "
-                        + value + " to " + e.to() + " for the second time.").expected("once", "twice").upTo(run.trace(), e);
+                var found = broken("Too much is sent.",
+                        "Nothing was lost, and at " + Times.text(e.time()) + " " + e.from() + " sends value "
+                        + value + " to " + e.to() + " for the second time.").expected("once", "twice");
+                throw new TrafficStory(run.trace()).repeated(found, e, value.toString());
             }
         }
     }
@@ -251,8 +262,10 @@ public final class SteadfastExercise implements Exercise {
     private static void answered(Outage run) {
         int value = run.unanswered();
         if (value != 0) {
-            throw broken("A client gets no answer.", "Value " + value + " was sent again and again, and no node answered BroadcastOk.")
-                    .expected("an answer to each Broadcast", "none to " + value).in(run.trace());
+            var found = broken("A client gets no answer.",
+                    "Value " + value + " was sent again and again, and no node answered BroadcastOk.")
+                    .expected("an answer to each Broadcast", "none to " + value);
+            throw new MissingStory(run.trace()).unansweredBroadcast(found, value);
         }
     }
 
@@ -261,14 +274,16 @@ public final class SteadfastExercise implements Exercise {
         for (NodeId node : run.running()) {
             List<Integer> had = run.had(node);
             if (had == null) {
-                throw broken("A client gets no answer.", node + " did not answer Read.").expected("ReadOk", "nothing").in(run.trace());
+                var found = broken("A client gets no answer.", node + " did not answer Read.").expected("ReadOk", "nothing");
+                throw new MissingStory(run.trace()).unansweredRead(found, node);
             }
             for (int value = 1; value <= run.values(); value++) {
                 if (had.contains(value)) continue;
-                throw broken(headline, "Value " + value + " was acknowledged at " + Times.text(run.safe(value).toNanos())
+                var found = broken(headline, "Value " + value + " was acknowledged at " + Times.text(run.safe(value).toNanos())
                         + ", and the last outage was over at " + Times.text(run.whole().toNanos()) + ". At "
                         + Times.text(run.asked().toNanos()) + " " + node + (had.isEmpty() ? " has no value." : " has only " + had + "."))
-                        .expected(value + " among its values", had).in(run.trace());
+                        .expected(value + " among its values", had);
+                throw new MissingStory(run.trace()).late(found, node, value, run.whole());
             }
         }
     }

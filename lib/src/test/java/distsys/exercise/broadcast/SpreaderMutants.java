@@ -321,6 +321,62 @@ final class SpreaderMutants {
         }
     }
 
+    /** A right answer that batches. Its subclasses each break one rule of a stage. */
+    abstract static class Batching extends Base {
+        final List<Integer> waiting = new ArrayList<>();
+
+        Duration patience() {
+            return ms(50);
+        }
+
+        @Override void forward(int value, NodeId from) {
+            if (waiting.isEmpty()) after(patience(), new Alarm(0));
+            waiting.add(value);
+        }
+
+        @Override void alarm() {
+            neighbours.forEach(this::sendBatch);
+            waiting.clear();
+        }
+
+        void sendBatch(NodeId neighbour) {
+            send(neighbour, new Gossip(List.copyOf(waiting)));
+        }
+    }
+
+    /** Never empties its batch, so it never sets a second alarm. */
+    static final class OneBatchOnly extends Batching {
+        @Override void alarm() {
+            neighbours.forEach(this::sendBatch);
+        }
+    }
+
+    static final class SendsSingly extends Batching {
+        @Override void sendBatch(NodeId neighbour) {
+            for (int value : waiting) send(neighbour, new Gossip(List.of(value)));
+        }
+    }
+
+    static final class HardlyWaits extends Batching {
+        @Override Duration patience() {
+            return ms(1);
+        }
+    }
+
+    /** Only up to 25 nodes: among more, the first stage would take its many messages for a storm. */
+    static final class BatchesToAll extends Batching {
+        BatchesToAll() {
+            if (members().size() <= 25) neighbours = peers();
+        }
+    }
+
+    /** Too few nodes are slow to move the median. */
+    static final class SomeWaitLong extends Batching {
+        @Override Duration patience() {
+            return id().index() > 20 ? ms(700) : super.patience();
+        }
+    }
+
     @Right("has a timer that never stops, and sends a batch whenever there is something new")
     static final class Ticks extends Base {
         private final List<Integer> waiting = new ArrayList<>();
