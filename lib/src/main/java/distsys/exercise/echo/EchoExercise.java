@@ -1,7 +1,5 @@
 package distsys.exercise.echo;
 
-import static distsys.judge.grade.Violation.broken;
-
 import distsys.exercise.echo.Echoing.Exchange;
 import distsys.exercise.echo.Echoing.World;
 import distsys.judge.grade.Asks;
@@ -13,8 +11,11 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -30,6 +31,12 @@ import org.junit.jupiter.api.Order;
                 + "this course are not so lucky.",
         visible = @Runs(seeds = 12, length = 4, nodes = {1, 2, 3}), submission = @Runs(seeds = 400, length = 8, nodes = {1, 2, 3, 5}))
 public final class EchoExercise implements Exercise {
+
+    @Override public Description view() {
+        Description plain = Description.NONE;
+        var places = new Description.Places(plain.places().tiers(), Map.of(), plain.places().clients(), Map.of("n0", "your server"));
+        return new Description(null, null, plain.cards(), plain.messages(), places, plain.focus(), List.of());
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 1, rules = {
@@ -60,11 +67,10 @@ public final class EchoExercise implements Exercise {
     private static void allAnswered(Echoing run) {
         for (Exchange x : run.exchanges()) {
             if (!x.sent().isEmpty() || !run.isDue(x)) continue;
-            Event again = run.again(x);
-            var unanswered = broken("A request is not answered.", x.client() + " sent " + x.request().payload() + ", which arrived at "
+            var unanswered = run.broken("A request is not answered.", x.client() + " sent " + x.request().payload() + ", which arrived at "
                     + Times.text(x.request().time()) + ", and the server never answered.")
                     .expected("EchoOk to " + x.client(), "no message");
-            throw again == null ? unanswered.in(run.trace(), x.request()) : unanswered.upTo(run.trace(), x.request(), again);
+            throw new EchoStory(run).unanswered(unanswered, x);
         }
     }
 
@@ -93,12 +99,12 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
                 boolean other = !sent.to().equals(x.client());
-                throw broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
+                var found = run.broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
                         + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
                         + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
                         .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
-                        + " messages")
-                        .upTo(run.trace(), x.request(), sent);
+                        + " messages");
+                throw new EchoStory(run).misdirected(found, x, sent);
             }
         }
     }
@@ -128,10 +134,10 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 Integer named = Echoing.named(sent);
                 if (named != null && named == x.number()) continue;
-                throw broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
+                var found = run.broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
                         + x.request().payload() + " and got " + sent.payload() + ".")
-                        .expected("inReplyTo " + x.number(), named == null ? sent.payload() : "inReplyTo " + named)
-                        .upTo(run.trace(), x.request(), sent);
+                        .expected("inReplyTo " + x.number(), named == null ? run.quoted(sent.payload()) : "inReplyTo " + named);
+                throw new EchoStory(run).wrong(found, x, sent, "The client waits for an EchoOk with inReplyTo=" + x.number() + ".");
             }
         }
     }
@@ -163,14 +169,15 @@ public final class EchoExercise implements Exercise {
             for (Event sent : x.sent()) {
                 Integer named = Echoing.named(sent);
                 if (named == null || sent.payload().equals(x.echoOk(named))) continue;             // no EchoOk: another property
-                throw broken("The echo is not what was sent.", x.client() + " sent " + x.request().payload() + " and got " + sent.payload()
-                        + ".").expected(x.echoOk(named), sent.payload()).upTo(run.trace(), x.request(), sent);
+                var found = run.broken("The echo is not what was sent.", x.client() + " sent " + x.request().payload()
+                        + " and got " + sent.payload() + ".")
+                        .expected(run.quoted(x.echoOk(named)), run.quoted(sent.payload()));
+                throw new EchoStory(run).altered(found, x, sent, x.echoOk(named));
             }
         }
     }
 
     private static void onABusyDay(Trial<Node<?>> trial, Consumer<Echoing> check) {
-        var run = Echoing.busyDay(trial);
-        Words.alone(run.clients() + " clients send more than a thousand requests, some of them again and again.", () -> check.accept(run));
+        check.accept(Echoing.busyDay(trial));
     }
 }

@@ -5,6 +5,7 @@ import distsys.algo.echo.Echo;
 import distsys.algo.echo.EchoOk;
 import distsys.exercise.echo.Caller.Batch;
 import distsys.judge.grade.Trial;
+import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -201,12 +202,19 @@ final class Echoing {
         return exchanges;
     }
 
-    /** The request that the client sent because this one was not answered; null if there is none. */
-    Event again(Exchange exchange) {
-        for (Event e : trace().ofKind(Kind.SEND)) {
-            if (e.seq() > exchange.request().seq() && exchange.client().equals(e.from())) return e;
-        }
-        return null;
+    /** A violation in this run. A story shows little of a busy day, so its detail sets the scene. */
+    Violation broken(String headline, String detail) {
+        String scene = isBusy() ? clients + " clients send more than a thousand requests, some of them again and again. " : "";
+        return Violation.broken(headline, scene + quoted(detail));
+    }
+
+    /** The echoes of a busy day may be too long to quote in full. */
+    String quoted(String text) {
+        return isBusy() ? Words.cut(text) : text;
+    }
+
+    private boolean isBusy() {
+        return clients == CROWD;
     }
 
     /** Whether an answer must be there by now: the run ended on its own, or long after the request. */
