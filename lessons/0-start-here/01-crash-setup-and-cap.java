@@ -765,6 +765,9 @@ class MyPolicy implements Policy {
 
     public boolean mayServe(Op op, List<NodeId> reachable) {
         // BEGIN SOLUTION
+        // A BROWSE may be stale, so it needs no other replica. The rest need more
+        // than half: any two such groups overlap, so a READ meets the latest WRITE.
+        // Exactly half is too few, since both sides of a partition could have that.
         return op == Op.BROWSE || 2 * reachable.size() > members.size();
         // END SOLUTION
     }

@@ -67,7 +67,9 @@ final class Interview {
                 throw broken(served ? "It was served without a majority." : "It was refused although it could be served.",
                         "In a cluster of " + Plural.of(size, "replica") + ", n" + self + " could reach " + count + ", itself included"
                         + (size <= SMALL ? ": " + reachable : "") + ". Its request number " + asked + " was a " + op + ".")
-                        .expected(served ? "refused" : "served", served ? "served" : "refused");
+                        .expected(served ? "refused" : "served", served ? "served" : "refused")
+                        .becauseOfCall(trial.lastCall(), "At request number " + asked + ", n" + self + " reaches " + count + " of "
+                                + Plural.of(size, "replica") + ", so it must " + (served ? "refuse" : "serve") + " this " + op + ".");
             }
         }
     }

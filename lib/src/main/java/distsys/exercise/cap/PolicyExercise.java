@@ -14,6 +14,8 @@ import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.see.view.Description;
+import distsys.see.view.Template;
 import distsys.trace.Times;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -32,6 +34,15 @@ import org.junit.jupiter.api.Order;
         submission = @Runs(seeds = 400, length = 10, nodes = {3, 4, 5, 6, 7}))
 public final class PolicyExercise implements Exercise {
 
+    @Override public Description view() {
+        // These are the lesson's cards. The default ones would show a replica's bookkeeping.
+        var rows = List.of(new Description.Row("value", Template.of("{copy.value} | none")),
+                new Description.Row("version", Template.of("{copy.version.number}")));
+        Description plain = Description.NONE;
+        return new Description(null, null, new Description.Cards(null, null, null, rows), plain.messages(), plain.places(),
+                plain.focus(), List.of());
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules =
             @Rule(value = "READ is never stale: a replica without a majority refuses it", mutant = "ReadsAnywhere"),
@@ -48,10 +59,11 @@ public final class PolicyExercise implements Exercise {
             if (market.cutFromTheStart()) trial.saw("a cut from the start");
             if (market.visits().stale().isEmpty()) return;
             Visit old = market.visits().stale().getFirst();
-            throw broken("A READ was stale.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
+            var found = broken("A READ was stale.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
                     + " and was told "
                     + told(old.value()) + ", which had been replaced by then.")
-                    .expected("the newest value, or a refusal", told(old.value())).upTo(market.trace(), market.end(old));
+                    .expected("the newest value, or a refusal", told(old.value()));
+            throw new VisitStory(market).stale(found, old);
         });
     }
 
@@ -77,11 +89,12 @@ public final class PolicyExercise implements Exercise {
                 if (v.op() == Op.WRITE && v.served() && market.duringCut(v) && first[side] == null) first[side] = v;
             }
             if (first[0] == null || first[1] == null) return;
-            throw broken("Both sides acknowledged a WRITE.", "n" + first[0].desk() + " acknowledged \"" + first[0].value() + "\" at "
+            var found = broken("Both sides acknowledged a WRITE.", "n" + first[0].desk() + " acknowledged \"" + first[0].value() + "\" at "
                     + Times.text(first[0].until()) + ", and n" + first[1].desk()
                     + " acknowledged \"" + first[1].value() + "\" at " + Times.text(first[1].until())
                     + "; all that time a partition separated them.")
-                    .upTo(market.trace(), market.end(first[0]), market.end(first[1]));
+                    .expected("a refusal on at least one side", "an acknowledgement on both");
+            throw new VisitStory(market).decided(found, first[0], first[1]);
         });
     }
 
@@ -127,8 +140,9 @@ public final class PolicyExercise implements Exercise {
             for (Visit v : market.visits().all()) {
                 if (!isCertain(market, v) || 2 * market.reachable(v) > market.replicas()) continue;
                 trial.saw("a minority that is asked");
-                if (v.served()) throw broken("It was served without a majority.", asked(market, v, market.reachable(v)))
-                        .expected("refused", "served").upTo(market.trace(), market.end(v));
+                if (!v.served()) continue;
+                var found = broken("It was served without a majority.", asked(market, v, market.reachable(v)));
+                throw new VisitStory(market).decided(found.expected("refused", "served"), v);
             }
         });
     }
@@ -165,10 +179,10 @@ public final class PolicyExercise implements Exercise {
     }
 
     private static Violation refused(Market market, Visit v, int reachable) {
-        return broken(v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
+        var found = broken(v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
                 asked(market, v, reachable))
-                .expected("served", v.end().name().toLowerCase(java.util.Locale.ROOT))
-                .upTo(market.trace(), market.end(v));
+                .expected("served", v.end().name().toLowerCase(java.util.Locale.ROOT));
+        return new VisitStory(market).decided(found, v);
     }
 
     private static String told(String value) {
