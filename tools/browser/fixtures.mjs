@@ -31,6 +31,31 @@ export async function expectAccessible(target, { strict = false } = {}) {
   expect(violations.filter(({ impact }) => strict || ['serious', 'critical'].includes(impact)), 'accessibility violations').toEqual([]);
 }
 
+/** Runs in the page. Says what hides the element's middle or the middle of one of its edges; null if nothing does. */
+function obstacleTo(element) {
+  // The bounding box of text that wraps includes its neighbors, so each line is tested by itself.
+  const boxes = [...element.getClientRects()].filter(({ width, height }) => width && height);
+  if (!boxes.length) return 'it has no area';
+  for (const { left, right, top, bottom, width, height } of boxes) {
+    const x = left + width / 2, y = top + height / 2, inset = Math.min(4, width / 2, height / 2);
+    for (const point of [[x, y], [left + inset, y], [right - inset, y], [x, top + inset], [x, bottom - inset]]) {
+      const found = element.getRootNode().elementFromPoint(...point), where = `(${point.map(Math.round).join(', ')})`;
+      if (!found) return `${where} is outside the viewport`;
+      if (!element.contains(found)) return `${where} shows ${found.cloneNode().outerHTML.slice(0, 200)}`;
+    }
+  }
+  return null;
+}
+
+/**
+ * Waits until an element is in the viewport, and neither cut off nor covered. `toBeVisible` accepts one at y = -10000.
+ * It does not scroll, and it cannot see what is inert or has `pointer-events: none`.
+ */
+export async function expectSeen(locator) {
+  await expect(locator).toBeVisible();
+  await expect.poll(() => locator.evaluate(obstacleTo), `${locator} can be seen`).toBeNull();
+}
+
 /** Adds the context's uncaught exceptions, and its requests to other hosts, to `errors`. */
 export function watch(context, errors) {
   context.on('weberror', (event) => errors.push(event.error().stack || String(event.error())));
