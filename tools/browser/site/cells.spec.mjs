@@ -1,5 +1,5 @@
 // The first lesson's page with the real JVM. Starting and warming it up is most of the cost, so the steps share one.
-import { expect, expectAccessible, isFull } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen, isFull } from '../fixtures.mjs';
 import { clickMessage, litLines, press, says, visitStep } from '../touching.mjs';
 import { BLANK, lessonAt, test } from './changing-site.mjs';
 import {
@@ -65,12 +65,14 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expectKernel(page, 'idle');
     await classes.locator('.cm-line', { hasText: /^broadcast/ }).hover({ position: { x: 30, y: 10 } });
     await expect(javadoc).toContainText('Sends a message to every other node');
+    await expectSeen(javadoc);
     for (let left = 0; left < '} }'.length; left++) await page.keyboard.press('ArrowLeft');
     await page.keyboard.type('canc');
     await page.keyboard.press('Control+Space');
     await classes.getByRole('option', { name: 'cancel(' }).click();
     await page.keyboard.press('F1');
     await expect(javadoc).toContainText('Cancels the timer');
+    await expectSeen(javadoc);
     await expect(classes.getByRole('link', { name: 'What a node can call' })).toHaveAttribute('href', /copy\/docs\/node.html$/);
     await page.keyboard.press('Escape');
     await expect(javadoc).toHaveCount(0);
@@ -97,6 +99,7 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await page.keyboard.press('Enter');
     await page.keyboard.type('Math.floorM');
     await expect(page.locator('.cm-tooltip-autocomplete')).toContainText('floorMod');
+    await expectSeen(page.locator('.cm-tooltip-autocomplete'));
     await expect(exercise.locator('.cm-line', { hasText: 'Math' })).toHaveText(/^ {8}Math\.floorM$/);
     await page.keyboard.press('Escape');
   });
@@ -105,10 +108,16 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await editAndRun(exercise, /return 0;\s*Math.floorM/, 'return fuor;');
     await expect(verdictOf(page)).toContainText('Java could not run this code.');
     await expect(page.locator('.ex-messages')).toContainText('fuor');
+    await page.locator('.ex-code').getByText('return').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type('Math.floorM');
+    await expectSeen(page.locator('.cm-tooltip-autocomplete'));
+    await page.keyboard.press('Escape');
     await leaveExercise(page);
     await expect(exercise.locator('.cm-lintRange-error')).toHaveText('fuor');
-    await editAndRun(exercise, 'fuor', '2 * 2');
+    await editAndRun(exercise, /fuor.*/, '2 * 2;');
     await expect(verdictOf(page)).toContainText('1 of 1 point');
+    await expectSeen(verdictOf(page));
     await press(page, 'Submit');
     await expect(verdictOf(page)).toContainText(/submi/i);
     await leaveExercise(page);

@@ -1,5 +1,5 @@
 // An exercise's screen, with a scripted grader. cells.spec.mjs has the real one, with runs and highlighted lines.
-import { expect, expectAccessible } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
 import { original, test } from './changing-site.mjs';
 import { FIRST_LESSON, FIRST_PAGE, cellOf, expectKernel, leaveExercise, verdictOf, write } from './lesson-page.mjs';
@@ -77,20 +77,25 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   server.publish('run/solutions/index.json', '["00-lossless/answer.java"]');
   await page.goto(SCREEN);
   await write(page, 'class Careful { int right; }');
+  await page.keyboard.press('F1');
+  await expectSeen(page.getByRole('tooltip'));
+  await expectSeen(page.locator('.ex-code .reference'));
   await press(page, 'Check stage 1');
   await expect(verdictOf(page)).toContainText('Passed');
+  await expectSeen(verdictOf(page));
   await expect(page.locator('.ex-stages').getByLabel('passed')).toHaveCount(1);
 
   await write(page, `class Careful { } // ${MARKUP}`);
   await press(page, 'Hint');
   await expect(verdictOf(page), 'a hint first checks changed code').toContainText(MARKUP);
-  await expect(page.locator('.ex-hints')).toContainText('Think about safety.');
+  await expectSeen(page.locator('.ex-hints').getByText('Think about safety.'));
   await press(page, /liveness/);
   await expect(verdictOf(page)).toContainText('No liveness');
+  await expectSeen(verdictOf(page));
   await expect(page.locator('.ex-view')).toHaveText('The run of liveness');
   await expect(page.locator('.ex-hints')).toBeEmpty();
   await press(page, 'Hint');
-  await expect(page.locator('.ex-hints')).toContainText('Think about liveness.');
+  await expectSeen(page.locator('.ex-hints').getByText('Think about liveness.'));
   await expectAccessible(page.locator('.ex-screen'));
 
   await press(page, 'Restore stage 1');

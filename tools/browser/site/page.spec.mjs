@@ -1,5 +1,5 @@
 // What a lesson's page remembers, and which cells it runs when. Java is a stub here; cells.spec.mjs has the real one.
-import { expect } from '../fixtures.mjs';
+import { expect, expectSeen } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
 import { BLANK, test } from './changing-site.mjs';
 import {

@@ -1,5 +1,5 @@
 // Plays an incident on its page. comm.mjs takes an action in a notebook.
-import { expect, expectAccessible, test } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
 import { press, savingData } from '../touching.mjs';
 import { edit, leaveExercise, verdictOf, write } from './lesson-page.mjs';
 
@@ -95,6 +95,7 @@ test('a reader plays an incident from the pager to the repair', async ({ page, s
     await expect(page.locator('.ex-code')).toContainText(CURE.join('; '));
     await page.locator('.ex-check').click();
     await expect(verdictOf(page)).toContainText('6 of 10 points');
+    await expectSeen(verdictOf(page));
   });
 
   await test.step('returning to the repair keeps the reader’s edits', async () => {

@@ -1,5 +1,5 @@
 // An incident's console on a bare page. site/room.spec.mjs plays a whole lesson.
-import { expect, expectAccessible, test } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
 import { show, startEngine, stopEngine } from './engine.mjs';
 
