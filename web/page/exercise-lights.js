@@ -4,7 +4,20 @@ import { Decoration, EditorView, WidgetType } from './editor/codemirror-view.js'
 import { element } from './outputs.js';
 
 const MOST_NOTES = 3, MOST_WRITES = 2;
-const chip = ({ kind, text }) => element('span', { className: `ex-chip ex-is-${kind}`, title: text }, text);
+/** In characters. A longer value would push the code apart, so it shows only its start until it is clicked. */
+const LONG = 90, START = 50;
+
+function chip({ kind, text }) {
+  const className = `ex-chip ex-is-${kind}`;
+  if (text.length <= LONG) return element('span', { className }, text);
+  const button = element('button', { className, onclick: () => expand(button.ariaExpanded !== 'true') });
+  function expand(isWanted) {
+    button.ariaExpanded = String(isWanted);
+    button.replaceChildren(isWanted ? text : `${text.slice(0, START)}…`, ' ', element('u', {}, isWanted ? 'less' : 'more'));
+  }
+  expand(false);
+  return button;
+}
 
 class Notes extends WidgetType {
   constructor(notes) {
@@ -12,7 +25,11 @@ class Notes extends WidgetType {
     this.notes = notes;
   }
 
-  toDOM() { return element('span', { ariaHidden: 'true' }, ...this.notes.map(chip)); }
+  toDOM(view) {
+    const notes = element('span', { onclick: () => view.requestMeasure() }, ...this.notes.map(chip));
+    for (const plain of notes.querySelectorAll('span')) plain.ariaHidden = 'true';  // or a screen reader would read them as code
+    return notes;
+  }
 }
 
 const replace = StateEffect.define();

@@ -96,6 +96,15 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await expect(page.locator('.ex-hints')).toBeEmpty();
   await press(page, 'Hint');
   await expectSeen(page.locator('.ex-hints').getByText('Think about liveness.'));
+
+  await page.locator('.ex-view').evaluate((view, text) => {
+    const source = { text, at: 0, file: { text, lines: [], methods: [] } };
+    const notes = [{ kind: 'returned', text: `[${'Version,'.repeat(30)}last]` }];
+    view.dispatchEvent(new CustomEvent('ds-lines', { detail: { lines: [{ source, notes }] } }));
+  }, 'class Careful { }');
+  await editorOf(page).getByRole('button', { name: /… more/ }).press('Enter');
+  await expectSeen(editorOf(page).getByText('last]'));
+  await expectSeen(editorOf(page).locator('.cm-line'));
   await expectAccessible(page.locator('.ex-screen'));
 
   await press(page, 'Restore stage 1');
