@@ -3,6 +3,9 @@ import { order, setAside, writtenAside } from './combine.js';
 import { Copy } from './copy.js';
 import { text } from './update.js';
 
+/** In the id of a version that the learner has knowingly replaced, as with a worked solution. */
+const KEPT = '-kept-';
+
 export class Drafts {
   /** `onCells(cells)` is told the saved cells, at first and after each save in any tab. */
   constructor(path, lesson, onCells) {
@@ -32,14 +35,14 @@ export class Drafts {
     this.copy.changed();
   }
 
-  /** The versions that a conflict has set aside: each one's `id` and `source`, and the `owner`, the id of the lesson's cell below it. */
+  /** The versions that are set aside: each one's `id`, `source` and `isKept`, and the `owner`, the id of the lesson's cell below it. */
   get otherVersions() {
     return this.cells.flatMap((cell, at) => {
       const source = writtenAside(cell);
       if (source === null) return [];
       // An update renumbers the lesson's cells, so only the position tells. It may also put its own version in between.
       const owner = this.cells.slice(at + 1).find(one => writtenAside(one) === null && !one.metadata?.distsys?.offer);
-      return owner?.cell_type === cell.cell_type ? [{ id: cell.id, source, owner: owner.id }] : [];
+      return owner?.cell_type === cell.cell_type ? [{ id: cell.id, source, owner: owner.id, isKept: cell.id.includes(KEPT) }] : [];
     });
   }
 
@@ -55,9 +58,10 @@ export class Drafts {
   keepVersion(id) {
     const present = this.cells.find(cell => cell.id === id);
     if (this.otherVersions.some(one => one.owner === id && one.source === text(present))) return;
-    const copyOf = cell => setAside({ ...cell, id: `${id}-kept-${Date.now()}` }, text(cell));
+    const copyOf = cell => setAside({ ...cell, id: `${id}${KEPT}${Date.now()}` }, text(cell));
     this.cells = this.cells.flatMap(cell => cell.id === id ? [copyOf(cell), cell] : [cell]);
     this.copy.changed();
+    this.onCells(this.cells);
   }
 
   discard({ id }) {

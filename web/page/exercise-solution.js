@@ -1,4 +1,4 @@
-// A worked solution, as a diff against the learner's code: https://codemirror.net/docs/ref/#merge.unifiedMergeView
+// A worked solution, and on request a diff against the learner's code: https://codemirror.net/docs/ref/#merge.unifiedMergeView
 import { COLORS } from './editor.js';
 import { java } from './editor/codemirror-lang-java.js';
 import { syntaxHighlighting } from './editor/codemirror-language.js';
@@ -7,9 +7,12 @@ import { EditorState } from './editor/codemirror-state.js';
 import { EditorView } from './editor/codemirror-view.js';
 import { element } from './outputs.js';
 
+/** By default, the diff gives up after 500 changed characters, and then marks equal lines too. The timeout is in milliseconds. */
+const EFFORT = { scanLimit: 10_000, timeout: 200 };
+
 export class Solution {
   view = new EditorView();
-  showsDiff = element('input', { type: 'checkbox', checked: true, onchange: () => this.compareWith(this.own) });
+  showsDiff = element('input', { type: 'checkbox', onchange: () => this.compareWith(this.own) });
 
   constructor(title, source, { onUse, onClose }) {
     this.source = source;
@@ -18,9 +21,9 @@ export class Solution {
         element('button', { className: 'ex-quiet', onclick: onUse }, 'Use this solution'),
         element('button', { onclick: onClose }, 'Close')),
       this.view.dom,
-      element('p', { className: 'ex-key' }, element('label', {}, this.showsDiff, 'Show differences'),
+      element('p', { className: 'ex-key' }, element('label', {}, this.showsDiff, 'Compare with my code'),
         element('span', { className: 'ex-added' }, '+ only in the solution'),
-        element('span', { className: 'ex-threw' }, '− only in yours')));
+        element('span', { className: 'ex-yours' }, '− only in yours')));
   }
 
   compareWith(own) {
@@ -33,7 +36,7 @@ export class Solution {
         EditorView.editorAttributes.of({ class: 'code' }),
         EditorView.contentAttributes.of({ 'aria-label': 'The solution’s code', tabindex: 0 }),
         !this.showsDiff.checked ? []
-          : unifiedMergeView({ original: own.trimEnd(), mergeControls: false, gutter: false, highlightChanges: false }),
+          : unifiedMergeView({ original: own.trimEnd(), mergeControls: false, gutter: false, highlightChanges: false, diffConfig: EFFORT }),
       ],
     }));
     this.view.dispatch({ effects: place });

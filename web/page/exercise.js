@@ -7,6 +7,7 @@ import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
 import settings from './settings.js';
+import { goToVersion, versionAbove } from './versions.js';
 
 const address = path => new URL(path, import.meta.url), json = async path => (await fetch(address(path))).json();
 /** What distsys.judge.grade.Stages prints, and the paths of the site's worked solutions. */
@@ -59,6 +60,7 @@ export class Screen {
   placeholder = element('div', {});
   checkButton = button('', () => this.isBusy ? this.cell.stop() : this.check(), 'primary ex-check');
   restoreButton = button('', () => this.restore(), 'quiet');
+  versionButton = button('See your earlier code', () => goToVersion(versionAbove(this.cell.place)), 'quiet');
   solutionButton = button('Show a solution', () => this.offerSolution());
 
   /** `exercise` is one of `links.all`: see exercise-links.js. */
@@ -72,7 +74,8 @@ export class Screen {
       : part('div', 'statement', ...statement);
     fullText.ontoggle = () => fullText.open && fullText.scrollIntoView();
     this.element = part('div', 'screen',
-      part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading, this.partList),
+      part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading,
+        this.versionButton, this.partList),
       Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], fullText), { tabIndex: 0 }), this.hints,
       region('code', 'Your code', part('div', 'bar', element('h2', {}, exercise.className), this.status, this.restoreButton,
         button('Edit', () => this.edit(), 'quiet ex-edit')), this.excerpt, this.key),
@@ -203,6 +206,7 @@ export class Screen {
     this.checkButton.textContent = this.isBusy ? 'Stop' : this.isStaged ? `Check stage ${this.numberOf(this.stage)}` : 'Check';
     this.restoreButton.hidden = this.replaced === null && (!restorable || restorable.source.trim() === this.cell.source.trim());
     this.restoreButton.textContent = this.replaced === null ? `Restore ${restorable?.label ?? ''}` : 'Undo';
+    this.versionButton.hidden = !versionAbove(this.cell.place);
     this.solutionButton.hidden = !this.hasSolution;
     this.element.classList.toggle('ex-stale', this.isStale);
     this.element.classList.toggle('ex-busy', this.isBusy);
@@ -427,10 +431,12 @@ export class Screen {
 
   /** Undo does not survive a reload, so the `replaced` code is also saved as another version. */
   replaceCode(source, replaced) {
-    if (![null, this.cell.original, source].includes(replaced)) this.cell.lesson.keepVersion(this.cell.id);
+    const keeps = ![null, this.cell.original, source].includes(replaced);
+    if (keeps) this.cell.lesson.keepVersion(this.cell.id);
     this.cell.edited(source);
     this.cell.editor.show(source);
     this.replaced = replaced;
+    if (keeps) this.status.textContent = 'Your earlier code is saved.';
     this.update();
     (this.restoreButton.hidden ? this.checkButton : this.restoreButton).focus();
   }

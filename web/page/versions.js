@@ -4,6 +4,8 @@ import { element } from './outputs.js';
 
 /** By the id of the saved cell. */
 const boxes = new Map();
+/** The boxes that the notice is about. A version that the learner has knowingly replaced is no news. */
+let conflicts = [];
 
 function newBox(id, drafts) {
   const version = () => drafts.otherVersions.find(one => one.id === id);
@@ -15,17 +17,21 @@ function newBox(id, drafts) {
       element('button', { onclick: discard, className: 'quiet' }, 'Delete this version')));
 }
 
-function goToNext() {
+/** The box with the latest other version of the cell at this place, if it has one. */
+export const versionAbove = place => [...boxes.values()].find(box => box.nextElementSibling === place);
+
+export function goToVersion(box) {
   dispatchEvent(new Event('distsys-lesson-wanted'));
-  const all = [...boxes.values()], box = all.find(one => one.getBoundingClientRect().top > innerHeight / 2) ?? all[0];
   for (let fold = box.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
   box.scrollIntoView();
   box.focus();
 }
 
+const goToNext = () => goToVersion(conflicts.find(box => box.getBoundingClientRect().top > innerHeight / 2) ?? conflicts[0]);
+
 /** `versions` are among `drafts.otherVersions`, and `placeOf(id)` is the element of a lesson's cell. */
 export function showVersions(versions, placeOf, drafts) {
-  const before = boxes.size;
+  const before = conflicts.length;
   for (const id of [...boxes.keys()].filter(known => !versions.some(one => one.id === known))) {
     boxes.get(id).remove();
     boxes.delete(id);
@@ -38,9 +44,10 @@ export function showVersions(versions, placeOf, drafts) {
     const listing = boxes.get(id).querySelector('pre');
     if (listing.textContent !== source) listing.textContent = source;  // a save must not clear the reader's selection
   }
-  if (!boxes.size) {
+  conflicts = versions.filter(one => !one.isKept).map(one => boxes.get(one.id));
+  if (!conflicts.length) {
     withdraw('versions');
-  } else if (boxes.size !== before) {
-    notice('versions', `This page has ${counted(boxes.size, 'other version')} of your work.`, { actions: { 'Show me': goToNext } });
+  } else if (conflicts.length !== before) {
+    notice('versions', `This page has ${counted(conflicts.length, 'other version')} of your work.`, { actions: { 'Show me': goToNext } });
   }
 }

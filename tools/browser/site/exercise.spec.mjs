@@ -109,9 +109,12 @@ test('each failure has its run and hints, and neither Restore nor a solution los
 
   await press(page, 'Restore stage 1');
   await expect(editorOf(page)).toContainText('int right;');
-  await expect(page.getByText('This page has 1 other version')).toBeVisible();
+  await expectSeen(page.getByText('Your earlier code is saved.'));
   await press(page, 'Undo');
   await press(page, 'Show a solution');
+  await expectSeen(page.locator('.ex-solution .cm-line', { hasText: 'int worked;' }));
+  await expect(page.locator('.cm-deletedChunk'), 'the comparison comes second').toHaveCount(0);
+  await page.getByLabel('Compare with my code').check();
   await expect(page.locator('.cm-deletedChunk')).toContainText(MARKUP);
   await expect(editorOf(page)).toContainText(MARKUP);
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -122,7 +125,9 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await page.reload();
   await expect(editorOf(page)).toContainText('int worked;');
   await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
-  await press(page, 'Show me');
+  await expect(page.locator('.distsys-notice')).toHaveCount(0);
+  await press(page, 'See your earlier code');
+  await expectSeen(page.locator('.version:focus'));
   await expect(page.locator('.version:focus')).toContainText(MARKUP);
 });
 
