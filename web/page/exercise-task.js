@@ -10,9 +10,9 @@ export function taskOf({ title, task, calls }, isRoomy) {
   return [element('h2', {}, title), element('p', {}, ...withCode(task)), calls.length ? news : ''];
 }
 
-/** Below "Going further", sections have h3 headings. In the core, those of an exercise's stages do. */
+/** Below "Going further", sections have h3 headings. In the core, exercises and their stages do. */
 const startsSection = block => block.matches('.prose:has(> h2), .further > .prose:has(> h3)')
-  || block.matches('.prose:has(> h3)') && /^(Your turn|Stages? \d)/.test(block.textContent);
+  || block.matches('.prose:has(> h3)') && /^(Your turn|Exercise\b|Stages? \d)/.test(block.textContent);
 
 /** The blocks that lead up to a cell: its section, or what follows the first heading after one of the `bounds`. */
 function blocksBefore(cell, bounds) {

@@ -64,6 +64,7 @@ test('the front page leads back to the last section, with the code and the writt
   await startLesson(page);
   await editAndRun(exercise, /throw .*/, 'return 2 * 2;');
   await expect(verdictOf(page)).toContainText('Solved');
+  await expectSeen(page.locator('.ex-task').getByText('How many messages does'));
   await leaveExercise(page);
   await expect(page.getByText('Your best result: 1 of 1.')).toBeVisible();
   await page.getByLabel('Your answer').fill(answer);

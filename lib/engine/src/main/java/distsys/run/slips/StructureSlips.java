@@ -54,7 +54,9 @@ record StructureSlips(TypedSnippet code) {
                     "override.meth.doesnt.throw", "name.clash.same.erasure.no.override" -> override(tree);
             case "override.meth" -> "the superclass already has a method " + name + " that cannot be overridden: rename yours";
             case "missing.ret.stmt" -> "the method can get here without a result: add a return statement for the remaining cases";
-            case "unreachable.stmt" -> "this line can never run: remove the return, throw or endless loop before it, or move the line up";
+            case "unreachable.stmt" -> tree instanceof ThrowTree && code.text(tree).contains("\"not written yet\"")
+                    ? "this line was only a placeholder for your code: delete it"
+                    : "this line can never run: remove the return, throw or endless loop before it, or move the line up";
             case "var.might.not.have.been.initialized", "var.not.initialized.in.default.constructor" ->
                     name.isEmpty() ? null : name + " may have no value yet: give it one where you declare it, with " + name + " = …";
             case "already.defined" -> name.isEmpty() ? null : name + " is already declared: choose another name"

@@ -46,6 +46,7 @@ class SlipsTest {
             if left > 0 { return; } | write if (left > 0)
             for (p in peers()) {} | for (var p : peers())
             if (left in seen) return; | seen.contains(left)
+            if (left > 0) { return; throw new UnsupportedOperationException("not written yet"); } | delete it
             n := 1; | var n =
             log('hello'); | "hello"
             seen = []; | new ArrayList<>()
