@@ -6,7 +6,9 @@ import { stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
 import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
+import { remembered } from './remembered.js';
 import settings from './settings.js';
+import { working } from './standing.js';
 import { goToVersion, versionAbove } from './versions.js';
 
 const address = path => new URL(path, import.meta.url), json = async path => (await fetch(address(path))).json();
@@ -42,6 +44,8 @@ export class Screen {
   result = null;
   row = null;
   checked = null;
+  /** The words of the verdict that is shown. */
+  said = null;
   /** The code that Restore or a solution has replaced. */
   replaced = null;
   isBusy = false;
@@ -134,6 +138,8 @@ export class Screen {
     if (this.following && this.stage === this.checkedStage) this.advance(this.following);
     this.choose(this.stage ?? this.stages.find(stage => !this.isDone(stage)) ?? this.stages.at(-1));
     if (this.saved.of && this.stages.every(stage => this.isDone(stage)) && this.checked === null) this.showSolvedEarlier();
+    else if (this.checked === null) this.showLastCheck();
+    working(LESSON.name, { anchor: this.exercise.hash.slice(1), heading: this.title });
     this.showLines();
     (editor.element.contains(this.before.focus) && !NARROW.matches ? editor.view : this.heading).focus();
     runner.runAhead([this.exercise.check]);
@@ -144,6 +150,7 @@ export class Screen {
     const { editor } = this.cell, { focus, title } = this.before;
     if (this.isBusy) this.cell.stop();
     this.listeners.abort();
+    working(LESSON.name, null);
     this.cell.onChange = this.replaced = null;
     this.closeSolution();
     light(editor.view, []);
@@ -213,6 +220,7 @@ export class Screen {
   }
 
   say(state, label, headline, ...paragraphs) {
+    this.said = { state, label, headline, paragraphs };
     this.verdict.dataset.state = state;
     this.verdict.replaceChildren(part('p', 'label', `${SIGNS[state] ?? ''} ${label}`), part('p', 'headline', ...withCode(headline)),
       ...paragraphs.filter(Boolean).map(text => element('p', {}, ...withCode(text))));
@@ -248,6 +256,7 @@ export class Screen {
     else if (cell.isStopped) this.say('new', 'Stopped', 'The check was stopped.');
     else if (error) this.showError(error);
     else this.say('failed', 'Not checked', problem.message);
+    if (result) remembered(`check ${this.exercise.id}`, { ...this.said, stage: stage.id, checked: this.checked });
     this.status.textContent = this.isStale ? 'Changed since the check' : '';
     cell.status.textContent = result ? `${this.title}. ${result.label}` : cell.isStopped ? 'Stopped.' : 'Failed.';
     cell.lesson.markStale();
@@ -299,6 +308,16 @@ export class Screen {
     this.choose(stage);
     this.onward.replaceChildren();
     this.stageList.querySelector('[aria-current]').focus();
+  }
+
+  /** Only the words of an earlier visit's verdict: its run would need the learner's code, which never runs unasked. */
+  showLastCheck() {
+    const last = remembered(`check ${this.exercise.id}`), stage = this.stages.find(one => one.id === last?.stage);
+    if (!stage || this.cell.source === this.cell.original) return;
+    const hasFailed = last.state === 'failed';
+    this.checked = last.checked;
+    this.say(last.state, `Your last check · ${last.label}`, last.headline, ...last.paragraphs, hasFailed && 'Check again for the details.');
+    this.choose(hasFailed && !this.isStale ? stage : this.stage);
   }
 
   showSolvedEarlier() {

@@ -2,25 +2,27 @@
 import { element } from './outputs.js';
 import { record, standing } from './record.js';
 import { showRemaining } from './remaining.js';
+import { remembered } from './remembered.js';
 import { chosenRoute, showRoute } from './route.js';
 import settings from './settings.js';
 
-const SITE = new URL('../', import.meta.url), PLACE = `distsys place ${SITE.pathname}`;
+const SITE = new URL('../', import.meta.url);
 const pageOf = ({ notebook }) => new URL(`notebooks/${notebook.replace(/ipynb$/, 'html')}`, SITE).href;
 const WORDS = { done: 'done', begun: 'begun', new: '' };
 
-/** Only the place where someone was reading is in localStorage: it is no work, and writing to IndexedDB can make a browser ask. */
-function place(change) {
-  try {
-    if (change) localStorage.setItem(PLACE, JSON.stringify(change));
-    return JSON.parse(localStorage.getItem(PLACE));
-  } catch {
-    return null;
-  }
+/** Each has an `anchor` and a `heading`. An open exercise comes first, since the lesson may still scroll behind it. */
+const here = { section: null, exercise: null };
+
+function move(lesson, change) {
+  const { exercise, section } = Object.assign(here, change), place = exercise ?? section;
+  if (place) remembered('place', { lesson, ...place, at: new Date() });
 }
 
 /** The reader has reached this heading of a lesson. */
-export const reading = (lesson, heading) => place({ lesson, anchor: heading.id, heading: heading.textContent, at: new Date() });
+export const reading = (lesson, heading) => move(lesson, { section: { anchor: heading.id, heading: heading.textContent } });
+
+/** The reader has opened an exercise's screen, or with null has closed it. */
+export const working = (lesson, exercise) => move(lesson, { exercise });
 
 /** The reader has reached the end of a lesson. Where it has no exercises, that is what finishes it, like running its last cell. */
 export function finished(name) {
@@ -49,7 +51,7 @@ const countOf = ({ done, stops, implicit }) => `${done} of ${stops.length} ${imp
 
 function offerToContinue(box, { lessons, next, where, route }) {
   const own = [route.stops, ...Object.values(route.electives)].flat();
-  const read = place(), last = lessons.find(one => one.lesson === read?.lesson && !one.done && own.includes(one.lesson));
+  const read = remembered('place'), last = lessons.find(one => one.lesson === read?.lesson && !one.done && own.includes(one.lesson));
   const results = lessons.flatMap(one => one.exercises);
   // A lesson that was last used in the notebook has a later time than the last page that was read.
   const isRead = last && !(where && where.lesson !== last.lesson && where.at > read.at), target = isRead ? last : next;

@@ -131,7 +131,7 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await expect(page.locator('.version:focus')).toContainText(MARKUP);
 });
 
-test('after a stage, the learner reads on, and continues with the next one', async ({ page, server }) => {
+test('after a stage, the learner reads on, continues with the next one, and comes back to it later', async ({ page, server }) => {
   const { stages } = JSON.parse(original('run/stages.json'))['13-once'];
   server.publish('run/worker.js', `(${scriptedGrader})('${stages[1].id}');`);
   await page.goto('notebooks/1-the-problem/13-rpc-and-threads.html#exercise-13-once');
@@ -141,6 +141,18 @@ test('after a stage, the learner reads on, and continues with the next one', asy
   await expect(page.locator('.cell:has(.best) + *').first()).toBeFocused();
   await page.getByRole('link', { name: 'Continue the exercise' }).first().press('Enter');
   await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
+
+  await write(page, 'class MyStub { } // half done');
+  await press(page, 'Check stage 2');
+  await expect(verdictOf(page)).toContainText('Not yet');
+  await expectSaved(page, '// half done', '1-the-problem/13-rpc-and-threads.ipynb');
+  await page.goto('./');
+  await page.getByText('Continue where you left off').click();
+  await expect(verdictOf(page)).toContainText(/Your last check · Not yet.*half done/);
+  await expectSeen(verdictOf(page));
+  await expectSeen(page.locator('.ex-check', { hasText: 'Check stage 2' }));
+  await leaveExercise(page);
+  await expect(page.locator('.best + .outputs').first(), 'the report on the empty exercise').toBeHidden();
 });
 
 test('if the screen cannot be loaded, the report appears in the lesson', async ({ page, server }) => {
