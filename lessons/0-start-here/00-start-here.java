@@ -459,10 +459,14 @@ reveal("Which caller times out?",
 
 // %% [markdown]
 // **Step back to 50 ms** with the slider: Bob's request has arrived, the office's counter `answered` is 2, and the answer is on its way.
-// Ten milliseconds later that answer is lost. Bob gives up at 80 ms. What does he know? He cannot conclude that the office is down, or that
-// his request was lost. He knows only that *no answer came*: his request may or may not have taken effect. A timeout says "I do not know",
-// and much of this course is about coping with that uncertainty. A longer timeout gives up on fewer slow responses, but takes longer to
-// react to a real failure. Unless delays have a known limit, no timeout is long enough to tell the two apart.
+// Ten milliseconds later that answer is lost. Bob gives up at 80 ms.
+//
+// <!-- end of reveal -->
+//
+// What does a caller know after a timeout? It cannot conclude that the office is down, or that its request was lost. It knows only that
+// *no answer came*: the request may or may not have taken effect. A timeout says "I do not know", and much of this course is about coping
+// with that uncertainty. A longer timeout gives up on fewer slow responses, but takes longer to react to a real failure. Unless delays
+// have a known limit, no timeout is long enough to tell the two apart.
 //
 // A **crash** stops a node and erases its fields and timers, while the other nodes carry on. Such *partial failure* is what sets a
 // distributed system apart from a single program. Let's try it with a shorter way to write a caller. `client` adds a node that runs

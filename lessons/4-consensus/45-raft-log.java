@@ -578,6 +578,8 @@ new Strips("Who could win an election?",
 // it then writes, entry 10 vanishes. That is allowed: only three of the seven servers had it, so no leader can have committed it. Entries
 // 1 to 9, on the other hand, are in the log of every possible winner.
 //
+// <!-- end of reveal -->
+//
 // ### Figure 8: is a majority enough?
 //
 // Every winner needs a vote from some server in any given majority. So it seems that a leader could commit *any* entry by counting its
@@ -643,6 +645,8 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
 // %% [markdown]
 // In (d), S5 wins and overwrites index 2 everywhere, including on S1 once it has restarted. Had S1 committed that entry in (c), it would
 // have applied and acknowledged a write that is now gone.
+//
+// <!-- end of reveal -->
 //
 // The majorities did overlap: S2 and S3 had the entry, and voted for S5 anyway. **Voters compare only last entries.** Theirs was from term
 // 2 and S5's from term 3, so S5 looked more up to date. An entry keeps its original term when it is copied, so nothing in their logs shows

@@ -204,6 +204,8 @@ reveal(question, IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 
 // 4 ms slow. Then A's timestamp is 2ε in the future, because its clock is ε ahead and it adds another ε to be safe. B's `latest` is
 // exactly the true time. A cannot tell whether this is the case, so it must always wait as if it were.
 //
+// <!-- end of reveal -->
+//
 // A real ε varies, so Spanner watches the clock instead of waiting for a fixed time. The server that commits a transaction follows two
 // rules:
 //

@@ -9,6 +9,21 @@ const keyOf = form => form.dataset.first ?? form.dataset.question, wordOf = opti
 const early = new Map(forms.map(form => [form, form.querySelector(':checked')]));
 const optionsOf = form => [...form.querySelectorAll('input')];
 
+/** By the name of their question. They are read at once, because running a cell replaces the lesson's output. */
+const answers = new Map([...document.querySelectorAll('.guessed')].flatMap(({ dataset, parentElement: cell }) => {
+  const names = dataset.answers.split(' ');
+  const told = [...cell.querySelectorAll('.printed')].flatMap(one => [...one.textContent.matchAll(/The answer: (.*)\.$/gm)]);
+  return told.length === names.length ? names.map((name, at) => [name, told[at][1]]) : [];
+}));
+
+/** An answer may go on after its option's words, with what was measured. */
+function feedback(form, { name, value }) {
+  const answer = answers.get(name) ?? '', options = optionsOf(form).map(option => option.value);
+  const right = options.find(one => one === answer) ?? options.find(one => [...':,.'].some(mark => answer.startsWith(`${one}${mark} `)));
+  if (!right) return `Your guess is locked: ${value}.`;
+  return right === value ? `✓ You said ${value}, and that is right.` : `✗ Not this time. You said ${value}, but the answer is: ${right}.`;
+}
+
 /** As in distsys.judge.progress.Progress.guess: a lesson may have been renamed. */
 function locked(all, form) {
   const guesses = [all.lessons?.[lesson], ...Object.values(all.lessons ?? {})].map(one => one?.guesses?.[keyOf(form)]);
@@ -19,7 +34,7 @@ const save = (form, option) => record({ lessons: { [lesson]: { guesses: { [keyOf
 
 function lock(form, option) {
   for (const other of optionsOf(form)) Object.assign(other, { checked: other === option, disabled: other !== option });
-  form.querySelector('.note').textContent = `Your guess is locked: ${option.value}.`;
+  form.querySelector('.note').textContent = feedback(form, option);
   for (const waiting of document.querySelectorAll(`[data-answers~="${option.name}"]`)) {
     const guesses = waiting.dataset.answers.split(' ').map(chosen);
     if (guesses.includes(undefined)) continue;

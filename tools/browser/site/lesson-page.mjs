@@ -18,7 +18,7 @@ export async function startLesson(page) {
   await page.goto(FIRST_PAGE);
   await expectKernel(page, /./);
   await page.locator('.guess').first().getByLabel('11').click();
-  await expect(page.getByText('Your guess is locked: 11.')).toBeVisible();
+  await expect(page.getByText('You said 11, but')).toBeVisible();
 }
 
 export async function edit(cell, before, after) {

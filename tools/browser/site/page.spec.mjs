@@ -21,12 +21,19 @@ test('a guess opens its result, is locked, and is still there after a reload', a
   await expect(page.locator('.result > summary').first()).toHaveText(`Answer to: ${QUESTION}`);
   await expect(page.getByText('The program on one machine is a'), 'the teaching after the answer').toBeVisible();
   await guess.getByLabel('11').click();
-  await expect(guess).toContainText('Your guess is locked: 11.');
+  await guess.scrollIntoViewIfNeeded();
+  await expectSeen(guess.getByText('You said 11, but the answer is: 2.'));
   await expect(guess.getByLabel('20')).toBeDisabled();
   await expectSavedGuess(page, '11');
   await page.reload();
   for (const result of [...results, page.getByText('Your guess: 11')]) await expect(result).toBeVisible();
   await expect(page.locator('article'), 'no instructions for a notebook').not.toContainText(/Kernel and Run All|the next cell is selected/);
+
+  const callers = page.locator('.guess', { hasText: 'Which caller times out?' }), explanation = page.getByText('Bob gives up at 80 ms');
+  await expect(explanation).toBeHidden();
+  await callers.getByLabel('Bob').click();
+  await expectSeen(callers.getByText('You said Bob, and that is right.'));
+  await expect(explanation).toBeVisible();
 });
 
 test('a lesson lists what remains, with links, until it is done', async ({ page }) => {
@@ -55,7 +62,7 @@ test('a guess that the first release kept in localStorage moves into progress.js
   await page.goto(BLANK);
   await page.evaluate((key) => localStorage.setItem(key, '10'), `distsys /copy/${FIRST_PAGE} ${QUESTION}`);
   await page.goto(FIRST_PAGE);
-  await expect(page.getByText('Your guess is locked: 10.')).toBeVisible();
+  await expect(page.getByText('You said 10, but')).toBeVisible();
   await expectSavedGuess(page, '10');
 });
 
