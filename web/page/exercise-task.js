@@ -49,3 +49,10 @@ export function statementOf({ cell, check, checks }, exercises) {
   const bounds = exercises.flatMap(one => [one.cell, ...one.checks]);
   return [check, cell, ...checks.slice(1)].flatMap(end => blocksBefore(end, bounds)).map(block => copyOf(block, cell.runner.cells));
 }
+
+/** An incident's goal would spoil the diagnosis, so the page does not have it. distsys.incident.Starter puts it above the class. */
+export function goalIn(source) {
+  const goal = /^\/\/ Goal: (.*(?:\n\/\/ .+)*)/m.exec(source)?.[1].replaceAll('\n//', '');
+  return !goal ? [] : [element('h2', {}, 'The goal'), ...goal.split(/ (?=With no operator)/).map(text => element('p', {}, text)),
+    element('p', {}, ...withCode('Edit the methods until they meet this goal, and leave `record()` as it is.'))];
+}

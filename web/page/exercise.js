@@ -2,7 +2,7 @@
 import { excerptOf, light, marksOf } from './exercise-lights.js';
 import { isSolved } from './exercise-links.js';
 import { RunPanel } from './exercise-run.js';
-import { stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
+import { goalIn, stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
 import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
@@ -53,6 +53,7 @@ export class Screen {
   stageList = Object.assign(part('ol', 'stages'), { ariaLabel: 'Stages' });
   partList = part('ol', 'parts');
   task = part('div', 'brief');
+  goal = part('div', 'brief ex-goal');
   hints = Object.assign(part('div', 'hints'), { role: 'status', tabIndex: -1 });
   status = Object.assign(part('span', 'status'), { role: 'status' });
   verdict = Object.assign(part('div', 'verdict'), { role: 'status', tabIndex: 0 });
@@ -80,7 +81,8 @@ export class Screen {
     this.element = part('div', 'screen',
       part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading,
         this.versionButton, this.partList),
-      Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], fullText), { tabIndex: 0 }), this.hints,
+      Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], this.goal, fullText), { tabIndex: 0 }),
+      this.hints,
       region('code', 'Your code', part('div', 'bar', element('h2', {}, exercise.className), this.status, this.restoreButton,
         button('Edit', () => this.edit(), 'quiet ex-edit')), this.excerpt, this.key),
       part('div', 'actions', this.checkButton, part('div', 'help', button('Hint', () => this.hint()), this.solutionButton)),
@@ -135,6 +137,7 @@ export class Screen {
     for (const type of ['focus', 'distsys-progress']) addEventListener(type, () => this.readProgress(), this.listeners);
     this.cell.onChange = () => this.onEdit();
     this.cell.check = this.exercise.check;
+    if (this.cell.place.dataset.role === 'repair') this.showGoal();
     if (this.following && this.stage === this.checkedStage) this.advance(this.following);
     this.choose(this.stage ?? this.stages.find(stage => !this.isDone(stage)) ?? this.stages.at(-1));
     if (this.saved.of && this.stages.every(stage => this.isDone(stage)) && this.checked === null) this.showSolvedEarlier();
@@ -197,6 +200,15 @@ export class Screen {
     }
     this.stage = stage;
     this.update();
+  }
+
+  /** The goal replaces the lesson's words on how to get it. If the learner has deleted its comment, the shift's verdict still has it. */
+  showGoal() {
+    const goal = goalIn(document.querySelector('[data-starter]')?.dataset.starter ?? this.cell.source);
+    this.goal.replaceChildren(...goal);
+    for (const one of this.element.querySelectorAll('.ex-statement :is(h2, p)')) {
+      one.hidden = goal.length > 0 && (one.matches('h2') || one.textContent.includes('Submit your diagnosis first'));
+    }
   }
 
   /** Brings the lists and buttons up to date. */

@@ -93,6 +93,8 @@ test('a reader plays an incident from the pager to the repair', async ({ page, s
   await test.step('the repair starts from the running code, and the record earns six points', async () => {
     await repair.click();
     await expect(page.locator('.ex-code')).toContainText(CURE.join('; '));
+    await expectSeen(page.locator('.ex-task').getByText('at least 98% of requests must succeed'));
+    await expect(page.locator('.ex-task').getByText('Submit your diagnosis first')).toBeHidden();
     await page.locator('.ex-check').click();
     await expect(verdictOf(page)).toContainText('6 of 10 points');
     await expectSeen(verdictOf(page));

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /** The class that a repair starts from: the record of a shift, and the code that was running, ready to be edited. */
 final class Starter {
 
-    /** Comments are wrapped to this many columns, which the exercise screen's editor shows without scrolling. */
-    private static final int WIDTH = 76;
+    /** Comments are wrapped to this many columns, which the exercise screen's editor shows on a laptop without wrapping them again. */
+    private static final int WIDTH = 70;
     private static final Pattern JAVADOC = Pattern.compile("^( *)/\\*\\*(.*?)\\*/\n", Pattern.MULTILINE | Pattern.DOTALL);
 
     private Starter() {}
