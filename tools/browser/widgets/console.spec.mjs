@@ -42,7 +42,23 @@ test('an action’s effect is in sight on a laptop and on a phone', async ({ pag
   await expect(strip).toContainText(/Recovered.*100% succeed now/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await press(card, 'Give your diagnosis…');
-  await expect(card.locator('.ds-diagnosis [role=status]')).toHaveText('You get one try, and it ends your shift.');
+  await expect(card.locator('.ds-diagnosis [role=status]')).toContainText('it ends your shift.');
+  await expect(card).not.toContainText('Restore the service first.');
+});
+
+test('an action that fails says so, and a recovery that does not last is explained', async ({ page, context }) => {
+  const overloaded = await takeTheCall(page, 81, 'learner');
+  await press(overloaded, 'add-capacity meta-1');
+  await press(overloaded, /^Do it/);
+  await expectSeen(overloaded.getByText(/Failed: add-capacity meta-1.*timed out/));
+
+  const card = await takeTheCall(await context.newPage(), 87, 'learner');
+  for (const action of ['drain db-1', 'wait']) await act(card, action);
+  await press(card, 'Give your diagnosis…');
+  await expectSeen(card.getByText('runs on without you until 4:30'));
+  for (const group of await card.locator('fieldset').all()) await group.getByRole('radio').first().check();
+  await press(card, 'Submit the diagnosis');
+  await expectSeen(card.locator('.ds-result').getByText('the errors returned'));
 });
 
 test('an action’s seconds are drawn as they pass, or at once with reduced motion', async ({ page }) => {

@@ -48,7 +48,7 @@ record ConsoleProtocol(Room room) {
         Briefing briefing = room.briefing();
         out.put("alert", briefing.page()).put("who", room.firstName()).put("isSaved", room.isSaved());
         out.putObject("timetable").put("slot", Timetable.SLOT).put("step", Timetable.STEP).put("steps", Timetable.STEPS)
-                .put("paged", Timetable.PAGED);
+                .put("paged", Timetable.PAGED).put("end", Timetable.END);
         ArrayNode verbs = out.putArray("verbs"), parts = out.putArray("parts");
         briefing.verbs().forEach((verb, how) -> how.targets()
                 .forEach(verbs.addObject().put("verb", verb).put("effect", how.effect()).putArray("targets")::add));
@@ -77,6 +77,7 @@ record ConsoleProtocol(Room room) {
         Evidence evidence = room.evidence();
         Shift shift = evidence.shift();
         out.put("who", shift.name()).put("now", shift.now()).put("diagnosed", String.join(", ", shift.diagnosis()));
+        out.put("failure", evidence.actionFailure());
         ArrayNode taken = out.putArray("taken"), graphs = out.putArray("graphs"), changes = out.putArray("changes");
         shift.actions().forEach(action -> taken.add(action.toString()));
         evidence.graphs().forEach(graph -> graph.describe(graphs.addObject()));

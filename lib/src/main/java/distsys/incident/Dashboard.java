@@ -89,7 +89,8 @@ final class Dashboard implements Shown {
     }
 
     private static Page options(Briefing briefing) {
-        var page = new Page().say("Call room.diagnose(\"…\", \"…\", \"…\") with one word from each list. That ends your shift.");
+        var page = new Page().say("Call room.diagnose(\"…\", \"…\", \"…\") with one word from each list. That ends your shift, "
+                + "but failures count until " + Timetable.clock(Timetable.END) + ".");
         for (Part part : Part.values()) {
             page.heading(part.title + ": " + part.question);
             briefing.options(part).forEach((key, sentence) -> page.say(key + ": " + sentence));

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * What the operator can see at the end of a shift so far.
@@ -50,6 +51,15 @@ record Evidence(Briefing briefing, Shift shift, Site<?> site) {
     /** The whole log, oldest first. Each text begins with INFO, WARN or ERROR. */
     List<Line> lines() {
         return site.log();
+    }
+
+    /** What a node logged if it did not carry out the latest action; otherwise empty. docs/incidents.md gives the wording. */
+    String actionFailure() {
+        if (shift.actions().isEmpty()) return "";
+        long taken = 1_000L * (shift.now() - Timetable.STEP);
+        var failure = Pattern.compile(" " + Pattern.quote(shift.actions().getLast().verb()) + " (from \\S+ )?(refused|timed out)");
+        return site.records().lines().stream().filter(line -> line.millis() >= taken && failure.matcher(line.text()).find())
+                .map(line -> line.node() + " logged “" + line.text().split(" ", 2)[1] + "”").findFirst().orElse("");
     }
 
     /** The lines that match, oldest first. Of too many, the first and the last are shown. */

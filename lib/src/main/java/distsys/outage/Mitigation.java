@@ -36,7 +36,7 @@ public record Mitigation(Scenario<?> scenario, long seed, Tally idle, Tally cure
 
     /** Why this outcome does not count as a mitigation, in a sentence; empty if it does. */
     public String shortfall(Tally tally) {
-        if (!tally.isHealthyAt(Timetable.END)) return "At the end of the shift, more than 5% of requests were still failing.";
+        if (!tally.isHealthyAt(Timetable.END)) return unhealthy(tally);
         int mostDamage = allowed(cure.damage(), idle.damage()), mostFailures = allowed(failures(cure), failures(idle));
         if (tally.damage() > mostDamage) {
             return "The service recovered, but with " + Plural.of(tally.damage(), "record") + " lost or wrong; the limit was " + mostDamage
@@ -44,6 +44,15 @@ public record Mitigation(Scenario<?> scenario, long seed, Tally idle, Tally cure
         }
         return failures(tally) <= mostFailures ? ""
                 : "The service recovered, but " + Plural.of(failures(tally), "request") + " failed; the limit was " + mostFailures + ".";
+    }
+
+    /** An operator who left while the alert was clear needs to hear that it did not stay so. */
+    private static String unhealthy(Tally tally) {
+        String atEnd = "When the run ended at " + Timetable.clock(Timetable.END) + ", more than 5% of requests were ";
+        for (int second = Timetable.END; second > Timetable.after(1); second -= Timetable.SLOT) {
+            if (tally.isHealthyAt(second)) return "The service recovered for a while, but the errors returned. " + atEnd + "failing.";
+        }
+        return atEnd + "still failing.";
     }
 
     /** This outcome's failures and damage beside their limits, in words. */

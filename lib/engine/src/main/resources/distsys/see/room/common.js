@@ -1,6 +1,6 @@
 // What the parts of an incident's console share. Times are seconds of the run, and a `state` is the engine's answer about a shift.
 
-const {slot: SLOT, step: STEP, steps: STEPS, paged: PAGED} = hello.timetable;
+const {slot: SLOT, step: STEP, steps: STEPS, paged: PAGED, end: END} = hello.timetable;
 
 /** An element with the class "ds-" + kind. */
 const part = (tag, kind, ...children) => make(tag, {"class": `ds-${kind}`}, ...children);

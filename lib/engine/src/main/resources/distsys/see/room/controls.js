@@ -87,7 +87,8 @@ function Diagnosis(submit) {
     element: form, isTall: true,
     open({diagnosed, health, taken}) {
       const shouldAct = health.at(-1).alert === "firing" && taken.length < STEPS;
-      warning.textContent = `You get one try, and it ends your shift.${shouldAct ? " Restore the service first." : ""}`;
+      warning.textContent = `You get one try, and it ends your shift. The system then runs on without you until ${clock(END)}, `
+        + `and its failures still count. ${shouldAct ? "Restore the service first." : ""}`;
       if (!diagnosed) return;
       diagnosed.split(", ").forEach((key, index) => { form.elements[`part-${index}`].value = key; });
       for (const group of groups) group.disabled = true;

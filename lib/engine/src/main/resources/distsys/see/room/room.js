@@ -63,7 +63,8 @@ async function change(question) {
   show(answer.state);
   if (answer.refusal) status.textContent = answer.refusal;
   else if (question.act) {
-    status.textContent = `Done: ${question.act}. Success ${effectOf(latest, latest.now - STEP).textContent}. It is ${clock(latest.now)}.`;
+    const result = latest.failure ? `✗ Failed: ${question.act}. ${latest.failure}` : `Done: ${question.act}`;
+    status.textContent = `${result}. Success ${effectOf(latest, latest.now - STEP).textContent}. It is ${clock(latest.now)}.`;
   }
   if (latest.diagnosed) reveal();
   return !answer.refusal;
